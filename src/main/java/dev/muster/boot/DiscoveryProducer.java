@@ -21,7 +21,7 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Creates the service discovery components and the raw tree access. */
+/** Creates the service discovery components and {@link RawTree}. */
 class DiscoveryProducer {
   @Produces
   @Singleton

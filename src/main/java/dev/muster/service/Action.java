@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 public enum Action {
   // Reads
   READ("read", Verb.READ, Audit.DENIALS),
-  /** A read that needs any permission at or below the address. The service filters the result. */
+  /**
+   * A read that needs any permission on the resource or below it. The service filters the result.
+   */
   BROWSE("read", null, Audit.DENIALS),
   ADMIN_READ("read", Verb.ADMIN, Audit.DENIALS),
   /** Recorded instead of a read that returned a secret to a person. */
@@ -22,7 +24,7 @@ public enum Action {
   HISTORY_PURGE("history.purge", Verb.ADMIN, Audit.ALWAYS),
   CONFIG_IMPORT("config.import", Verb.PUBLISH, Audit.ALWAYS),
   CONFIG_COPY("config.copy", Verb.PUBLISH, Audit.ALWAYS),
-  TRANSFER_DRY_RUN("read", Verb.PUBLISH, Audit.DENIALS),
+  IMPORT_OR_COPY_DRY_RUN("read", Verb.PUBLISH, Audit.DENIALS),
   METADATA_PUT("metadata.put", Verb.PUBLISH, Audit.ALWAYS),
   PROPERTY_PUT("property.put", Verb.PUBLISH, Audit.ALWAYS),
   PROPERTY_DELETE("property.delete", Verb.PUBLISH, Audit.ALWAYS),
@@ -32,7 +34,7 @@ public enum Action {
   ROLLOUT_CHANGE("rollout.change", Verb.PUBLISH, Audit.ALWAYS),
   ROLLOUT_PROMOTE("rollout.promote", Verb.PUBLISH, Audit.ALWAYS),
   ROLLOUT_DELETE("rollout.delete", Verb.PUBLISH, Audit.ALWAYS),
-  REPORT_PUT("report.put", Verb.READ, Audit.DENIALS),
+  DELIVERY_REPORT_PUT("report.put", Verb.READ, Audit.DENIALS),
 
   // Change requests. Permissions are checked for each item that a request changes.
   CHANGE_REQUEST_CREATE("change-request.create", null, Audit.ALWAYS),
@@ -117,7 +119,7 @@ public enum Action {
   USER_PASSWORD("user.password", null, Audit.ALWAYS),
   SIGN_IN("sign-in", null, Audit.ALWAYS),
   /** One step of a single sign-on exchange. The last step is also audited as {@link #SIGN_IN}. */
-  SIGN_ON("sign-in", null, Audit.DENIALS),
+  SSO_STEP("sign-in", null, Audit.DENIALS),
   SIGN_OUT("sign-out", null, Audit.DENIALS),
 
   /** A write to a route that does not exist. */
@@ -143,7 +145,7 @@ public enum Action {
     return auditName;
   }
 
-  /** Returns the required verb, or null if any permission at or below the address is enough. */
+  /** Returns the required verb, or null if any permission on the resource or below it is enough. */
   public @Nullable Verb verb() {
     return verb;
   }

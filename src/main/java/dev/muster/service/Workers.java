@@ -15,11 +15,13 @@ public final class Workers {
 
   /** Runs work inline or, if it is slow, on a worker. The result arrives on the event loop. */
   public static <T> Uni<T> run(boolean isSlow, Supplier<T> work) {
-    Uni<T> result = Uni.createFrom().item(work);
-    if (!isSlow) {
-      return result;
-    }
-    return resumeOnEventLoop(result.runSubscriptionOn(Infrastructure.getDefaultWorkerPool()));
+    return isSlow ? offload(work) : Uni.createFrom().item(work);
+  }
+
+  /** Runs work on a worker thread. The result arrives on the event loop. */
+  public static <T> Uni<T> offload(Supplier<T> work) {
+    return resumeOnEventLoop(
+        Uni.createFrom().item(work).runSubscriptionOn(Infrastructure.getDefaultWorkerPool()));
   }
 
   /** Delivers the result on the current event loop, if the caller is on one. */

@@ -58,8 +58,8 @@ public final class Rollouts {
 
   /** Returns the last revision that changed a rollout of the namespace; 0 if it never had one. */
   public static long lastChanged(State state, String namespace) {
-    Node all = state.tree().find(path(namespace));
-    return all == null ? 0 : all.stat().subtreeRevision();
+    Node namespaceRollouts = state.tree().find(path(namespace));
+    return namespaceRollouts == null ? 0 : namespaceRollouts.stat().subtreeRevision();
   }
 
   /** Returns the item that a rollout's path belongs to, or empty for a path above the rollouts. */
@@ -76,9 +76,9 @@ public final class Rollouts {
     return find(state.tree().find(path(namespace)), item);
   }
 
-  public static @Nullable Rollout find(@Nullable Node all, String item) {
+  public static @Nullable Rollout find(@Nullable Node namespaceRollouts, String item) {
     String name = Segments.encode(item);
-    Node node = all == null ? null : all.child(name);
+    Node node = namespaceRollouts == null ? null : namespaceRollouts.child(name);
     return node == null ? null : read(name, node);
   }
 
@@ -107,8 +107,9 @@ public final class Rollouts {
   }
 
   /** Selects the canary or the item, given the node at {@link #path(String)} if it exists. */
-  public static Node select(@Nullable Node all, String name, Node item, Recipient recipient) {
-    Rollout rollout = find(all, name);
+  public static Node select(
+      @Nullable Node namespaceRollouts, String name, Node item, Recipient recipient) {
+    Rollout rollout = find(namespaceRollouts, name);
     return rollout != null && rollout.evaluate(recipient).isTargeted() ? rollout.content() : item;
   }
 
@@ -136,8 +137,8 @@ public final class Rollouts {
   }
 
   /**
-   * Returns the revision that last changed or aborted a rollout of the item, or 0. Together with
-   * the item's own revision it never decreases, because an abort touches the item's history node.
+   * Returns the revision that last changed or aborted a rollout of the item, or 0. The maximum of
+   * this and the item's revision never decreases, because an abort touches the item's history node.
    */
   public static long lastChanged(State state, String namespace, String item) {
     Rollout rollout = find(state, namespace, item);
@@ -161,7 +162,8 @@ public final class Rollouts {
     Rollout rollout = find(state, namespace, item);
     return rollout == null
             || rollout.plan().status() == RolloutStatus.HALTED
-            || Configs.find(state, namespace, item) == null // An older member deleted the item.
+            || Configs.find(state, namespace, item)
+                == null // A member on an older version left the rollout.
         ? null
         : new Rejected(
             ErrorCode.ROLLOUT_UNDER_WAY,

@@ -32,7 +32,7 @@ final class RequestChecks {
   }
 
   /** Finds out why the router rejected a request as malformed. */
-  static MusterException diagnose(HttpServerRequest request) {
+  static MusterException malformedRequestError(HttpServerRequest request) {
     if (!request.headers().contains(HttpHeaderNames.HOST)) {
       return new MusterException(
               ErrorCode.INVALID_HEADER, "An HTTP/1.1 request must have a Host header.")

@@ -67,14 +67,15 @@ public class RequestGate {
   }
 
   void register(@Observes Router router) {
-    router.errorHandler(400, context -> reject(context, RequestChecks.diagnose(context.request())));
+    router.errorHandler(
+        400, context -> reject(context, RequestChecks.malformedRequestError(context.request())));
     router.route().order(-PRIORITY).failureHandler(this::routingFailed);
   }
 
   private void filter(RoutingContext context) {
     HttpServerRequest request = context.request();
     if (HttpResultWriter.isClosing(request)) {
-      return; // It follows a rejected request, and may be part of that request's body.
+      return; // After a framing error, this may be leftover bytes of the rejected body.
     }
     try {
       RequestChecks.checkFraming(request);
@@ -110,7 +111,7 @@ public class RequestGate {
     if (protocol != null && protocol.owns(path)) {
       admit(context, protocol);
     } else if (protocol != null || path.isEmpty()) {
-      throw RequestChecks.diagnose(request);
+      throw RequestChecks.malformedRequestError(request);
     } else if (isPublic(request, path)) {
       context.next();
     } else {
@@ -194,7 +195,7 @@ public class RequestGate {
     }
     HttpProtocol protocol = protocolOf(context);
     return switch (context.statusCode()) {
-      case 400 -> RequestChecks.diagnose(request);
+      case 400 -> RequestChecks.malformedRequestError(request);
       case 404, 405 -> protocol == null ? RequestChecks.notFound() : protocol.unmatched(request);
       case 413 -> new MusterException(ErrorCode.BODY_TOO_LARGE, "The request body is too large.");
       default -> null;

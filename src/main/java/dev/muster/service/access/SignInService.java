@@ -77,7 +77,7 @@ public class SignInService {
    */
   public <T> Uni<Versioned<T>> withProvider(
       Call call, Supplier<Uni<T>> step, Function<T, List<Principal>> verifiedNames) {
-    return call.perform(Action.SIGN_ON)
+    return call.perform(Action.SSO_STEP)
         .run(() -> step.get().map(Versioned::of))
         .flatMap(
             result -> {

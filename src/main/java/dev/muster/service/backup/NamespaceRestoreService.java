@@ -73,8 +73,7 @@ public class NamespaceRestoreService {
       Call call, String namespace, String prefix, Uni<byte[]> file, TransferOptions options) {
     var part = new Backup.Part(NamespaceChecks.requireName(namespace), prefix);
     Uni<Versioned<Transfer>> work =
-        file.flatMap(
-            bytes -> Workers.run(true, () -> run(call, part, decode(bytes, part), options)));
+        file.flatMap(bytes -> Workers.offload(() -> run(call, part, decode(bytes, part), options)));
     return call.perform(
             options.dryRun() ? Action.ADMIN_READ : Action.NAMESPACE_RESTORE, Address.ALL)
         .run(() -> limit.run(() -> work));

@@ -60,6 +60,6 @@ public class CipherService {
           }
           return Versioned.of(work.get().orElseThrow(() -> new MusterException(code, detail)));
         };
-    return operation.run(() -> Workers.run(true, result)).map(Versioned::get);
+    return operation.run(() -> Workers.offload(result)).map(Versioned::get);
   }
 }

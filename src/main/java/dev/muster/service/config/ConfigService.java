@@ -339,7 +339,7 @@ public class ConfigService {
                 queries
                     .state(call, options)
                     .invoke(state -> NamespaceChecks.requireExists(state, key.namespace()))
-                    .flatMap(state -> Workers.run(true, () -> reader.apply(state))));
+                    .flatMap(state -> Workers.offload(() -> reader.apply(state))));
   }
 
   private static @Nullable Node find(State state, ItemKey key) {

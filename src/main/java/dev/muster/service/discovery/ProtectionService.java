@@ -46,7 +46,7 @@ public class ProtectionService {
             () ->
                 queries
                     .state(call, options)
-                    .flatMap(state -> Workers.run(true, () -> page(state, cursor))));
+                    .flatMap(state -> Workers.offload(() -> page(state, cursor))));
   }
 
   public Uni<Versioned<ZoneProtectionEnded>> endForZone(Call call, String zone) {

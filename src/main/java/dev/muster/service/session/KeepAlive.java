@@ -45,7 +45,7 @@ public final class KeepAlive {
     return ttlMillis;
   }
 
-  public WaitingCalls.Ticket enter() {
+  public WaitingCalls.Ticket registerWaitingCall() {
     return waiting.enter(call);
   }
 

@@ -37,7 +37,7 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
       Observation<T> observation = BlockingQueries.evaluate(state, query::observeInline);
       return observation != null
           ? Uni.createFrom().item(observation)
-          : Workers.run(true, () -> BlockingQueries.evaluate(state, query::observe));
+          : Workers.offload(() -> BlockingQueries.evaluate(state, query::observe));
     }
 
     boolean isKnown(Observation<T> observation) {

@@ -20,8 +20,8 @@ import org.pcollections.PSortedMap;
 
 /**
  * Closes sessions that have sent no heartbeat for their TTL. Deadlines exist only in the leader's
- * memory and use the term's clock. A new leader therefore gives every session a full TTL, and time
- * in which the process was paused does not count.
+ * memory and count from the start of its term. A new leader therefore gives every session a full
+ * TTL, and time in which the process was paused does not count.
  *
  * <p>A partitioned leader receives no heartbeats either, and may reconnect before another is
  * elected. So a session is closed only after a quorum has responded since its deadline, and time
@@ -36,14 +36,15 @@ public final class SessionExpiry implements LeaderTask {
 
   /**
    * Limits the sessions that one tick compares with the tracked ones, so that other tasks can run.
-   * The next tick continues. A session without heartbeats gains time until the scan finds it.
+   * The next tick continues. If a session sends no heartbeat, its TTL starts when the scan finds
+   * it.
    */
   static final int SCANNED_PER_TICK_MAX = 50_000;
 
   /** Limits the deadlines that one tick takes from each queue. */
   static final int DEADLINES_PER_TICK_MAX = 50_000;
 
-  /** Limits the newly overdue sessions per tick, each of which needs a call to the policy. */
+  /** Limits the newly overdue sessions per tick. {@link SessionExpiryPolicy} may extend each. */
   static final int OVERDUE_PER_TICK_MAX = 2_048;
 
   /** Distant deadlines are checked at this interval, to drop closed sessions from the queue. */
@@ -87,7 +88,7 @@ public final class SessionExpiry implements LeaderTask {
 
   private boolean checkingQuorum;
 
-  /** The leader's timers for one session. All times use the term's clock. */
+  /** The leader's timers for one session, in milliseconds that the leader has run in this term. */
   private static final class TrackedSession {
     final long id;
     final long ttlMillis;
@@ -405,8 +406,8 @@ public final class SessionExpiry implements LeaderTask {
   }
 
   /**
-   * Starts a quorum check. Sessions are closed at the next tick, which {@link HeartbeatRelay}
-   * relies on.
+   * Starts a quorum check. Sessions close no earlier than the next tick. {@link HeartbeatRelay}
+   * needs this delay, because it trusts a linearizable read for less than one tick.
    */
   private void checkQuorum() {
     if (checkingQuorum) {

@@ -83,7 +83,7 @@ final class SnapshotSender {
                       chunk.remaining())
                   .putHeader(raft.getId(), header));
     } catch (IOException e) {
-      // A newer snapshot has probably replaced the file. The log detects real disk failures.
+      // A newer snapshot has probably replaced the file. DurableLog detects real disk failures.
       raft.getLog().warn("Cannot read snapshot %d; restarting the transfer: %s", index(), e);
       raft.post(
           () -> {

@@ -59,7 +59,7 @@ class NacosHttpTest {
   }
 
   @Test
-  void storesTextThatDoesNotParseAsItsNameSuggests() {
+  void typeTextSkipsValidation() {
     String form = "dataId=a.yml&content=name:+@name@";
     assertEquals(422, send("POST", "v1/cs/configs", form + "&type=yaml").join().statusCode());
     ok("POST", "v1/cs/configs", form + "&type=text");
@@ -197,7 +197,7 @@ class NacosHttpTest {
   }
 
   @Test
-  void heartbeatsReportOrRegisterUnknownInstances() {
+  void heartbeatRegistersUnknownInstanceOnlyWithPayload() {
     assertEquals(20_404, code("PUT", "v1/ns/instance/beat", CART));
     assertEquals(21_003, code("POST", "v3/client/ns/instance", CART + "&heartBeat=true"));
     assertEquals(

@@ -231,7 +231,7 @@ class EndpointPolicyTest {
                           .computeIfAbsent(requires(operation), key -> new TreeSet<>())
                           .add(method);
                       // Single sign-on is audited when it completes, which SingleSignOnTest checks.
-                      boolean always = action.isAlwaysAudited() || action == Action.SIGN_ON;
+                      boolean always = action.isAlwaysAudited() || action == Action.SSO_STEP;
                       if (always || !method.equals("GET")) {
                         assertEquals(
                             action, endpoint.method().getAnnotation(Performs.class).value(), path);

@@ -28,7 +28,7 @@ final class Acquisition {
   private final Timer timer;
   private final Backoff backoff;
   private final int pollWaitSeconds;
-  private final SessionHoldings.Turn turn;
+  private final SessionHoldings.Turn turn; // Orders this session's attempts on the same keys.
   private final long startMillis;
   private CompletableFuture<ApiResponse> lastRequest =
       CompletableFuture.failedFuture(new Throwable());
@@ -171,7 +171,7 @@ final class Acquisition {
       if (response != null) {
         handle(response);
       } else if (error != null) {
-        pause(error.retryAfterMillis());
+        scheduleRetry(error.retryAfterMillis());
       }
     } catch (RuntimeException e) {
       result.completeExceptionally(Futures.toMusterException(e));
@@ -195,9 +195,9 @@ final class Acquisition {
       } else {
         result.complete(Optional.empty());
       }
-    } else if (isUnavailable(response)) {
+    } else if (isNotAcquired(response)) {
       if (waits) { // An operator removed the session from the wait queue.
-        pause(0);
+        scheduleRetry(0);
       } else {
         result.complete(Optional.empty());
       }
@@ -206,7 +206,7 @@ final class Acquisition {
     }
   }
 
-  private static boolean isUnavailable(ApiResponse response) {
+  private static boolean isNotAcquired(ApiResponse response) {
     return response.code().equals("not-acquired")
         || response.code().equals(MusterException.NOT_HELD);
   }
@@ -217,7 +217,7 @@ final class Acquisition {
     }
     session.holdings().checkCanAcquire(claim); // Another thread may have just acquired it.
     if (!session.holdings().grant(claim, tokens)) {
-      pause(0); // Retry after the release has reached the servers.
+      scheduleRetry(0); // The session is still releasing this token. Ask again for a new one.
       return;
     }
     Held held = new Held(session, claim, tokens, response);
@@ -235,13 +235,13 @@ final class Acquisition {
       }
     }
     if (tooSoon) {
-      pause(0);
+      scheduleRetry(0);
     } else {
       send();
     }
   }
 
-  private synchronized void pause(long atLeastMillis) {
+  private synchronized void scheduleRetry(long atLeastMillis) {
     if (!result.isDone()) {
       retryTask = timer.after(backoff.nextMillis(atLeastMillis), this::send);
     }

@@ -29,7 +29,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Serves {@code /v1/event}. An event's filters are matched against the listing client's node. */
+/** Serves {@code /v1/event}. An event's filters are matched against the caller's node. */
 @Singleton
 class EventRoutes implements ConsulRoutes {
   private final EventService events;

@@ -46,12 +46,12 @@ class KvRoutes implements ConsulRoutes {
   }
 
   /** Identifies the client by its address, so that percentage rollouts can include it. */
-  static void identify(Exchange exchange) {
+  static void identifyForRollouts(Exchange exchange) {
     exchange.identify("consul", exchange.call().caller().address(), Map.of());
   }
 
   private Uni<HttpResult> get(Exchange exchange) {
-    identify(exchange);
+    identifyForRollouts(exchange);
     ConsulQuery query = ConsulQuery.of(exchange, replica);
     Call call = exchange.call();
     String namespace = exchange.namespace();

@@ -64,11 +64,11 @@ class TxnRoutes implements ConsulRoutes {
   }
 
   private Uni<HttpResult> transact(Exchange exchange) {
-    KvRoutes.identify(exchange);
+    KvRoutes.identifyForRollouts(exchange);
     return ConsulJson.read(exchange, TxnOperation[].class, RequestLimits.BODY_BYTES_MAX)
         .map(body -> Arrays.stream(body).map(TxnRoutes::parse).toList())
         .flatMap(operations -> kv.transact(exchange.call(), exchange.namespace(), operations))
-        .flatMap(done -> Workers.run(true, () -> committed(done)))
+        .flatMap(done -> Workers.offload(() -> committed(done)))
         .onFailure(error -> !KvService.failures(error).isEmpty())
         .recoverWithItem(error -> rolledBack(KvService.failures(error)));
   }

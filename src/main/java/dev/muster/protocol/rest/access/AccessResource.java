@@ -139,7 +139,7 @@ public class AccessResource {
   @Operation(operationId = "signOn", summary = "Start or complete single sign-on")
   @APIResponse(responseCode = "302", description = "Redirects to the identity provider")
   @APIResponse(responseCode = "303", description = "Sign-on succeeded. Redirects to the dashboard")
-  @Performs(Action.SIGN_ON)
+  @Performs(Action.SSO_STEP)
   @AnyQuery
   public Uni<HttpResult> signOn() {
     RoutingContext context = context();

@@ -53,7 +53,7 @@ final class KeepAliveStream {
     response.closeHandler(ignored -> onDisconnect());
     response.exceptionHandler(failure -> onDisconnect());
     try {
-      ticket = session.enter();
+      ticket = session.registerWaitingCall();
     } catch (MusterException overloaded) {
       finish("problem", ProblemDetails.json(overloaded));
       return;

@@ -118,7 +118,7 @@ public class ReportService {
   public Uni<Versioned<ReportRecorded>> report(
       Call call, ItemKey key, String client, long revision, @Nullable String failure) {
     key.path(); // Validates the name.
-    return call.perform(Action.REPORT_PUT, key.address())
+    return call.perform(Action.DELIVERY_REPORT_PUT, key.address())
         .submit(
             () -> deliveries.recordReport(key.namespace(), key.name(), client, revision, failure),
             outcome ->

@@ -13,7 +13,11 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An effective configuration with each property's origin. Previewed layers have revision 0. */
+/**
+ * An effective configuration with each property's origin. In a preview, unpublished layers have
+ * revision 0, and {@code changes} compares the result with the current configuration. If that one
+ * cannot be resolved, {@code problemBefore} gives the cause instead.
+ */
 public record Configuration(
     String namespace,
     String app,
@@ -35,10 +39,10 @@ public record Configuration(
       String why,
       @Nullable Boolean secret,
       @Nullable Boolean rollout) {
-    static EffectiveLayer of(Layer layer, long published) {
+    static EffectiveLayer of(Layer layer, long storeRevision) {
       return new EffectiveLayer(
           layer.item(),
-          zeroIfPreviewed(layer.revision(), published),
+          zeroIfPreviewed(layer.revision(), storeRevision),
           layer.contentType(),
           layer.reason(),
           layer.isSecret() ? true : null,
@@ -58,13 +62,13 @@ public record Configuration(
       List<Overridden> overrides,
       @Nullable String writtenKey,
       @Nullable Boolean secret) {
-    static EffectiveProperty of(Setting setting, long published) {
+    static EffectiveProperty of(Setting setting, long storeRevision) {
       return new EffectiveProperty(
           setting.property().key(),
           setting.property().value(),
           setting.property().kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
           setting.layer().item(),
-          zeroIfPreviewed(setting.layer().revision(), published),
+          zeroIfPreviewed(setting.layer().revision(), storeRevision),
           setting.property().line(),
           setting.raw(),
           setting.references(),
@@ -79,14 +83,14 @@ public record Configuration(
       String kind,
       @Nullable EffectiveProperty before,
       @Nullable EffectiveProperty after) {
-    static EffectiveChange of(KeyChange change, long published) {
+    static EffectiveChange of(KeyChange change, long storeRevision) {
       Setting before = change.before();
       Setting after = change.after();
       return new EffectiveChange(
           change.key(),
           before == null ? "added" : after == null ? "removed" : "changed",
-          before == null ? null : EffectiveProperty.of(before, published),
-          after == null ? null : EffectiveProperty.of(after, published));
+          before == null ? null : EffectiveProperty.of(before, storeRevision),
+          after == null ? null : EffectiveProperty.of(after, storeRevision));
     }
   }
 
@@ -97,7 +101,7 @@ public record Configuration(
   static Configuration of(
       ClientSpec client,
       EffectiveConfig effective,
-      long published,
+      long storeRevision,
       @Nullable List<KeyChange> changes,
       @Nullable String problemBefore) {
     Layers layers = effective.layers();
@@ -107,20 +111,20 @@ public record Configuration(
         client.profiles(),
         layers.profiles(),
         client.labels(),
-        zeroIfPreviewed(layers.revision(), published),
-        layers.layers().stream().map(layer -> EffectiveLayer.of(layer, published)).toList(),
+        zeroIfPreviewed(layers.revision(), storeRevision),
+        layers.layers().stream().map(layer -> EffectiveLayer.of(layer, storeRevision)).toList(),
         layers.ignored(),
         effective.properties().values().stream()
-            .map(setting -> EffectiveProperty.of(setting, published))
+            .map(setting -> EffectiveProperty.of(setting, storeRevision))
             .toList(),
         effective.unresolved(),
         changes == null
             ? null
-            : changes.stream().map(change -> EffectiveChange.of(change, published)).toList(),
+            : changes.stream().map(change -> EffectiveChange.of(change, storeRevision)).toList(),
         problemBefore);
   }
 
-  private static long zeroIfPreviewed(long revision, long published) {
-    return revision > published ? 0 : revision;
+  private static long zeroIfPreviewed(long revision, long storeRevision) {
+    return revision > storeRevision ? 0 : revision;
   }
 }

@@ -108,7 +108,7 @@ public class EffectiveService {
             ReadOptions.LOCAL,
             new Tracking("", false),
             environment)
-        .flatMap(result -> Workers.run(true, () -> result.get().configuration().resolve(text)));
+        .flatMap(result -> Workers.offload(() -> result.get().configuration().resolve(text)));
   }
 
   /** Returns the prefixes of the root and of the folders that match the search paths. */
@@ -172,7 +172,7 @@ public class EffectiveService {
             () ->
                 queries
                     .state(call, options)
-                    .flatMap(state -> Workers.run(true, () -> preview.apply(state))));
+                    .flatMap(state -> Workers.offload(() -> preview.apply(state))));
   }
 
   private State apply(

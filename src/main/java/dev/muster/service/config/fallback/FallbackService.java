@@ -81,7 +81,7 @@ public class FallbackService {
             () ->
                 state(call, options)
                     .flatMap(
-                        state -> Workers.run(true, () -> select(call, state, namespace, fallbacks)))
+                        state -> Workers.offload(() -> select(call, state, namespace, fallbacks)))
                     .invoke(
                         result -> {
                           if (delivers) {

@@ -168,7 +168,7 @@ public class TransferService {
     /** Also requires the read permission, because the result discloses existing content. */
     ServiceOperation operation(Action action) {
       Address configs = Addresses.configs(namespace);
-      return call.perform(options.dryRun() ? Action.TRANSFER_DRY_RUN : action, configs)
+      return call.perform(options.dryRun() ? Action.IMPORT_OR_COPY_DRY_RUN : action, configs)
           .requiring(Verb.READ, configs);
     }
 
@@ -219,7 +219,7 @@ public class TransferService {
               : publication;
       return Uni.createFrom()
           .completionStage(() -> transfers.run(namespace, plan, described))
-          .flatMap(writes -> Workers.run(true, () -> report(bundle, plan, writes)));
+          .flatMap(writes -> Workers.offload(() -> report(bundle, plan, writes)));
     }
 
     private Versioned<Transfer> report(

@@ -20,7 +20,9 @@ import java.util.function.LongSupplier;
  * that a client can still connect to a full cluster and delete data.
  */
 public final class SessionAdmission {
-  /** One session is allowed per this much data capacity. A session occupies 460 to 950 bytes. */
+  /**
+   * Allows one session per KiB of the heap's data capacity. A session occupies 460 to 950 bytes.
+   */
   private static final long CAPACITY_BYTES_PER_SESSION = 1 << 10;
 
   /** Fits any heap, however low an operator sets the data capacity. */

@@ -31,7 +31,7 @@ class ConsulEventTest {
   }
 
   @Test
-  void filtersApplyToTheListingHost() {
+  void filtersMatchTheCallersNodeAndServices() {
     api.put("agent/service/register", "{'Name':'web','Tags':['blue']}");
     for (String event :
         List.of(

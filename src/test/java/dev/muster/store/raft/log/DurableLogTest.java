@@ -189,7 +189,7 @@ class DurableLogTest {
   }
 
   @Test
-  void supportsStockSnapshotMethods() throws Exception {
+  void supportsJgroupsRaftSnapshotApi() throws Exception {
     try (DurableLog log = open()) {
       log.append(1, entries(1, 50, 100));
       log.commitIndex(40);

@@ -42,7 +42,7 @@ public class ReportsResource {
       description =
           "The `Muster-Client` header identifies the client. A later report for the same revision replaces"
               + " this one. Reports expire after a day.")
-  @Performs(Action.REPORT_PUT)
+  @Performs(Action.DELIVERY_REPORT_PUT)
   @Accepts(ApiHeader.CLIENT_NAME)
   public Uni<Versioned<ReportService.ReportRecorded>> put(
       @BeanParam ItemPath path,

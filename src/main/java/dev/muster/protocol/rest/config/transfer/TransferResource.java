@@ -178,7 +178,7 @@ public class TransferResource {
               + " Send a dry run's `ETag` as `If-Match` to require an unchanged namespace.")
   @Performs(
       value = Action.CONFIG_IMPORT,
-      unless = @Variant(query = "dryRun", action = Action.TRANSFER_DRY_RUN))
+      unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))
   @RawBody
   @Statuses(422)
   public Uni<Versioned<Transfer>> importArchive(
@@ -191,7 +191,7 @@ public class TransferResource {
     Function<byte[], Bundle> decoder = archive.decoder();
     Uni<Bundle> bundle =
         Bodies.bytes(context(), TransferLimits.ARCHIVE_BYTES_MAX)
-            .flatMap(bytes -> Workers.run(true, () -> decoder.apply(bytes)));
+            .flatMap(bytes -> Workers.offload(() -> decoder.apply(bytes)));
     return transfers.importBundle(
         attribution.call(), namespace, requireNonNullElse(under, ""), bundle, transfer.options());
   }
@@ -204,7 +204,7 @@ public class TransferResource {
       description = "Works like an import. The `ETag` of a dry run covers both namespaces.")
   @Performs(
       value = Action.CONFIG_COPY,
-      unless = @Variant(query = "dryRun", action = Action.TRANSFER_DRY_RUN))
+      unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))
   @Statuses(422)
   public Uni<Versioned<Transfer>> copy(
       @RestPath String namespace,
