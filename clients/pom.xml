@@ -7,7 +7,7 @@
   <!-- Builds the clients together, so that muster-client does not have to be installed first. -->
   <groupId>dev.muster</groupId>
   <artifactId>muster-clients</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Muster clients</name>
 

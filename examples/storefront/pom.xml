@@ -14,7 +14,7 @@
 
   <groupId>dev.muster.examples</groupId>
   <artifactId>storefront</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
 
   <dependencyManagement>
     <dependencies>
