@@ -43,6 +43,7 @@
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <picocli.version>4.7.7</picocli.version>
     <bucket4j.version>8.21.0</bucket4j.version>
+    <jgit.version>7.8.1.202611041320-r</jgit.version>
     <jspecify.version>1.0.0</jspecify.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <archunit.version>1.4.1</archunit.version>
@@ -125,6 +126,10 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-opentelemetry</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-logging-json</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkiverse.quinoa</groupId>
@@ -226,6 +231,16 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>${picocli.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit</artifactId>
+      <version>${jgit.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit.ssh.apache</artifactId>
+      <version>${jgit.version}</version>
     </dependency>
     <!-- @Min and @Max on query parameters. -->
     <dependency>

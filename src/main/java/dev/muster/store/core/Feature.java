@@ -14,7 +14,10 @@ public enum Feature {
   /**
    * Allows catalog data that other products' APIs need, such as Consul's nodes and longer metadata.
    */
-  EXTENDED_CATALOG(3);
+  EXTENDED_CATALOG(3),
+
+  /** Allows large change requests, Git sources and webhooks. */
+  CHANGE_PIPELINE(4);
 
   private final int number;
 
