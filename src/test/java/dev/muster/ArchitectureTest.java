@@ -63,25 +63,28 @@ class ArchitectureTest {
       store.session store.core store.leader store.replicated
       store.tree store.core store.replicated
       format store.memory
+      outbound format.selector
+      notification outbound store.core store.leader store.namespace store.replicated
       audit store.core store.leader store.replicated store.hash
       subscription store.core store.memory store.replicated store.hash
       access audit store.core store.memory store.namespace store.replicated store.hash
-      config audit format store.core store.leader store.memory store.namespace store.replicated \
-      store.watch store.hash
+      config audit format notification outbound store.core store.leader store.memory \
+      store.namespace store.replicated store.watch store.hash
       coordination store.core store.leader store.namespace store.replicated store.session \
       store.watch
-      discovery format.selector store.core store.leader store.namespace store.replicated \
+      discovery format.selector outbound store.core store.leader store.namespace store.replicated \
       store.session store.watch
       backup config store.codec store.core store.namespace store.raft store.hash
-      service access audit backup config coordination discovery format subscription store.codec \
-      store.core store.leader store.memory store.namespace store.replicated store.session \
+      service access audit backup config coordination discovery format notification outbound subscription \
+      store.codec store.core store.leader store.memory store.namespace store.replicated store.session \
       store.tree store.watch store.hash
       protocol access audit backup config coordination discovery format service subscription \
       store.codec store.core store.memory store.namespace store.replicated store.session \
       store.tree store.watch
       migration backup service store.core
       cli backup migration store.core
-      boot access audit backup cli config coordination discovery protocol service store subscription
+      boot access audit backup cli config coordination discovery notification outbound protocol \
+      service store subscription
       """
           .lines()
           .map(line -> List.of(line.split(" ")))

@@ -16,7 +16,6 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
@@ -32,20 +31,9 @@ class CheckProducer {
   @Produces
   @Singleton
   AddressPolicy policy(MusterConfig config, Config raw, AuthenticationMode authenticationMode) {
-    // MusterConfig cannot tell an empty value, which disables checks, from an absent one.
-    boolean unset = raw.getConfigValue(AddressPolicy.SETTING).getRawValue() == null;
-    boolean onlyLocalClients =
-        authenticationMode == AuthenticationMode.THIS_MACHINE
-            && config.cluster().members().isEmpty()
-            && config.access().trustedProxies().isEmpty();
-    if (unset && onlyLocalClients) {
-      return AddressPolicy.THIS_MACHINE; // Safe: local clients can already reach these addresses.
-    }
-    try {
-      return AddressPolicy.of(config.checks().allow().orElse(List.of()));
-    } catch (IllegalArgumentException invalid) {
-      throw StartFailures.invalidConfiguration(invalid);
-    }
+    return new AddressPolicy(
+        OutboundProducer.allowList(
+            AddressPolicy.SETTING, config.checks().allow(), config, raw, authenticationMode));
   }
 
   @Produces

@@ -24,6 +24,8 @@ public interface MusterConfig {
 
   Checks checks();
 
+  Outbound outbound();
+
   /** Spelled as one word, so that the prefix is {@code muster.zookeeper}. */
   ZooKeeper zookeeper();
 
@@ -105,6 +107,14 @@ public interface MusterConfig {
     /**
      * The comma-separated CIDR ranges that checks may probe, identical on every node. If unset,
      * checks run only on a single node that serves loopback clients, and probe only loopback.
+     */
+    Optional<List<String>> allow();
+  }
+
+  interface Outbound {
+    /**
+     * The comma-separated CIDR ranges that Git sources and webhooks may connect to, identical on
+     * every node. The default is the same as for {@link Checks#allow}.
      */
     Optional<List<String>> allow();
   }

@@ -28,16 +28,16 @@ class CheckProducerTest {
   @Test
   void developmentServerAllowsOnlyLocalAddresses() throws Exception {
     AddressPolicy policy = policy(LOOPBACK);
-    assertTrue(policy.allows(InetAddress.getLoopbackAddress()));
+    assertTrue(policy.allowed().allows(InetAddress.getLoopbackAddress()));
     NetworkInterface.networkInterfaces()
         .flatMap(NetworkInterface::inetAddresses)
         .filter(InetAddress::isSiteLocalAddress)
-        .forEach(own -> assertTrue(policy.allows(own), own::toString));
+        .forEach(own -> assertTrue(policy.allowed().allows(own), own::toString));
     InetAddress other = InetAddress.getByName("203.0.113.7");
-    assertFalse(policy.allows(other));
+    assertFalse(policy.allowed().allows(other));
     assertEquals(
         InetAddress.getLoopbackAddress(),
-        policy.selectAddress(List.of(other, InetAddress.getLoopbackAddress())));
+        policy.allowed().selectAddress(List.of(other, InetAddress.getLoopbackAddress())));
   }
 
   @ParameterizedTest
@@ -58,6 +58,7 @@ class CheckProducerTest {
   void settingReplacesDefault() {
     assertFalse(
         policy(LOOPBACK + "muster.checks.allow=127.0.0.9")
+            .allowed()
             .allows(InetAddress.getLoopbackAddress()));
   }
 }

@@ -6,6 +6,7 @@ import static dev.muster.store.namespace.NamespaceNodes.configs;
 import static dev.muster.store.namespace.NamespaceNodes.coordination;
 import static dev.muster.store.namespace.NamespaceNodes.path;
 import static dev.muster.store.namespace.NamespaceNodes.services;
+import static dev.muster.store.namespace.NamespaceNodes.webhooks;
 
 import dev.muster.config.ListPage;
 import dev.muster.config.NamespaceAttributes;
@@ -275,6 +276,7 @@ public class Namespaces {
                 Schemas.path(name),
                 Rollouts.path(name),
                 DataKeys.of(name),
+                webhooks(name),
                 ChangeRequest.path(name)));
     long nodes =
         Stream.concat(

@@ -14,6 +14,7 @@ public final class NamespaceNodes {
   public static final Path ALL = Path.of("/muster/namespaces");
   public static final Path CONFIG = Path.of("/config");
   public static final Path COORDINATION = Path.of("/muster/coordination");
+  public static final Path WEBHOOKS = Path.of("/muster/webhooks");
   public static final String NAME_RULE =
       "1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit";
 
@@ -51,6 +52,10 @@ public final class NamespaceNodes {
 
   public static Path coordination(String name) {
     return COORDINATION.child(name);
+  }
+
+  public static Path webhooks(String name) {
+    return WEBHOOKS.child(name);
   }
 
   public static @Nullable Node find(State state, String name) {

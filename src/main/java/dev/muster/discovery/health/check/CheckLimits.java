@@ -41,12 +41,6 @@ public final class CheckLimits {
   /** A probe's output in UTF-8. Longer output is truncated. */
   public static final int OUTPUT_BYTES_MAX = 512;
 
-  /** The entries in the operator's allow list. */
-  public static final int ALLOWED_RANGES_MAX = 256;
-
-  /** The addresses of one host name, all of which must be allowed. */
-  public static final int RESOLVED_ADDRESSES_MAX = 16;
-
   /** Concurrent probes per node. Further probes wait. */
   public static final int PROBES_IN_FLIGHT_MAX = 512;
 

@@ -1,9 +1,9 @@
 package dev.muster.discovery.health.probe;
 
 import dev.muster.discovery.health.check.AddressPolicy;
-import dev.muster.discovery.health.check.AddressRejectedException;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.outbound.AddressRejectedException;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -88,7 +88,7 @@ public final class VertxProber implements Prober, AutoCloseable {
     probe.setFallback(new ProbeResult.Skipped("the DNS lookup of " + name + " timed out"));
     try {
       List<InetAddress> resolved = nameResolver.resolve(name);
-      InetAddress allowedAddress = policy.selectAddress(resolved);
+      InetAddress allowedAddress = policy.allowed().selectAddress(resolved);
       if (!probe.isDone()) {
         probe.markStarted(
             "connecting to " + allowedAddress.getHostAddress() + ":" + probe.target().port());

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.outbound.AddressRejectedException;
+import dev.muster.outbound.AllowList;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -57,14 +59,14 @@ class AddressPolicyTest {
         "2001:0:4136:e378:8000:63bf:5601:5601", // Teredo of 169.254.169.254
       })
   void deniesReservedAddressDespiteAllowList(String literal) {
-    assertFalse(EVERYTHING.allows(address(literal)), literal);
+    assertFalse(EVERYTHING.allowed().allows(address(literal)), literal);
     AddressPolicy explicit =
         AddressPolicy.of(
             List.of(
                 literal.contains(":") && address(literal).getAddress().length == 4
                     ? "0.0.0.0/0"
                     : literal));
-    assertFalse(explicit.allows(address(literal)), "denied even if listed explicitly");
+    assertFalse(explicit.allowed().allows(address(literal)), "denied even if listed explicitly");
   }
 
   @ParameterizedTest
@@ -88,7 +90,7 @@ class AddressPolicyTest {
     "::/0, ::1, true",
   })
   void appliesAllowList(String range, String literal, boolean allowed) {
-    assertEquals(allowed, AddressPolicy.of(List.of(range)).allows(address(literal)));
+    assertEquals(allowed, AddressPolicy.of(List.of(range)).allowed().allows(address(literal)));
   }
 
   @ParameterizedTest
@@ -116,7 +118,7 @@ class AddressPolicyTest {
 
   @Test
   void nothingIsAllowedByDefault() {
-    assertFalse(AddressPolicy.NONE.allows(address("127.0.0.1")));
+    assertFalse(AddressPolicy.NONE.allowed().allows(address("127.0.0.1")));
     var rejected =
         assertThrows(
             InvalidInstanceException.class,
@@ -139,22 +141,34 @@ class AddressPolicyTest {
   }
 
   @Test
+  void rejectsRegistrationOfMetadataAddressDespiteAllowList() {
+    var rejected =
+        assertThrows(
+            InvalidInstanceException.class,
+            () -> EVERYTHING.checkRegistration("169.254.169.254", List.of(CHECK)));
+    assertTrue(rejected.getMessage().contains("never contacted"), rejected.getMessage());
+  }
+
+  @Test
   void everyAddressOfANameMustBeAllowed() throws AddressRejectedException {
     AddressPolicy policy = AddressPolicy.of(List.of("10.0.0.0/8"));
     assertEquals(
         address("10.0.0.2"),
-        policy.selectAddress(List.of(address("10.0.0.2"), address("10.0.0.1"))));
+        policy.allowed().selectAddress(List.of(address("10.0.0.2"), address("10.0.0.1"))));
     var rejected =
         assertThrows(
             AddressRejectedException.class,
-            () -> policy.selectAddress(List.of(address("10.0.0.1"), address("169.254.169.254"))));
-    assertTrue(rejected.getMessage().contains("169.254.169.254 is never checked"));
-    assertThrows(AddressRejectedException.class, () -> policy.selectAddress(List.of()));
+            () ->
+                policy
+                    .allowed()
+                    .selectAddress(List.of(address("10.0.0.1"), address("169.254.169.254"))));
+    assertTrue(rejected.getMessage().contains("169.254.169.254 is never contacted"));
+    assertThrows(AddressRejectedException.class, () -> policy.allowed().selectAddress(List.of()));
     List<InetAddress> many = new ArrayList<>();
-    for (int i = 0; i <= CheckLimits.RESOLVED_ADDRESSES_MAX; i++) {
+    for (int i = 0; i <= AllowList.RESOLVED_ADDRESSES_MAX; i++) {
       many.add(address("10.0.0." + i));
     }
-    assertThrows(AddressRejectedException.class, () -> policy.selectAddress(many));
+    assertThrows(AddressRejectedException.class, () -> policy.allowed().selectAddress(many));
   }
 
   @Test

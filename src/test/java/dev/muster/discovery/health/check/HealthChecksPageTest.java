@@ -3,6 +3,7 @@ package dev.muster.discovery.health.check;
 import static dev.muster.LimitsPage.row;
 
 import dev.muster.LimitsPage;
+import dev.muster.outbound.AllowList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,8 +41,8 @@ class HealthChecksPageTest {
         row("gRPC service name", "%,d bytes", CheckLimits.GRPC_SERVICE_BYTES_MAX),
         row("Probe output", "%,d bytes", CheckLimits.OUTPUT_BYTES_MAX),
         row("Concurrent probes per node", "%,d", CheckLimits.PROBES_IN_FLIGHT_MAX),
-        row("Allowed ranges", "%,d", CheckLimits.ALLOWED_RANGES_MAX),
-        row("Addresses per host name", "%,d", CheckLimits.RESOLVED_ADDRESSES_MAX));
+        row("Allowed ranges", "%,d", AllowList.RANGES_MAX),
+        row("Addresses per host name", "%,d", AllowList.RESOLVED_ADDRESSES_MAX));
   }
 
   @Test

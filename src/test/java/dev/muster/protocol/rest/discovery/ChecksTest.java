@@ -32,7 +32,7 @@ class ChecksTest {
   public static class LoopbackAllowed implements QuarkusTestProfile {
     @Override
     public Map<String, String> getConfigOverrides() {
-      return Map.of("muster.checks.allow", "127.0.0.0/8");
+      return Map.of("muster.checks.allow", "127.0.0.1/32");
     }
   }
 
@@ -139,11 +139,11 @@ class ChecksTest {
     given()
         .contentType("application/json")
         .body(
-            "{\"address\":\"169.254.169.254\",\"port\":80,"
+            "{\"address\":\"127.0.0.2\",\"port\":80,"
                 + "\"checks\":[{\"id\":\"a\",\"type\":\"http\"}]}")
         .put(INSTANCE)
         .then()
         .statusCode(400)
-        .body("detail", containsString("never checked"));
+        .body("detail", containsString("not allowed by muster.checks.allow"));
   }
 }

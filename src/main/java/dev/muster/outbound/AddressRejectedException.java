@@ -1,6 +1,6 @@
-package dev.muster.discovery.health.check;
+package dev.muster.outbound;
 
-/** A host name or address that checks may not reach. The message becomes the check's output. */
+/** A host name or address that an {@link AllowList} does not allow. */
 public final class AddressRejectedException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -1,0 +1,46 @@
+package dev.muster.boot;
+
+import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.outbound.AllowList;
+import dev.muster.outbound.OutboundPolicy;
+import io.quarkus.runtime.Startup;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
+
+/** Reads the settings that list the addresses that this node may connect to. */
+class OutboundProducer {
+  @Produces
+  @Singleton
+  @Startup // An invalid range stops the start, instead of failing the first request.
+  OutboundPolicy policy(MusterConfig config, Config raw, AuthenticationMode authenticationMode) {
+    return new OutboundPolicy(
+        allowList(
+            OutboundPolicy.SETTING, config.outbound().allow(), config, raw, authenticationMode));
+  }
+
+  /** Parses a setting. If it is unset, a node with only local clients allows its own machine. */
+  static AllowList allowList(
+      String setting,
+      Optional<List<String>> ranges,
+      MusterConfig config,
+      Config raw,
+      AuthenticationMode authenticationMode) {
+    // MusterConfig cannot tell an empty value, which allows nothing, from an absent one.
+    boolean unset = raw.getConfigValue(setting).getRawValue() == null;
+    boolean onlyLocalClients =
+        authenticationMode == AuthenticationMode.THIS_MACHINE
+            && config.cluster().members().isEmpty()
+            && config.access().trustedProxies().isEmpty();
+    if (unset && onlyLocalClients) {
+      return AllowList.thisMachine(setting); // Local clients can already reach these addresses.
+    }
+    try {
+      return AllowList.of(setting, ranges.orElse(List.of()));
+    } catch (IllegalArgumentException invalid) {
+      throw StartFailures.invalidConfiguration(invalid);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package dev.muster.config.secret;
+
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.State;
+import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * Encrypts the credentials that Muster itself uses, such as a webhook's signing secret, with the
+ * namespace's data keys. The result is text for the owner's stored settings. Both methods may block
+ * on the key command.
+ */
+@Singleton
+public class Credentials {
+  private final Secrets secrets;
+
+  public Credentials(Secrets secrets) {
+    this.secrets = secrets;
+  }
+
+  /**
+   * Encrypts a credential.
+   *
+   * @param owner names the credential within the namespace, as in {@code webhooks/chat/secret}
+   * @param guards receives the guards that the write must include
+   * @param changes receives the changes that the write must include
+   * @throws SecretException if this node has no master key
+   */
+  public String encrypt(
+      State state,
+      String namespace,
+      String owner,
+      String credential,
+      List<Guard> guards,
+      List<Change> changes) {
+    Bytes ciphertext =
+        secrets.encrypt(state, namespace, item(owner), Bytes.utf8(credential), guards, changes);
+    return Base64.getEncoder().encodeToString(ciphertext.array());
+  }
+
+  /**
+   * Decrypts a credential, which must never reach a client or a log.
+   *
+   * @throws SecretException if the master key is unavailable or the text belongs to another owner
+   */
+  public String decrypt(State state, String namespace, String owner, String encrypted) {
+    try {
+      Bytes ciphertext = Bytes.wrap(Base64.getDecoder().decode(encrypted));
+      return new String(
+          secrets.decrypt(state, namespace, item(owner), ciphertext).array(),
+          StandardCharsets.UTF_8);
+    } catch (SecretException e) {
+      throw e.code() == ErrorCode.DAMAGED_SECRET
+          ? new SecretException(
+              e.code(), "The credential '" + owner + "' failed its integrity check. Set it again.")
+          : e;
+    }
+  }
+
+  /** No item's name starts with a slash, so a credential cannot be revealed as a secret item. */
+  private static String item(String owner) {
+    return "/" + owner;
+  }
+}

@@ -1,0 +1,5 @@
+/** The addresses that a node may connect to on a client's behalf. */
+@NullMarked
+package dev.muster.outbound;
+
+import org.jspecify.annotations.NullMarked;
