@@ -11,6 +11,7 @@ import dev.muster.config.item.Content;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,9 +53,16 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
   /** An application with items of its own. */
   public record Application(String name, List<String> profiles, List<String> items) {
     /** Returns a client without a profile, and one for each profile. */
-    Stream<ClientSpec> clients(String namespace) {
+    public Stream<ClientSpec> clients(String namespace) {
       return Stream.concat(Stream.of(List.<String>of()), profiles.stream().map(List::of))
           .map(requested -> ClientSpec.of(namespace, name, requested));
+    }
+
+    Application union(Application other) {
+      return new Application(
+          name,
+          Applications.union(profiles, other.profiles),
+          Applications.union(items, other.items));
     }
   }
 
@@ -144,7 +152,7 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
     return new Applications(all, List.copyOf(shared), truncated);
   }
 
-  private static List<String> union(Set<String> own, Set<String> shared) {
+  private static List<String> union(Collection<String> own, Collection<String> shared) {
     return Stream.concat(own.stream(), shared.stream())
         .distinct()
         .limit(EffectiveLimits.KEYS_CONFIGURATIONS_MAX)

@@ -13,6 +13,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.State;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +114,11 @@ public class EffectiveConfigs {
         mayReveal,
         parsed.inlineReader(),
         decryptingReader(state, namespace, parsed, parsed::get));
+  }
+
+  /** Returns a single-use comparison of a namespace before and after edits. Run it on a worker. */
+  public ChangePreview changePreview(State state, String namespace, List<Preview.Edit> edits) {
+    return new ChangePreview(state, namespace, edits, parsed::get);
   }
 
   /** Returns a single-use search over all items of a namespace. Run it on a worker. */

@@ -35,8 +35,17 @@ public final class Preview {
 
   private Preview() {}
 
-  /** A change to an item. Null content deletes the item. */
-  public record Edit(String item, @Nullable Content content) {}
+  /**
+   * A change to an item.
+   *
+   * @param content null deletes the item
+   * @param metadata the item's complete new metadata; null keeps the current one
+   */
+  public record Edit(String item, @Nullable Content content, @Nullable ItemMetadata metadata) {
+    public Edit(String item, @Nullable Content content) {
+      this(item, content, null);
+    }
+  }
 
   /** The state after the changes, or else their rejection or a missing item to delete. */
   public record PreviewResult(
@@ -52,6 +61,9 @@ public final class Preview {
       Content content = edit.content();
       if (content != null) {
         PSortedMap<String, String> attributes = item == null ? TreePMap.empty() : item.attributes();
+        if (edit.metadata() != null) {
+          attributes = edit.metadata().addTo(TreePMap.empty());
+        }
         changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
         changes.add(
             new Change.Put(

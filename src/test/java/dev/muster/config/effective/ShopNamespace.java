@@ -10,6 +10,9 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.format.Format;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -23,6 +26,7 @@ import dev.muster.store.replicated.LocalStore;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.pcollections.TreePMap;
 
@@ -38,7 +42,7 @@ public final class ShopNamespace implements AutoCloseable {
   }
 
   /** Turns appNamedLayers on, as it is in a new namespace. */
-  ShopNamespace enableAppNamedLayers() {
+  public ShopNamespace enableAppNamedLayers() {
     submit(
         new Change.Ensure(NamespaceNodes.ALL, NodeLifetime.persistent()),
         new Change.Put(
@@ -73,6 +77,27 @@ public final class ShopNamespace implements AutoCloseable {
     submit(
         new Change.Ensure(path.parent(), NodeLifetime.persistent()),
         new Change.Put(path, Bytes.utf8(content), Change.attributes(attributes)));
+    return this;
+  }
+
+  /** Registers an instance with metadata. */
+  public ShopNamespace register(String service, String id, Map<String, String> metadata) {
+    Path path = new InstanceKey(NAMESPACE, service, id).path();
+    Instance instance =
+        new Instance(
+            "10.0.0.1",
+            80,
+            List.of(),
+            1,
+            null,
+            null,
+            null,
+            new TreeSet<>(),
+            new TreeMap<>(metadata));
+    submit(
+        new Change.Ensure(path.parent(), NodeLifetime.persistent()),
+        new Change.Put(
+            path, StoredInstance.encode(instance, null, List.of(), null), TreePMap.empty()));
     return this;
   }
 

@@ -103,5 +103,20 @@ public final class EffectiveLimits {
   /** The total length of the values, keys and item names that one key search returns. */
   public static final long KEYS_RESULT_CHARS_MAX = 4L << 20;
 
+  /** Combinations of application, profile and labels that are compared for one plan. */
+  public static final int IMPACT_CONFIGURATIONS_MAX = 10_000;
+
+  /** Entries in a plan's list of affected applications. */
+  public static final int IMPACT_ENTRIES_MAX = 200;
+
+  /** Keys that one entry lists. */
+  public static final int IMPACT_KEYS_MAX = 100;
+
+  /** Instances that one entry lists. */
+  public static final int IMPACT_INSTANCES_MAX = 20;
+
+  /** The total length of the keys and values in all entries. */
+  public static final long IMPACT_CHARS_MAX = 1L << 20;
+
   private EffectiveLimits() {}
 }

@@ -82,6 +82,11 @@ public record Activation(
                 && profiles.values().stream().anyMatch(test -> test.test(active))));
   }
 
+  /** Returns the labels that a client needs for the document to apply. */
+  public Map<String, String> labels() {
+    return platform == null ? Map.of() : Map.of(PLATFORM_LABEL, platform);
+  }
+
   /** Describes the condition; empty if there is none. */
   public String describe() {
     List<String> parts = new ArrayList<>();

@@ -1,0 +1,224 @@
+package dev.muster.config.effective;
+
+import dev.muster.config.effective.Applications.Application;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.ConfigSize;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.effective.merge.EffectiveDiff;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.effective.parse.Section;
+import dev.muster.config.effective.search.LayerSearch;
+import dev.muster.config.effective.search.Variant;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares clients' effective configurations before and after unpublished edits. An item that is a
+ * secret on either side counts as empty on both, so no result depends on a secret's content.
+ */
+public final class ChangePreview {
+  private static final ParsedItem EMPTY =
+      new ParsedItem(List.of(Section.EMPTY), null, ConfigSize.NONE);
+
+  private static final Layers NO_LAYERS =
+      new Layers(List.of(), List.of(), List.of(), 0, ConfigSize.NONE);
+
+  /** A key's resolved values. {@code before} is null if it is added, {@code after} if removed. */
+  public record ValueChange(String key, @Nullable String before, @Nullable String after) {}
+
+  /**
+   * What changes for a client.
+   *
+   * @param secrets the edited secrets among its layers
+   * @param problem why its configuration cannot be computed after the edits
+   */
+  public record Effect(List<ValueChange> keys, List<String> secrets, @Nullable String problem) {
+    public static final Effect NONE = new Effect(List.of(), List.of(), null);
+  }
+
+  /**
+   * The comparison for one client.
+   *
+   * @param items the items that were read, whose content the effect may disclose
+   * @param conditions the labels that select a variant or document of these items
+   */
+  public record Comparison(
+      Effect effect, Set<String> items, Set<SortedMap<String, String>> conditions) {}
+
+  private final String namespace;
+  private final ParsedItemCache.Reader reader;
+  private final State before;
+  private final State after;
+  private final Set<String> edited = new HashSet<>();
+  private final SortedSet<String> editedSecrets = new TreeSet<>();
+  private ConfigSize processed = ConfigSize.NONE;
+  private int comparisons;
+  private boolean truncated;
+
+  ChangePreview(
+      State state, String namespace, List<Preview.Edit> edits, ParsedItemCache.Reader reader) {
+    this.namespace = namespace;
+    this.reader = reader;
+    before = state;
+    State changed = state;
+    // One at a time, because the edits together may exceed the size of a transaction.
+    for (Preview.Edit edit : edits) {
+      edited.add(edit.item());
+      Preview.PreviewResult result = Preview.of(changed, namespace, List.of(withoutSecret(edit)));
+      truncated |= result.rejection() != null;
+      changed = result.state();
+    }
+    after = changed;
+  }
+
+  private Preview.Edit withoutSecret(Preview.Edit edit) {
+    Node current = Configs.find(before, namespace, edit.item());
+    Content content = edit.content();
+    ItemMetadata metadata = edit.metadata();
+    if ((current != null && Content.of(current).isEncrypted())
+        || (content != null && content.isEncrypted())
+        || (metadata != null && metadata.isSecret())) {
+      editedSecrets.add(edit.item());
+      return new Preview.Edit(
+          edit.item(), content == null ? null : content.withData(Bytes.EMPTY, false), metadata);
+    }
+    return edit;
+  }
+
+  /**
+   * Returns the applications on either side with their profiles, those with edited items first.
+   * {@value LayerName#DEFAULTS} stands for any application that has no items of its own.
+   *
+   * @param running further names to include, such as those of registered services
+   */
+  public List<Application> applications(Collection<String> running) {
+    SortedMap<String, Application> all = new TreeMap<>();
+    for (State state : List.of(before, after)) {
+      Applications found = Applications.find(state, namespace, "", reader);
+      truncated |= found.truncated();
+      Stream.concat(
+              found.all().stream(),
+              Stream.concat(running.stream(), Stream.of(LayerName.DEFAULTS))
+                  .map(name -> new Application(name, found.sharedProfiles(), List.of())))
+          .forEach(app -> all.merge(app.name(), app, Application::union));
+    }
+    return all.values().stream()
+        .sorted(Comparator.comparing(app -> Collections.disjoint(edited, app.items())))
+        .toList();
+  }
+
+  /** Returns whether a limit has left out an edit, an application or a comparison. */
+  public boolean isTruncated() {
+    return truncated;
+  }
+
+  /** Compares a client's configuration. Returns null once the limits on work are reached. */
+  public @Nullable Comparison compare(ClientSpec client) {
+    if (++comparisons > EffectiveLimits.IMPACT_CONFIGURATIONS_MAX
+        || processed.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX
+        || processed.chars() > EffectiveLimits.KEYS_MERGED_CHARS_MAX) {
+      truncated = true;
+      return null;
+    }
+    Set<String> items = new HashSet<>();
+    Set<SortedMap<String, String>> conditions = new LinkedHashSet<>();
+    Side old = new Side(before, client, items, conditions);
+    Side changed = new Side(after, client, items, conditions);
+    boolean isUntouched = Collections.disjoint(edited, items);
+    return new Comparison(
+        isUntouched ? Effect.NONE : effect(old, changed, items), items, conditions);
+  }
+
+  /** A configuration that failed before counts as empty, so a fix lists all of its keys. */
+  private Effect effect(Side old, Side changed, Set<String> items) {
+    List<String> secrets = editedSecrets.stream().filter(items::contains).toList();
+    List<EffectiveDiff.KeyChange> changes = EffectiveDiff.between(old.merge(), changed.merge());
+    if (changed.problem != null) {
+      return new Effect(List.of(), secrets, changed.problem);
+    }
+    List<ValueChange> keys =
+        changes.stream()
+            .map(
+                change ->
+                    new ValueChange(change.key(), value(change.before()), value(change.after())))
+            .filter(change -> change.before == null || !change.before.equals(change.after))
+            .toList();
+    return new Effect(keys, secrets, null);
+  }
+
+  private static @Nullable String value(EffectiveConfig.@Nullable Setting setting) {
+    return setting == null ? null : setting.property().value();
+  }
+
+  /** A client's layers in one state. Adds the items and conditions that it finds to the sets. */
+  private final class Side {
+    private Layers layers = NO_LAYERS;
+    private @Nullable String problem;
+
+    Side(
+        State state,
+        ClientSpec client,
+        Set<String> items,
+        Set<SortedMap<String, String>> conditions) {
+      ParsedItemCache.Reader recording =
+          (item, node) -> {
+            items.add(item);
+            if (editedSecrets.contains(item) || Content.of(node).isEncrypted()) {
+              return EMPTY;
+            }
+            ParsedItem parsed = reader.read(item, node);
+            processed = processed.plus(parsed.size());
+            for (Section section : parsed.sections()) {
+              conditions.add(new TreeMap<>(section.activation().labels()));
+            }
+            return parsed;
+          };
+      try {
+        layers = LayerSearch.find(state, client, secret -> true, recording);
+      } catch (EffectiveException e) {
+        problem = e.detail();
+      }
+      for (Layers.Ignored ignored : layers.ignored()) {
+        Node node = Configs.find(state, namespace, ignored.item());
+        if (node != null) {
+          conditions.add(Variant.of(ignored.item(), node).conditions());
+        }
+      }
+    }
+
+    EffectiveConfig merge() {
+      try {
+        EffectiveConfig merged = EffectiveConfig.of(layers, true);
+        processed = processed.plus(ConfigSize.of(0, merged.values().values()));
+        return merged;
+      } catch (EffectiveException e) {
+        problem = e.detail();
+        // Resolving may have run up to its limit before it failed.
+        processed = processed.plus(new ConfigSize(0, 0, EffectiveLimits.RESOLVED_CHARS_MAX, 0));
+        return EffectiveConfig.of(NO_LAYERS, false);
+      }
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package dev.muster.service.config.impact;
+
+import dev.muster.config.effective.ChangePreview.ValueChange;
+import dev.muster.discovery.instance.Health;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The applications whose effective configuration a plan changes.
+ *
+ * @param truncated whether a limit or a missing permission left an application out
+ */
+public record Impact(List<ApplicationChange> applications, boolean truncated) {
+  public static final Impact NONE = new Impact(List.of(), false);
+
+  /**
+   * The change that an application sees with any of some profiles.
+   *
+   * @param labels the client labels that lead to this change; empty for all other clients
+   * @param keys the first of {@code keyCount} keys
+   * @param instances the first of {@code instanceCount} instances of the service with this name
+   */
+  public record ApplicationChange(
+      String name,
+      List<String> profiles,
+      Map<String, String> labels,
+      int keyCount,
+      List<ValueChange> keys,
+      List<String> secrets,
+      @Nullable String problem,
+      int instanceCount,
+      List<AffectedInstance> instances) {}
+
+  public record AffectedInstance(String id, String address, int port, Health health) {}
+}

@@ -1,0 +1,23 @@
+# The applications that a plan affects. ApiDescriptions explains the format.
+
+ApplicationChange:
+  name: The application's name; `application` stands for any application without items of its own
+  profiles: The profiles with which the application sees this change; `default` is a client without one
+  labels: The client labels that lead to this change; empty for clients that no variant treats differently
+  keyCount: The number of keys whose effective value changes
+  keys: The changed keys; fewer than `keyCount` if a limit is reached
+  secrets: The changed secret items that the application reads. Their keys and values are never listed
+  problem: Why the application's configuration would fail to load; absent if it loads
+  instanceCount: The number of registered instances of the service with this name that the labels select
+  instances: The first of these instances
+
+ValueChange:
+  key: The property's key
+  before: The resolved value before the change; absent if the key is added
+  after: The resolved value after the change; absent if the key is removed
+
+AffectedInstance:
+  id: The instance's id
+  address: The instance's address
+  port: The instance's main port
+  health: The instance's health
