@@ -38,6 +38,8 @@ test("a token signs in, shows only permitted pages and stops working when delete
   const menu = page.getByRole("navigation", { name: "Main" });
   await expect.poll(() => menu.getByRole("link", { name: "Members" }).count()).toBe(0);
   expect(await menu.getByRole("link").allTextContents()).toEqual([
+    "Inbox",
+    "Search",
     "Namespaces",
     "Applications",
     "Configs",

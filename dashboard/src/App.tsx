@@ -6,7 +6,9 @@ import { routes as cluster } from "./cluster/routes";
 import { routes as configs } from "./configs/routes";
 import { routes as coordination } from "./coordination/routes";
 import { routes as events } from "./events/routes";
+import { routes as inbox } from "./inbox/routes";
 import { routes as overview } from "./overview/routes";
+import { routes as search } from "./search/routes";
 import { routes as services } from "./services/routes";
 import { routes as sessions } from "./sessions/routes";
 import { routes as tree } from "./tree/routes";
@@ -28,6 +30,8 @@ export const router = createHashRouter([
         errorElement: <ErrorPage />,
         children: [
           ...overview,
+          ...inbox,
+          ...search,
           ...applications,
           ...configs,
           ...services,

@@ -530,6 +530,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/inbox": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the open change requests that the caller made or can review or publish
+         * @description Covers all namespaces. The caller must be able to read each item of a request.
+         */
+        get: operations["getInbox"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces": {
         parameters: {
             query?: never;
@@ -1790,6 +1810,26 @@ export interface paths {
          * @description Each page scans at most 10,000 entries. Follow `next` even if a page is empty.
          */
         get: operations["listAllRollouts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Search item names, keys, values and instance addresses in all namespaces
+         * @description Covers the items and services that the caller may read, except the content of secrets. A page that reaches a scan limit is short or empty, and has a `next` cursor.
+         */
+        get: operations["search"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3113,6 +3153,14 @@ export interface components {
              */
             members: number;
         };
+        Excerpt: {
+            /** @description The text after the match. Ends with `…` if it was shortened */
+            after: string;
+            /** @description The text before the match, without indentation. Starts with `…` if it was shortened */
+            before: string;
+            /** @description The matching text */
+            match: string;
+        };
         FlatConfiguration: {
             [key: string]: string;
         };
@@ -3409,6 +3457,50 @@ export interface components {
             /** @description True for a secret that the caller may not reveal; otherwise absent */
             withheld?: boolean;
         };
+        Inbox: {
+            /** @description The requests that the caller created or edited */
+            own: components["schemas"]["InboxEntry"][];
+            /** @description The approved, unscheduled requests of others that the caller may publish */
+            toPublish: components["schemas"]["InboxEntry"][];
+            /** @description The requests that lack approvals, and that the caller may approve and has not approved */
+            toReview: components["schemas"]["InboxEntry"][];
+            /** @description Whether a list was cut off at 500 requests */
+            truncated: boolean;
+        };
+        InboxEntry: {
+            /**
+             * Format: int32
+             * @description The number of approvals of the current version
+             */
+            approvals: number;
+            /**
+             * Format: int32
+             * @description The number of approvals that the namespace requires
+             */
+            approvalsRequired: number;
+            /** @description The author of the request */
+            author: string;
+            /** @description The name of the first item that the request changes */
+            firstItem: string;
+            /**
+             * Format: int32
+             * @description The number of items that the request changes
+             */
+            itemCount: number;
+            /** @description The reason for the request */
+            message: string;
+            /** @description When the request last changed */
+            modified: string;
+            /** @description The namespace's name */
+            namespace: string;
+            /**
+             * Format: int64
+             * @description The request's number in its namespace
+             */
+            number: number;
+            /** @description `open` or `scheduled` */
+            state: string;
+        };
         InstanceBody: {
             /** @description The IP address or host name at which consumers reach the instance */
             address: string;
@@ -3533,6 +3625,16 @@ export interface components {
             zone?: string;
         };
         InstanceList: components["schemas"]["InstancePage"] | components["schemas"]["CompactInstances"];
+        InstanceMatch: {
+            /** @description The match in the instance's address and port */
+            address: components["schemas"]["Excerpt"];
+            /** @description The instance's ID */
+            id: string;
+            /** @description The namespace's name */
+            namespace: string;
+            /** @description The service's name */
+            service: string;
+        };
         InstancePage: {
             /** @description The matching instances on this page, sorted by id, or nearest first with `zone` or `region` */
             instances: components["schemas"]["ServiceInstance"][];
@@ -3632,6 +3734,21 @@ export interface components {
              * @description The token of this delivery, which acknowledges or requeues the item and increases with each delivery
              */
             token: number;
+        };
+        ItemMatch: {
+            /** @description The item's name */
+            item: string;
+            /** @description The first 10 matching lines. Always empty for a secret */
+            lines: components["schemas"]["LineMatch"][];
+            /**
+             * Format: int32
+             * @description The number of further matching lines
+             */
+            moreLines: number;
+            /** @description The match in the item's name; absent if there is none */
+            name?: components["schemas"]["Excerpt"];
+            /** @description The namespace's name */
+            namespace: string;
         };
         ItemPage: {
             /** @description The items on this page; a filtered page before the last may be empty */
@@ -3771,6 +3888,17 @@ export interface components {
             session: string;
             /** @description The seconds within which the next heartbeat must arrive */
             ttlSeconds: number;
+        };
+        LineMatch: {
+            /** @description The match in the line's nested key, such as `db.url`; absent if the line itself matches */
+            key?: components["schemas"]["Excerpt"];
+            /**
+             * Format: int32
+             * @description The line number, starting at 1
+             */
+            line: number;
+            /** @description The line. Its `match` is empty if only the `key` matches */
+            text: components["schemas"]["Excerpt"];
         };
         Listener: {
             /** @description The client's network address */
@@ -5265,6 +5393,14 @@ export interface components {
             scope: string;
             /** @description The item or folder that the schema validates */
             target: string;
+        };
+        SearchPage: {
+            /** @description The instances whose address matches */
+            instances: components["schemas"]["InstanceMatch"][];
+            /** @description The items whose name or content matches */
+            items: components["schemas"]["ItemMatch"][];
+            /** @description The `cursor` for the next page; absent on the last page */
+            next?: string;
         };
         Semaphore: {
             /**
@@ -7734,6 +7870,43 @@ export interface operations {
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
             507: components["responses"]["Status507"];
+        };
+    };
+    getInbox: {
+        parameters: {
+            query?: {
+                /** @description The caller's name, on a node without authentication */
+                author?: string;
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Inbox"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listNamespaces: {
@@ -13529,6 +13702,49 @@ export interface operations {
                 };
             };
             304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    search: {
+        parameters: {
+            query: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The `next` value of the previous page */
+                cursor?: string;
+                /** @description The maximum number of results */
+                limit?: number;
+                /** @description Searches only this namespace */
+                namespace?: string;
+                /** @description The literal text to find, ignoring case */
+                q: string;
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SearchPage"];
+                };
+            };
             400: components["responses"]["Status400"];
             401: components["responses"]["Status401"];
             403: components["responses"]["Status403"];

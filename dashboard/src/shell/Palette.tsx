@@ -82,6 +82,10 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
     ...namespaceResults,
     ...(needle.length > 1 ? (nameResults.data ?? []) : []),
   ].slice(0, RESULTS_MAX);
+  if (needle.length > 1 && !nameResults.isFetching) {
+    const path = `/search?q=${encodeURIComponent(search.trim())}`;
+    found.push({ name: "Search all namespaces", kind: "keys, values and addresses", path });
+  }
   const activeIndex = Math.min(selected, found.length - 1);
 
   const go = (target: Target | undefined) => {

@@ -27,6 +27,7 @@ import { Notices } from "../ui/notices";
 import { NAMESPACE, useStored } from "../ui/stored";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { keepFocus } from "./focus";
+import { InboxCount } from "./InboxCount";
 import { LiveBadge } from "./LiveBadge";
 import { NamespacePicker } from "./NamespacePicker";
 import { NoNamespace } from "./NoNamespace";
@@ -207,6 +208,7 @@ function Menu({
             <NavItem key={navItem.path} itemId={navItem.path} isActive={active}>
               <Link to={path} aria-current={active ? "page" : undefined}>
                 {navItem.name}
+                {navItem.path === "/inbox" && <InboxCount />}
               </Link>
             </NavItem>
           );

@@ -27,6 +27,8 @@ const NAVIGATION: NavGroups = [
         keywords: "home status alerts health",
         needs: "read /cluster",
       },
+      { name: "Inbox", path: "/inbox", keywords: "reviews approve waiting my requests" },
+      { name: "Search", path: "/search", keywords: "find keys values addresses" },
       { name: "Namespaces", path: "/namespaces", keywords: "create delete first steps" },
     ],
   ],

@@ -1,8 +1,9 @@
 import { encodePath } from "../api/http";
 
-/** Returns the page URL of a configuration item. */
-export function itemAddress(namespace: string, name: string): string {
-  return `/ns/${encodeURIComponent(namespace)}/configs/${encodePath(name)}`;
+/** Returns the page URL of a configuration item, or of one of its lines. */
+export function itemAddress(namespace: string, name: string, line?: number): string {
+  const page = `/ns/${encodeURIComponent(namespace)}/configs/${encodePath(name)}`;
+  return line ? `${page}?line=${line}` : page;
 }
 
 /** Returns the URL of an item's rollout tab. */

@@ -13,7 +13,7 @@ export function SourceLink({
 }) {
   const text = line === undefined ? item : `${item}:${line}`;
   return (
-    <Link to={itemAddress(namespace, item)} title={text}>
+    <Link to={itemAddress(namespace, item, line)} title={text}>
       {text}
     </Link>
   );

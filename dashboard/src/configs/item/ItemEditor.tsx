@@ -12,6 +12,7 @@ import type { CodeHandle } from "../../ui/code/CodeEditor";
 import { formatBytes, formatCount } from "../../ui/numbers";
 import { useDebounced } from "../../ui/useDebounced";
 import { useSaveKey } from "../../ui/useSaveKey";
+import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
 import { isSame, keyOf, useDraftPreview, type Problem, type Release } from "./api";
 import type { ItemId } from "../../api/items";
@@ -58,6 +59,7 @@ export function ItemEditor({
   const [publishing, setPublishing] = useState<number>();
   /** The concurrently published content that the merge dialog shows. */
   const [merging, setMerging] = useState<Content>();
+  const [line] = useUrlState("line");
   const editor = useRef<CodeHandle>(null);
   useEffect(() => {
     // Preloads the dialog, in case the server is unreachable when it is needed.
@@ -149,6 +151,7 @@ export function ItemEditor({
           language={language}
           value={draft?.text ?? published.text}
           marks={problems}
+          line={Number.parseInt(line) || undefined}
           {...(canPublish && { onChange: (text: string) => write(text, contentType) })}
         />
       </div>

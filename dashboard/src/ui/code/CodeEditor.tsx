@@ -1,6 +1,6 @@
 import { lintGutter, setDiagnostics, type Diagnostic } from "@codemirror/lint";
 import { Annotation, EditorState, type ChangeSpec, type Text } from "@codemirror/state";
-import { EditorView } from "@codemirror/view";
+import { EditorView, highlightActiveLine } from "@codemirror/view";
 import { useEffect, useEffectEvent, useImperativeHandle, useRef, type Ref } from "react";
 import "./code.css";
 import type { Language } from "./language";
@@ -48,6 +48,7 @@ export default function CodeEditor({
   language,
   label,
   marks,
+  line,
   onChange,
   ref,
 }: {
@@ -55,12 +56,15 @@ export default function CodeEditor({
   language: Language;
   label: string;
   marks?: readonly Mark[];
+  /** The line to scroll to and highlight. */
+  line?: number | undefined;
   onChange?: (value: string) => void;
   ref?: Ref<CodeHandle>;
 }) {
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   const editable = onChange !== undefined;
+  const hasLine = line !== undefined;
   const hasMixedBreaks = value.includes("\r");
   const initialValue = useEffectEvent(() => value);
   const changed = useEffectEvent((text: string) => onChange?.(text));
@@ -75,6 +79,7 @@ export default function CodeEditor({
         doc: initialValue(),
         extensions: [
           editable ? [lintGutter(), EDITABLE] : READ_ONLY,
+          hasLine && !editable ? highlightActiveLine() : [],
           baseExtensions(language, label),
           hasMixedBreaks ? MIXED_BREAKS : [],
           EditorView.updateListener.of((update) => {
@@ -91,7 +96,16 @@ export default function CodeEditor({
       view.current = null;
       created.destroy();
     };
-  }, [language, label, editable, hasMixedBreaks]);
+  }, [language, label, editable, hasMixedBreaks, hasLine]);
+
+  useEffect(() => {
+    if (view.current === null || line === undefined) return;
+    const anchor = positionOf(view.current.state.doc, { line });
+    view.current.dispatch({
+      selection: { anchor },
+      effects: EditorView.scrollIntoView(anchor, { y: "center" }),
+    });
+  }, [line, language, label, editable, hasMixedBreaks]);
 
   useEffect(() => {
     const doc = view.current?.state.doc.toString();
@@ -106,7 +120,7 @@ export default function CodeEditor({
       .filter((mark) => mark.line !== undefined)
       .map((mark) => diagnosticOf(state.doc, mark));
     view.current.dispatch(setDiagnostics(state, diagnostics));
-  }, [marks, language, label, editable, hasMixedBreaks]);
+  }, [marks, language, label, editable, hasMixedBreaks, hasLine]);
 
   useImperativeHandle(ref, () => ({
     reveal(mark) {

@@ -60,6 +60,7 @@ class EndpointPolicyTest {
       putProperty key=a
       deleteProperty key=a
       findKeys key=a
+      search q=a
       canI verb=read&on=/
       registerInstance {"address":"10.0.0.1","port":1}
       advanceChangeRequest action=publish

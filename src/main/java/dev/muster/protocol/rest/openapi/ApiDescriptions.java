@@ -36,7 +36,15 @@ public class ApiDescriptions implements OASFilter {
   static final String REQUEST = "request";
 
   private static final List<String> DESCRIPTION_FILES =
-      List.of("shared", "access", "cluster", "config", "coordination", "delivery", "discovery");
+      List.of(
+          "shared",
+          "access",
+          "cluster",
+          "config",
+          "coordination",
+          "delivery",
+          "discovery",
+          "search");
 
   @Override
   public void filterOpenAPI(OpenAPI document) {

@@ -199,7 +199,8 @@ public class ChangeRequestService {
     return ChangeRequests.auditSubject(ref.namespace, ref.number);
   }
 
-  private static String actorName(Call call) {
+  /** Returns the name under which the caller edits and approves requests. */
+  public static String actorName(Call call) {
     Identity identity = call.caller().identity();
     return identity == Identity.ANYONE
         ? UNVERIFIED_NAME_PREFIX + call.declaredAuthor()
