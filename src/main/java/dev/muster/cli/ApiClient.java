@@ -28,14 +28,12 @@ final class ApiClient {
   static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<URI> servers;
-  private final @Nullable String token;
+  private final Supplier<@Nullable String> token;
   private final HttpClient http;
   private volatile int current;
 
-  ApiClient(List<URI> servers, @Nullable String token, @Nullable Path caFile) {
-    if (token != null && !token.matches("[!-~]+")) {
-      throw new CliException("The token must be one word of printable ASCII.");
-    }
+  /** Creates a client. It asks for the token before each request, because a file may rotate. */
+  ApiClient(List<URI> servers, Supplier<@Nullable String> token, @Nullable Path caFile) {
     this.servers = servers;
     this.token = token;
     this.http = client(caFile);
@@ -63,21 +61,40 @@ final class ApiClient {
     }
   }
 
+  static String etag(HttpResponse<?> response) {
+    return response.headers().firstValue("ETag").orElseThrow();
+  }
+
+  /** Sends a conditional read, and discards the content. */
+  boolean isModified(ApiRequest request, String etag) throws IOException {
+    var response = send(request.header("If-None-Match", etag));
+    response.body().close();
+    return response.statusCode() != 304;
+  }
+
   /** Collects an array field from every page of a list. */
   ArrayNode list(String field, Supplier<ApiRequest> request) {
+    return list(field, "cursor", request);
+  }
+
+  ArrayNode list(String field, String cursorParameter, Supplier<ApiRequest> request) {
     ArrayNode all = JSON.createArrayNode();
     String cursor = null;
     do {
-      JsonNode page = json(request.get().param("limit", 1000).param("cursor", cursor));
+      JsonNode page = json(request.get().param("limit", 1000).param(cursorParameter, cursor));
       page.path(field).forEach(all::add);
-      cursor = page.path("next").textValue();
+      cursor = page.hasNonNull("next") ? page.path("next").asText() : null;
     } while (cursor != null);
     return all;
   }
 
   /** Returns a successful response, whose body the caller closes, or throws the server's error. */
   HttpResponse<InputStream> send(ApiRequest request) {
-    request.header("Authorization", token == null ? null : "Bearer " + token);
+    String bearer = token.get();
+    if (bearer != null && !bearer.matches("[!-~]+")) {
+      throw new CliException("The token must be one word of printable ASCII.", 401);
+    }
+    request.header("Authorization", bearer == null ? null : "Bearer " + bearer);
     for (int attempt = 1; ; attempt++) {
       int index = current;
       URI server = servers.get(index);
@@ -114,9 +131,7 @@ final class ApiClient {
     }
     response.body().close();
     return new CliException(
-        JSON.createObjectNode()
-            .put("status", response.statusCode())
-            .put("detail", response.uri() + " returned HTTP " + response.statusCode() + "."));
+        response.uri() + " returned HTTP " + response.statusCode() + ".", response.statusCode());
   }
 
   private static SSLContext sslContextTrusting(Path caFile) {

@@ -50,6 +50,14 @@ final class ApiRequest {
     return this;
   }
 
+  ApiRequest ifRevision(long revision) {
+    return header("If-Match", "\"" + revision + "\"");
+  }
+
+  ApiRequest linearizable() {
+    return param("consistency", "linearizable");
+  }
+
   ApiRequest body(BodyPublisher content) {
     body = content;
     return this;

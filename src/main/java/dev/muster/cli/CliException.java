@@ -12,6 +12,10 @@ final class CliException extends RuntimeException {
     this(ApiClient.JSON.createObjectNode().put("detail", detail));
   }
 
+  CliException(String detail, int status) {
+    this(ApiClient.JSON.createObjectNode().put("status", status).put("detail", detail));
+  }
+
   /** Wraps the problem details that a server returned. */
   CliException(JsonNode problem) {
     super(problem.path("detail").asText());

@@ -134,7 +134,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
           remaining--;
         }
         response.body().close();
-        etag = response.headers().firstValue("ETag").orElseThrow();
+        etag = ApiClient.etag(response);
       } catch (CliException failure) {
         if (failure.hasCode("unknown-item")) {
           terminal.result(
@@ -152,10 +152,10 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   private ApiRequest request(String method, String collection, String item) {
-    return connection.request(method, collection).appendPath(item.split("/", -1));
+    return connection.itemRequest(method, collection, item);
   }
 
-  private static BodyPublisher read(String file) throws IOException {
+  static BodyPublisher read(String file) throws IOException {
     try (InputStream content = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
       byte[] bytes = content.readNBytes(Limits.NODE_DATA_BYTES_MAX + 1);
       if (bytes.length > Limits.NODE_DATA_BYTES_MAX) {
@@ -188,7 +188,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       }
       return;
     }
-    String etag = response.headers().firstValue("ETag").orElseThrow();
+    String etag = ApiClient.etag(response);
     ObjectNode json =
         ApiClient.JSON
             .createObjectNode()

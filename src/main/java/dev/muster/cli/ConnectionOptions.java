@@ -49,7 +49,16 @@ final class ConnectionOptions {
   }
 
   ApiClient open() throws IOException {
-    return new ApiClient(servers(), token().orElse(null), caFile());
+    token(); // Fails now if the file is unreadable.
+    return new ApiClient(servers(), this::currentToken, caFile());
+  }
+
+  private @Nullable String currentToken() {
+    try {
+      return token().orElse(null);
+    } catch (IOException e) {
+      throw Cli.describe(e);
+    }
   }
 
   List<URI> servers() {
@@ -74,6 +83,11 @@ final class ConnectionOptions {
   /** Starts a request for something in the selected namespace. */
   ApiRequest request(String method, String... segments) {
     return new ApiRequest(method, "namespaces", namespace()).appendPath(segments);
+  }
+
+  /** Starts a request for an item, whose name may have folders. */
+  ApiRequest itemRequest(String method, String collection, String item) {
+    return request(method, collection).appendPath(item.split("/", -1));
   }
 
   Optional<String> setting(@Nullable String option, String variable) {

@@ -122,10 +122,7 @@ final class Terminal {
             .map(field -> field.replaceAll("[A-Z]", "-$0").toUpperCase(Locale.ROOT))
             .toList());
     for (JsonNode row : rows) {
-      lines.add(
-          Stream.of(fields)
-              .map(field -> row.path(field).asText("-").replaceAll("\\s", " "))
-              .toList());
+      lines.add(Stream.of(fields).map(field -> cell(row.path(field))).toList());
     }
     String format =
         IntStream.range(0, fields.length)
@@ -137,6 +134,20 @@ final class Terminal {
     return lines.stream()
         .map(line -> format.formatted(line.toArray()).stripTrailing())
         .collect(Collectors.joining("\n"));
+  }
+
+  /** Formats the fields that have a value, one on each line. */
+  static String details(JsonNode object, String... fields) {
+    return Stream.of(fields)
+        .filter(field -> object.hasNonNull(field) && !cell(object.path(field)).isEmpty())
+        .map(field -> field + ": " + cell(object.path(field)))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static String cell(JsonNode value) {
+    return value.isArray()
+        ? value.valueStream().map(Terminal::cell).collect(Collectors.joining(","))
+        : value.asText("-").replaceAll("\\s", " ");
   }
 
   /** Keeps stored text from sending escape sequences to the terminal. */

@@ -9,10 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
-import io.restassured.RestAssured;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -20,77 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @QuarkusTest
-class CliTest {
-  private static final AtomicInteger NAMESPACES = new AtomicInteger();
-
-  private String namespace;
-  private Path directory;
-
-  private record Run(int exit, String out, String err) {
-    JsonNode json() throws IOException {
-      return ApiClient.JSON.readTree(out);
-    }
-  }
-
-  @BeforeEach
-  void createNamespace(@TempDir Path temporary) {
-    directory = temporary;
-    namespace = "cli-" + NAMESPACES.incrementAndGet();
-    ok("namespace", "create", namespace);
-  }
-
-  private static String url() {
-    return "http://127.0.0.1:" + RestAssured.port;
-  }
-
-  private String api(String path) {
-    return "/api/v1/namespaces/" + namespace + path;
-  }
-
-  private Run run(ByteArrayOutputStream out, String... arguments) {
-    var err = new ByteArrayOutputStream();
-    int exit =
-        new Cli(
-                Map.of("MUSTER_URL", url(), "MUSTER_NAMESPACE", namespace),
-                new PrintStream(out, true, UTF_8),
-                new PrintStream(err, true, UTF_8),
-                true,
-                null)
-            .execute(arguments);
-    return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
-  }
-
-  private Run exits(int code, String... arguments) {
-    Run run = run(new ByteArrayOutputStream(), arguments);
-    assertEquals(code, run.exit, run::toString);
-    return run;
-  }
-
-  private Run ok(String... arguments) {
-    return exits(0, arguments);
-  }
-
-  private CompletableFuture<Run> background(ByteArrayOutputStream out, String... arguments) {
-    return CompletableFuture.supplyAsync(
-        () -> run(out, arguments), task -> new Thread(task).start());
-  }
-
-  private String file(String name, String content) throws IOException {
-    Files.createDirectories(directory.resolve(name).getParent());
-    return Files.writeString(directory.resolve(name), content).toString();
-  }
-
-  private static void assertContains(String expected, String actual) {
-    assertTrue(actual.contains(expected), actual);
-  }
-
+class CliTest extends CliFixture {
   @Test
   void publishesComparesAndRollsBack() throws IOException {
     String item = "web/ä b+c?#;.yaml";
@@ -99,25 +30,25 @@ class CliTest {
     ok("config", "put", item, file("2", "pool: 2\n"), "-m", "more & faster");
     assertContains(
         "revision-conflict",
-        exits(1, "config", "put", item, first, "--if-revision", "0", "--json").err);
-    assertContains("-pool: 2\n+pool: 1", exits(3, "config", "diff", item, first).out);
-    assertContains("-pool: 1\n+pool: 2", exits(3, "config", "diff", item).out);
-    assertContains("more & faster", ok("config", "history", item).out);
+        exits(1, "config", "put", item, first, "--if-revision", "0", "--json").err());
+    assertContains("-pool: 2\n+pool: 1", exits(3, "config", "diff", item, first).out());
+    assertContains("-pool: 1\n+pool: 2", exits(3, "config", "diff", item).out());
+    assertContains("more & faster", ok("config", "history", item).out());
     ok("config", "rollback", item, "1");
-    assertEquals("", ok("config", "diff", item, first).out);
-    assertEquals("pool: 1\n", ok("config", "get", item).out);
+    assertEquals("", ok("config", "diff", item, first).out());
+    assertEquals("pool: 1\n", ok("config", "get", item).out());
     assertEquals(
         "pool: 2\n",
         ok("--json", "config", "get", item, "--release", "2").json().get("content").asText());
-    assertContains(item, ok("config", "list", "web/").out);
+    assertContains(item, ok("config", "list", "web/").out());
     ok("config", "delete", item);
-    assertEquals("[]\n", ok("config", "list", "--json").out);
+    assertEquals("[]\n", ok("config", "list", "--json").out());
   }
 
   @Test
   void diffsDoNotSendEscapeSequences() throws IOException {
     ok("config", "put", "a.txt", file("1", "\u001b[2J\n"));
-    assertContains("-?[2J", exits(3, "config", "diff", "a.txt", file("2", "x\n")).out);
+    assertContains("-?[2J", exits(3, "config", "diff", "a.txt", file("2", "x\n")).out());
   }
 
   @Test
@@ -128,22 +59,22 @@ class CliTest {
     ok("config", "put", "a.txt", file("1", "one"));
     Http.await("created", () -> out.toString(UTF_8).contains("one"));
     ok("config", "put", "a.txt", file("2", "two"));
-    assertContains("two", watch.join().out.lines().toList().get(2));
+    assertContains("two", watch.join().out().lines().toList().get(2));
   }
 
   @Test
   void applyValidatesPreviewsAndPrunes() throws IOException {
     String folder = directory.toString();
-    assertContains("has no files", exits(1, "apply", folder, "--prune").err);
+    assertContains("has no files", exits(1, "apply", folder, "--prune").err());
     ok("config", "put", "old.txt", file(".git/config", "x"));
     file("web/a.yaml", "a: 1\n");
     file("web/b.json", "{");
-    assertContains("web/b.json", exits(1, "apply", folder).err);
+    assertContains("web/b.json", exits(1, "apply", folder).err());
     file("web/b.json", "{}");
     Run preview = ok("apply", folder, "--dry-run", "--prune");
-    assertContains("+a: 1", preview.out);
-    assertContains("2 created, 0 replaced, 1 deleted", preview.out);
-    assertContains("[" + "#".repeat(30) + "]", preview.err);
+    assertContains("+a: 1", preview.out());
+    assertContains("2 created, 0 replaced, 1 deleted", preview.out());
+    assertContains("[" + "#".repeat(30) + "]", preview.err());
     assertEquals(
         List.of("old.txt"), ok("config", "list", "--json").json().findValuesAsText("name"));
     ok("apply", folder, "--prune");
@@ -156,8 +87,8 @@ class CliTest {
   void applyKeepsInvalidFilesOnRequest() throws IOException {
     file("b.json", "{");
     file("map.png", "x".repeat(2 << 20));
-    assertContains("--invalid=keep", exits(1, "apply", directory.toString()).err);
-    assertContains("skip map.png", ok("apply", directory.toString(), "--invalid=keep").out);
+    assertContains("--invalid=keep", exits(1, "apply", directory.toString()).err());
+    assertContains("skip map.png", ok("apply", directory.toString(), "--invalid=keep").out());
     assertEquals(List.of("b.json"), ok("config", "list", "--json").json().findValuesAsText("name"));
   }
 
@@ -169,13 +100,13 @@ class CliTest {
         .put(api("/services/cart/instances/c1"))
         .then()
         .statusCode(201);
-    assertContains("cart", ok("services").out);
+    assertContains("cart", ok("services").out());
     given()
         .header("Muster-Client", "slow-client")
         .get(api("/services/cart/instances"))
         .then()
         .statusCode(200);
-    assertContains("slow-client", exits(3, "drain", "cart", "c1", "--wait", "0").out);
+    assertContains("slow-client", exits(3, "drain", "cart", "c1", "--wait", "0").out());
     assertTrue(ok("services", "cart", "--json").json().at("/0/draining").asBoolean());
     ok("drain", "cart", "c1", "--cancel");
     assertFalse(ok("services", "cart", "--json").json().at("/0/draining").asBoolean());
@@ -201,7 +132,7 @@ class CliTest {
         .delete(api("/locks/job/claims/" + lock.findValue("session").asText() + "?force=true"))
         .then()
         .statusCode(200);
-    assertContains("Lost lock", holder.join().err);
+    assertContains("Lost lock", holder.join().err());
     assertTrue(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).isEmpty());
     exits(
         7,
@@ -219,36 +150,36 @@ class CliTest {
     try (Socket bound = new Socket()) {
       bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       String down = "http://127.0.0.1:" + bound.getLocalPort();
-      assertContains("Leader", ok("cluster", "--url", down + "," + url()).out);
-      assertContains("Cannot connect", exits(1, "cluster", "--url", down).err);
+      assertContains("Leader", ok("cluster", "--url", down + "," + url()).out());
+      assertContains("Cannot connect", exits(1, "cluster", "--url", down).err());
     }
-    assertContains("not a server URL", exits(1, "cluster", "--url", "localhost").err);
-    assertContains("No such file", exits(1, "config", "put", "a", "missing.yaml").err);
-    assertContains("ITEM", exits(2, "config", "get").err);
-    assertContains("rollback", ok("completion").out);
+    assertContains("not a server URL", exits(1, "cluster", "--url", "localhost").err());
+    assertContains("No such file", exits(1, "config", "put", "a", "missing.yaml").err());
+    assertContains("ITEM", exits(2, "config", "get").err());
+    assertContains("rollback", ok("completion").out());
   }
 
   @Test
   void helpListsOnlyTheOptionsThatApply() {
-    String server = ok("server", "--help").out;
+    String server = ok("server", "--help").out();
     assertContains("--data-dir", server);
     for (String option : List.of("--url", "--namespace", "--token-file", "--ca-file", "--json")) {
       assertFalse(server.contains(option), server);
-      assertContains(option, ok("backup", "save", "--help").out);
+      assertContains(option, ok("backup", "save", "--help").out());
     }
-    assertContains("Unknown option", exits(2, "backup", "verify", "file", "--url", url()).err);
+    assertContains("Unknown option", exits(2, "backup", "verify", "file", "--url", url()).err());
   }
 
   @Test
   void printsAValidationErrorOnce() throws IOException {
     String invalid = file("a.json", "{");
-    String problem = exits(1, "config", "put", "a.json", invalid, "--json").err;
+    String problem = exits(1, "config", "put", "a.json", invalid, "--json").err();
     String message = ApiClient.JSON.readTree(problem).at("/problems/0/message").textValue();
     for (Run run :
         List.of(
             exits(1, "config", "put", "a.json", invalid),
             exits(1, "apply", directory.toString()))) {
-      assertEquals(1, run.err.lines().filter(line -> line.contains(message)).count(), run.err);
+      assertEquals(1, run.err().lines().filter(line -> line.contains(message)).count(), run.err());
     }
   }
 

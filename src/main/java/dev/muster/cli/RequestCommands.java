@@ -1,0 +1,160 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "request",
+    description = "Review and publish change requests.",
+    footer = "%nOpen a change request with --review on apply, promote or config rollback.")
+record RequestCommands(ConnectionOptions connection, Terminal terminal) {
+  private static final String VERSION =
+      "The version that you reviewed, as printed by 'request show'.";
+
+  @Command(description = "List open change requests, newest first.")
+  void list(@Option(names = "--all", description = "Include closed requests.") boolean all)
+      throws IOException {
+    JsonNode requests =
+        connection
+            .open()
+            .list(
+                "requests",
+                "before",
+                () ->
+                    connection.request("GET", "change-requests").param("open", all ? null : true));
+    terminal.result(
+        requests,
+        Terminal.table(requests, "number", "state", "version", "author", "modified", "message"));
+  }
+
+  @Command(description = "Show a request's diffs, approvals and comments, and what blocks it.")
+  void show(@Parameters(paramLabel = "NUMBER") long number) throws IOException {
+    JsonNode view = connection.open().json(request("GET", number).linearizable());
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        Terminal.details(
+            view.path("request"),
+            "number",
+            "state",
+            "version",
+            "author",
+            "message",
+            "at",
+            "missed"));
+    view.path("request")
+        .path("approvals")
+        .forEach(each -> lines.add("Approved by " + each.path("by").asText()));
+    view.path("changes").forEach(change -> lines.add(describe(change)));
+    if (!view.path("comments").isEmpty()) {
+      lines.add(Terminal.table(view.path("comments"), "at", "by", "action", "message"));
+    }
+    if (view.hasNonNull("why")) {
+      lines.add("Blocked: " + view.path("why").asText());
+    }
+    terminal.result(view, String.join("\n", lines));
+  }
+
+  private static String describe(JsonNode change) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        (change.path("delete").asBoolean() ? "delete " : "publish ")
+            + change.path("item").asText());
+    for (JsonNode field : change.path("differs")) {
+      String name = field.asText();
+      lines.add(
+          "  " + name + " becomes " + change.path(name.equals("type") ? "contentType" : name));
+    }
+    if (change.hasNonNull("rollout")) {
+      lines.add("  canary: " + change.path("rollout"));
+    }
+    if (change.path("secret").asBoolean()) {
+      lines.add("  The content is secret.");
+    }
+    lines.add(change.path("unified").asText(""));
+    return String.join("\n", lines).stripTrailing();
+  }
+
+  @Command(description = "Approve a version of a request.")
+  void approve(
+      @Parameters(paramLabel = "NUMBER") long number,
+      @Option(names = "--version", required = true, paramLabel = "N", description = VERSION)
+          long version,
+      @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(action("approve", number, attribution).param("version", version), "Approved");
+  }
+
+  @Command(description = "Withdraw your approval.")
+  void unapprove(
+      @Parameters(paramLabel = "NUMBER") long number, @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(action("unapprove", number, attribution), "Withdrew your approval of");
+  }
+
+  @Command(description = "Close a request without publishing it. Requires a message.")
+  void reject(
+      @Parameters(paramLabel = "NUMBER") long number,
+      @Option(names = "--version", required = true, paramLabel = "N", description = VERSION)
+          long version,
+      @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(action("reject", number, attribution).param("version", version), "Rejected");
+  }
+
+  @Command(description = "Add the message as a comment.")
+  void comment(
+      @Parameters(paramLabel = "NUMBER") long number, @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(action("comment", number, attribution), "Commented on");
+  }
+
+  @Command(description = "Base a request on the current items. It loses its approvals.")
+  void rebase(@Parameters(paramLabel = "NUMBER") long number, @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(action("rebase", number, attribution), "Rebased");
+  }
+
+  @Command(description = "Publish a request, or start its canary.")
+  void publish(
+      @Parameters(paramLabel = "NUMBER") long number,
+      @Option(
+              names = "--at",
+              paramLabel = "TIME",
+              description = "Schedule it, as in 2027-01-31T06:00:00Z.")
+          @Nullable String at,
+      @Option(names = "--force", description = "Publish during a freeze. Requires admin.")
+          boolean force,
+      @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(
+        action("publish", number, attribution).param("at", at).param("force", force ? true : null),
+        at == null ? "Published" : "Scheduled");
+  }
+
+  @Command(description = "Withdraw a request.")
+  void withdraw(
+      @Parameters(paramLabel = "NUMBER") long number, @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(attribution.applyTo(request("DELETE", number)), "Withdrew");
+  }
+
+  private ApiRequest request(String method, long number) {
+    return connection.request(method, "change-requests", Long.toString(number));
+  }
+
+  private ApiRequest action(String action, long number, AttributionOptions attribution) {
+    return attribution.applyTo(request("POST", number).param("action", action));
+  }
+
+  private void send(ApiRequest request, String verb) throws IOException {
+    JsonNode result = connection.open().json(request);
+    terminal.result(result, verb + " change request " + result.path("number") + ".");
+  }
+}

@@ -1,0 +1,141 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "rollout", description = "Give new content to some clients first.")
+record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
+  /** The clients that get the canary, and when the rollout halts. */
+  static final class Targeting {
+    @Option(names = "--steps", description = "Percentages and delays, as in 5:10m,25:1h,100.")
+    @Nullable String steps;
+
+    @Option(names = "--percent", description = "The percentage of clients.")
+    @Nullable String percent;
+
+    @Option(names = "--where", description = "A selector of client labels, as in zone=a.")
+    @Nullable String where;
+
+    @Option(names = "--clients", description = "Comma-separated client names.")
+    @Nullable String clients;
+
+    @Option(names = "--addresses", description = "Comma-separated addresses or ranges.")
+    @Nullable String addresses;
+
+    @Option(names = "--count", description = "Pick this many of the watching clients.")
+    @Nullable Integer count;
+
+    @Option(names = "--failures", description = "Tolerate this many failed clients.")
+    @Nullable Integer failures;
+
+    @Option(names = "--service", description = "Halt if this service's canaries turn unhealthy.")
+    @Nullable String service;
+
+    ApiRequest applyTo(ApiRequest request) {
+      return request
+          .param("steps", steps)
+          .param("percent", percent)
+          .param("where", where)
+          .param("clients", clients)
+          .param("addresses", addresses)
+          .param("count", count)
+          .param("failures", failures)
+          .param("service", service);
+    }
+  }
+
+  @Command(description = "List the rollouts in progress.")
+  void list() throws IOException {
+    JsonNode all = connection.open().list("rollouts", () -> connection.request("GET", "rollouts"));
+    terminal.result(all, Terminal.table(all, "name", "state", "percent", "nextAt", "why"));
+  }
+
+  @Command(description = "Show a rollout's progress. Exits with 3 if it is halted.")
+  int status(@Parameters(paramLabel = "ITEM") String item) throws IOException {
+    JsonNode status =
+        connection.open().json(connection.itemRequest("GET", "rollouts", item).linearizable());
+    JsonNode rollout = status.path("rollout");
+    terminal.result(
+        status,
+        Terminal.details(
+                rollout,
+                "name",
+                "state",
+                "why",
+                "percent",
+                "steps",
+                "nextAt",
+                "where",
+                "clients",
+                "addresses",
+                "service")
+            + "\n"
+            + Terminal.details(status, "applied", "failed"));
+    return rollout.path("state").asText().equals("halted") ? Cli.EXIT_CHECK_FAILED : 0;
+  }
+
+  @Command(description = "Start a rollout of a file as an item's new content.")
+  void start(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Parameters(paramLabel = "FILE", description = "The content, or - for standard input.")
+          String file,
+      @Mixin Targeting targeting,
+      @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(
+        targeting.applyTo(request("PUT", item, attribution)).body(ConfigCommands.read(file)),
+        "Started",
+        item);
+  }
+
+  @Command(description = "Change which clients get the canary.")
+  void update(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Mixin Targeting targeting,
+      @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(targeting.applyTo(request("POST", item, attribution)), "Updated", item);
+  }
+
+  @Command(description = "Take no further steps. Canary clients keep the new content.")
+  void pause(@Parameters(paramLabel = "ITEM") String item, @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(request("POST", item, attribution).param("state", "paused"), "Paused", item);
+  }
+
+  @Command(description = "Return all clients to the published content until you resume.")
+  void halt(@Parameters(paramLabel = "ITEM") String item, @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(request("POST", item, attribution).param("state", "halted"), "Halted", item);
+  }
+
+  @Command(description = "Continue a paused or halted rollout.")
+  void resume(@Parameters(paramLabel = "ITEM") String item, @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(request("POST", item, attribution).param("state", "running"), "Resumed", item);
+  }
+
+  @Command(description = "Publish the canary to all clients now.")
+  void promote(@Parameters(paramLabel = "ITEM") String item, @Mixin AttributionOptions attribution)
+      throws IOException {
+    send(request("POST", item, attribution).param("promote", true), "Promoted", item);
+  }
+
+  @Command(description = "Discard the canary.")
+  void abort(@Parameters(paramLabel = "ITEM") String item) throws IOException {
+    send(connection.itemRequest("DELETE", "rollouts", item), "Aborted", item);
+  }
+
+  private ApiRequest request(String method, String item, AttributionOptions attribution) {
+    return attribution.applyTo(connection.itemRequest(method, "rollouts", item));
+  }
+
+  private void send(ApiRequest request, String verb, String item) throws IOException {
+    terminal.result(connection.open().json(request), verb + " the rollout of " + item + ".");
+  }
+}

@@ -1,0 +1,172 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The files that {@code muster sync} manages in a directory. A manifest records their names, so
+ * that no other file is ever deleted, and whether a reload is pending, so that a crash cannot skip
+ * it.
+ */
+final class SyncDirectory {
+  private static final String MANIFEST = ".muster-sync";
+
+  private final Path root;
+  private final Set<PosixFilePermission> permissions;
+  private final Set<String> managed = new TreeSet<>();
+  private boolean reloadPending;
+
+  SyncDirectory(Path directory, Set<PosixFilePermission> permissions) throws IOException {
+    if (Files.exists(directory) && !Files.isDirectory(directory)) {
+      throw new CliException(directory + " is not a directory.");
+    }
+    this.root =
+        Files.isDirectory(directory)
+            ? directory.toRealPath()
+            : Files.createDirectories(directory).toRealPath();
+    this.permissions = permissions;
+    if (Files.exists(root.resolve(MANIFEST))) {
+      JsonNode manifest = ApiClient.JSON.readTree(root.resolve(MANIFEST).toFile());
+      manifest.path("files").forEach(name -> managed.add(name.asText()));
+      reloadPending = manifest.path("reloadPending").asBoolean();
+    }
+  }
+
+  boolean isReloadPending() {
+    return reloadPending;
+  }
+
+  /** Reads the managed files, and the existing files with these names. */
+  Map<String, byte[]> read(Set<String> names) throws IOException {
+    Map<String, byte[]> files = new TreeMap<>();
+    for (String name : Stream.concat(managed.stream(), names.stream()).toList()) {
+      Path file = resolve(name);
+      if (Files.isRegularFile(file)) {
+        files.put(name, Files.readAllBytes(file));
+      }
+    }
+    return files;
+  }
+
+  /**
+   * Makes the managed files equal to these. All new contents reach the disk before the first file
+   * is replaced, so that a full disk changes nothing.
+   *
+   * @return the names of the files that changed
+   */
+  Set<String> write(Map<String, byte[]> files) throws IOException {
+    Map<String, byte[]> current = read(files.keySet());
+    Set<String> changed = new TreeSet<>(current.keySet());
+    changed.addAll(files.keySet());
+    changed.removeIf(name -> Arrays.equals(current.get(name), files.get(name)));
+    if (changed.isEmpty() && managed.equals(files.keySet())) {
+      return changed;
+    }
+    Map<String, Path> staged = new TreeMap<>();
+    try {
+      for (String name : changed) {
+        byte[] content = files.get(name);
+        if (content != null) {
+          requireNoFolderConflict(name, files.keySet());
+          staged.put(name, stage(content));
+        }
+      }
+      managed.addAll(files.keySet());
+      writeManifest(reloadPending || !changed.isEmpty());
+      for (String name : changed) {
+        if (!files.containsKey(name)) {
+          delete(resolve(name));
+        }
+      }
+      for (var file : staged.entrySet()) {
+        replace(file.getValue(), resolve(file.getKey()));
+      }
+    } finally {
+      for (Path temporary : staged.values()) {
+        Files.deleteIfExists(temporary);
+      }
+    }
+    managed.retainAll(files.keySet());
+    writeManifest(reloadPending);
+    return changed;
+  }
+
+  void markReloaded() throws IOException {
+    writeManifest(false);
+  }
+
+  private static void requireNoFolderConflict(String name, Set<String> files) {
+    for (String other : files) {
+      if (name.startsWith(other + "/") || other.startsWith(name + "/")) {
+        throw new CliException(
+            "'%s' and '%s' cannot both be files: one is the other's folder."
+                .formatted(name, other));
+      }
+    }
+  }
+
+  /** Rejects a name that would lead outside the directory, by its text or through a link. */
+  private Path resolve(String name) {
+    Path file = root.resolve(name).normalize();
+    if (!file.startsWith(root) || file.equals(root) || file.equals(root.resolve(MANIFEST))) {
+      throw new CliException("'" + name + "' cannot be a file in " + root + ".");
+    }
+    for (Path each = file; !root.equals(each); each = parent(each)) {
+      if (Files.isSymbolicLink(each)) {
+        throw new CliException(each + " is a link. Remove it, or choose another directory.");
+      }
+    }
+    return file;
+  }
+
+  private void writeManifest(boolean pending) throws IOException {
+    byte[] manifest =
+        ApiClient.JSON.writeValueAsBytes(Map.of("files", managed, "reloadPending", pending));
+    replace(stage(manifest), root.resolve(MANIFEST));
+    reloadPending = pending;
+  }
+
+  private Path stage(byte[] content) throws IOException {
+    Path temporary = Files.createTempFile(root, MANIFEST, ".tmp");
+    try {
+      Files.write(temporary, content, StandardOpenOption.DSYNC, StandardOpenOption.WRITE);
+      return Files.setPosixFilePermissions(temporary, permissions);
+    } catch (IOException e) {
+      Files.delete(temporary);
+      throw e;
+    }
+  }
+
+  private static void replace(Path temporary, Path file) throws IOException {
+    Files.createDirectories(parent(file));
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Deletes a file, and the folders that this leaves empty. */
+  private void delete(Path file) throws IOException {
+    try {
+      for (Path each = file; !root.equals(each); each = parent(each)) {
+        Files.delete(each);
+      }
+    } catch (DirectoryNotEmptyException expected) {
+      // The folder has other files.
+    }
+  }
+
+  private static Path parent(Path file) {
+    return Objects.requireNonNull(file.getParent());
+  }
+}

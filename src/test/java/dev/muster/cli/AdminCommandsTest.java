@@ -1,0 +1,116 @@
+package dev.muster.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class AdminCommandsTest extends CliFixture {
+  @Test
+  void managesRolesAndUsers() throws IOException {
+    String role = namespace + "-team";
+    String grant = "read,publish:/namespaces/" + namespace;
+    ok("role", "put", role, "--grant", grant, "--holder", "group:devs");
+    String shown = ok("role", "get", role).out();
+    assertContains("holders: group:devs", shown);
+    assertContains("read,publish  /namespaces/" + namespace, shown);
+    assertContains(role, ok("role", "list").out());
+    assertContains("not a grant", exits(1, "role", "put", role, "--grant", "read").err());
+
+    String password = ok("user", "create", namespace, "--role", role).out();
+    exits(1, "user", "create", namespace, "--role", "admin");
+    ok("user", "update", namespace, "--disabled", "true");
+    String reset = ok("user", "update", namespace, "--reset-password").out();
+    assertNotEquals(password, reset);
+    assertEquals(password.length(), reset.length());
+    assertTrue(ok("user", "list").out().matches("(?s).*" + namespace + " +" + role + " +true.*"));
+    exits(1, "user", "update", "nobody", "--role", role);
+
+    ok("user", "delete", namespace);
+    ok("role", "delete", role);
+    exits(1, "role", "get", role);
+  }
+
+  @Test
+  void createsAndRevokesTokens() throws IOException {
+    String token = ok("token", "create", namespace, "--role", "reader", "--days", "2").out();
+    String tokenFile = file("token", token);
+    ok("config", "list", "--token-file", tokenFile);
+    exits(1, "config", "put", "a.txt", tokenFile, "--token-file", tokenFile);
+    assertTrue(ok("token", "list").out().matches("(?s).*" + namespace + " +reader +\\d{4}-.*"));
+
+    ok("token", "revoke", namespace);
+
+    exits(1, "config", "list", "--token-file", tokenFile);
+  }
+
+  @Test
+  void reviewsAndPublishesChangeRequests() throws IOException {
+    ok("config", "put", "a.yaml", file("1", "pool: 1\n"));
+    RestAssured.given()
+        .contentType("application/json")
+        .body(Map.of("approvals", 1))
+        .put(api(""))
+        .then()
+        .statusCode(200);
+    for (int i = 0; i < 3; i++) {
+      RestAssured.given()
+          .contentType("application/json")
+          .body(
+              Map.of(
+                  "changes",
+                  List.of(Map.of("item", "a.yaml", "content", "pool: 2\n", "owner", "web"))))
+          .post(api("/change-requests?author=ann"))
+          .then()
+          .statusCode(201);
+    }
+    ok("request", "comment", "1", "--author", "bob", "-m", "Why two?");
+    String shown = ok("request", "show", "1").out();
+    for (String expected :
+        List.of("version: 1", "-pool: 1\n+pool: 2", "web", "Why two?", "Blocked: ")) {
+      assertContains(expected, shown);
+    }
+    exits(1, "request", "approve", "1", "--version", "2", "--author", "bob");
+    ok("request", "approve", "1", "--version", "1", "--author", "bob");
+    ok("request", "unapprove", "1", "--author", "bob");
+    exits(1, "request", "publish", "1");
+    ok("request", "approve", "1", "--version", "1", "--author", "bob");
+    ok("request", "publish", "1");
+    assertEquals("pool: 2\n", ok("config", "get", "a.yaml").out());
+
+    ok("request", "rebase", "2");
+    ok("request", "reject", "2", "--version", "2", "--author", "bob", "-m", "Done already");
+    assertEquals(List.of("3"), ok("request", "list", "--json").json().findValuesAsText("number"));
+    ok("request", "withdraw", "3");
+    assertEquals(
+        List.of("withdrawn", "rejected", "published"),
+        ok("request", "list", "--all", "--json").json().findValuesAsText("state"));
+  }
+
+  @Test
+  void drivesARollout() throws IOException {
+    String item = "web/a.yaml";
+    ok("config", "put", item, file("1", "pool: 1\n"));
+    ok("rollout", "start", item, file("2", "pool: 2\n"), "--clients", "web-1");
+    ok("rollout", "update", item, "--percent", "5");
+    ok("rollout", "pause", item);
+    assertContains("paused", ok("rollout", "list").out());
+    ok("rollout", "halt", item, "-m", "too slow");
+    assertContains("too slow", exits(3, "rollout", "status", item).out());
+    ok("rollout", "resume", item);
+    assertContains("clients: web-1", ok("rollout", "status", item).out());
+    ok("rollout", "promote", item);
+    assertEquals("pool: 2\n", ok("config", "get", item).out());
+
+    ok("rollout", "start", item, file("3", "pool: 3\n"), "--steps", "5:1h,100");
+    ok("rollout", "abort", item);
+    assertEquals("[]\n", ok("rollout", "list", "--json").out());
+  }
+}

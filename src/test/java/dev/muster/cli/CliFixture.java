@@ -1,0 +1,84 @@
+package dev.muster.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.restassured.RestAssured;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs commands against the test server, in a new namespace for each test. */
+abstract class CliFixture {
+  private static final AtomicInteger NAMESPACES = new AtomicInteger();
+
+  String namespace;
+  Path directory;
+
+  record Run(int exit, String out, String err) {
+    JsonNode json() throws IOException {
+      return ApiClient.JSON.readTree(out);
+    }
+  }
+
+  @BeforeEach
+  void createNamespace(@TempDir Path temporary) {
+    directory = temporary;
+    namespace = "cli-" + NAMESPACES.incrementAndGet();
+    ok("namespace", "create", namespace);
+  }
+
+  static String url() {
+    return "http://127.0.0.1:" + RestAssured.port;
+  }
+
+  String api(String path) {
+    return "/api/v1/namespaces/" + namespace + path;
+  }
+
+  Run run(ByteArrayOutputStream out, String... arguments) {
+    var err = new ByteArrayOutputStream();
+    int exit =
+        new Cli(
+                Map.of("MUSTER_URL", url(), "MUSTER_NAMESPACE", namespace),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8),
+                true,
+                null)
+            .execute(arguments);
+    return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
+  }
+
+  Run exits(int code, String... arguments) {
+    Run run = run(new ByteArrayOutputStream(), arguments);
+    assertEquals(code, run.exit, run::toString);
+    return run;
+  }
+
+  Run ok(String... arguments) {
+    return exits(0, arguments);
+  }
+
+  CompletableFuture<Run> background(ByteArrayOutputStream out, String... arguments) {
+    return CompletableFuture.supplyAsync(
+        () -> run(out, arguments), task -> new Thread(task).start());
+  }
+
+  String file(String name, String content) throws IOException {
+    Files.createDirectories(directory.resolve(name).getParent());
+    return Files.writeString(directory.resolve(name), content).toString();
+  }
+
+  static void assertContains(String expected, String actual) {
+    assertTrue(actual.contains(expected), actual);
+  }
+}

@@ -1,0 +1,153 @@
+package dev.muster.cli;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.protocol.rest.Http;
+import io.quarkus.test.junit.QuarkusTest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class SyncCommandTest extends CliFixture {
+  private Thread sync = new Thread(() -> {});
+
+  @AfterEach
+  void stopSync() throws InterruptedException {
+    sync.interrupt();
+    sync.join();
+  }
+
+  private void start(String... arguments) {
+    sync = new Thread(() -> run(new ByteArrayOutputStream(), arguments));
+    sync.start();
+  }
+
+  private String out() {
+    return directory.resolve("out").toString();
+  }
+
+  private void put(String item, String content) throws IOException {
+    ok("config", "put", item, file("upload", content));
+  }
+
+  private String read(String name) {
+    try {
+      return Files.readString(directory.resolve(name));
+    } catch (IOException absent) {
+      return null;
+    }
+  }
+
+  private void awaitContent(String name, String expected) {
+    Http.await(name + " is " + expected, () -> Objects.equals(expected, read(name)));
+  }
+
+  @Test
+  void followsAFolderAndLeavesOtherFiles() throws IOException {
+    put("web/a.txt", "one");
+    put("website.txt", "outside the folder");
+    file("out/own.txt", "mine");
+    start(
+        "sync", out(), "--prefix", "web", "--", "sh", "-c", "cat $0/a.txt >> $0/../reloads", out());
+    awaitContent("reloads", "one");
+
+    put("web/a.txt", "two");
+    awaitContent("reloads", "onetwo");
+    put("web/conf.d/b.txt", "new");
+    awaitContent("reloads", "onetwotwo");
+    assertEquals("new", read("out/conf.d/b.txt"));
+    ok("config", "delete", "web/conf.d/b.txt");
+    awaitContent("reloads", "onetwotwotwo");
+
+    assertEquals(
+        Set.of(".muster-sync", "a.txt", "own.txt"), Set.of(Path.of(out()).toFile().list()));
+  }
+
+  @Test
+  void onceReloadsOnlyAfterAChangeOrAFailedReload() throws IOException {
+    byte[] binary = {0, -1, -2};
+    ok("config", "put", "a.bin", Files.write(directory.resolve("binary"), binary).toString());
+    exits(3, "sync", out(), "--once", "--mode", "604", "--", "false");
+    Path file = Path.of(out(), "a.bin");
+    assertArrayEquals(binary, Files.readAllBytes(file));
+    assertEquals("rw----r--", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+
+    exits(3, "sync", out(), "--once", "--", "false");
+    ok("sync", out(), "--once", "--", "true");
+    ok("sync", out(), "--once", "--", "false");
+  }
+
+  @Test
+  void failedReloadOfAnItemIsUndoneAndReported() throws IOException {
+    assertFailedReloadIsUndoneAndReported("out/web.properties", "--prefix", "");
+  }
+
+  @Test
+  void failedReloadOfAnApplicationIsUndoneAndReported() throws IOException {
+    assertFailedReloadIsUndoneAndReported("out/application.properties", "--app", "web");
+  }
+
+  private void assertFailedReloadIsUndoneAndReported(String name, String option, String value)
+      throws IOException {
+    put("web.properties", "pool=1\n");
+    String reload = "cat $0 >> $1 && ! grep -q bad $0";
+    String log = directory.resolve("reloads").toString();
+    start(
+        "sync",
+        out(),
+        option,
+        value,
+        "--client-name",
+        "web-1",
+        "--",
+        "sh",
+        "-c",
+        reload,
+        directory.resolve(name).toString(),
+        log);
+    awaitContent("reloads", "pool=1\n");
+
+    ok("rollout", "start", "web.properties", file("bad", "pool=bad\n"), "--clients", "web-1");
+
+    Http.await(
+        "reported", () -> ok("rollout", "status", "web.properties").out().contains("failed: 1"));
+    assertEquals("pool=1\n", read(name));
+    ok("rollout", "halt", "web.properties");
+    awaitContent("reloads", "pool=1\npool=bad\npool=1\n");
+  }
+
+  @Test
+  void writesEffectiveConfiguration() throws IOException {
+    put("application.yaml", "pool: 1\nhost: db\n");
+    put("web-prod.yaml", "pool: 8\n");
+    ok("sync", out(), "--once", "--app", "web", "--profile", "prod", "--as", "flat");
+    JsonNode values = ApiClient.JSON.readTree(read("out/application.json"));
+    assertEquals("8", values.path("pool").asText());
+    assertEquals("db", values.path("host").asText());
+  }
+
+  @Test
+  void rejectsMistakesWithoutWriting() throws IOException {
+    assertContains("no items", exits(1, "sync", out(), "--prefix", "typo").err());
+    assertContains("No item configures", exits(1, "sync", out(), "--app", "typo").err());
+    assertContains("missing", exits(1, "sync", out(), "-n", "missing").err());
+    put("web.yaml", "pool: 1\n");
+    assertContains(
+        "cannot be a file", exits(1, "sync", out(), "--app", "web", "--file", "../x").err());
+    assertContains("--mode", exits(1, "sync", out(), "--mode", "999").err());
+    put("conf/a.txt", "a");
+    Files.createSymbolicLink(Path.of(out(), "conf"), directory);
+    assertContains("is a link", exits(1, "sync", out()).err());
+    assertEquals(List.of("conf"), List.of(Path.of(out()).toFile().list()));
+  }
+}
