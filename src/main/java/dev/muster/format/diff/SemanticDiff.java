@@ -59,19 +59,17 @@ public final class SemanticDiff {
     return List.copyOf(changes);
   }
 
-  private record DocumentKey(String condition, int occurrence, String name) {}
+  private record DocumentKey(Documents.Condition condition, String name) {}
 
   private static Map<DocumentKey, Property> properties(Documents documents, boolean byCondition) {
     Map<DocumentKey, Property> all = new LinkedHashMap<>();
-    Map<String, Integer> occurrences = new HashMap<>();
-    for (Documents.Flattened document : documents.flatten()) {
-      String condition = byCondition ? String.join(",", document.condition()) : "";
-      int occurrence = occurrences.merge(condition, 1, Integer::sum);
-      document
-          .properties()
-          .forEach(
-              (key, property) -> all.put(new DocumentKey(condition, occurrence, key), property));
-    }
+    documents
+        .byCondition(byCondition)
+        .forEach(
+            (condition, document) ->
+                document
+                    .properties()
+                    .forEach((key, property) -> all.put(new DocumentKey(condition, key), property)));
     return all;
   }
 

@@ -145,7 +145,7 @@ final class TreeEditor {
       Map<String, Member> added,
       Map<String, Optional<Value>> changes)
       throws NotInPlaceException {
-    if (retained.isEmpty() && !mapping.members().isEmpty()) {
+    if (retained.isEmpty() && added.isEmpty() && !mapping.members().isEmpty()) {
       throw new NotInPlaceException("its parent mapping would be empty");
     }
     for (Map.Entry<String, Optional<Value>> change : changes.entrySet()) {
@@ -155,10 +155,11 @@ final class TreeEditor {
       }
     }
     if (!added.isEmpty()) {
+      Set<String> siblings = retained.isEmpty() ? mapping.members().keySet() : retained;
       String indent =
-          retained.isEmpty()
+          siblings.isEmpty()
               ? ""
-              : " ".repeat(keySpan(mapping, retained.iterator().next()).column() - 1);
+              : " ".repeat(keySpan(mapping, siblings.iterator().next()).column() - 1);
       int end = mapping.members().isEmpty() ? text.length() : contentEnd(mapping);
       insertLines(end, Emitter.yaml(Values.mapping(added), indent, terminator));
     }
@@ -209,7 +210,21 @@ final class TreeEditor {
       throw new NotInPlaceException("the sequence has an anchor or a tag");
     }
     String indent = " ".repeat(sequence.span().column() - 1);
-    insertLines(contentEnd(sequence), indent + "- " + Emitter.yamlScalar(item) + terminator);
+    insertLines(contentEnd(sequence), Emitter.yaml(Values.sequence(List.of(item)), indent, terminator));
+  }
+
+  /** Removes the elements after the first {@code size}, which must be at least one. */
+  void truncate(Sequence sequence, int size) throws NotInPlaceException {
+    Value retained = sequence.items().get(size - 1);
+    Value last = sequence.items().get(sequence.items().size() - 1);
+    requireNotAlias(retained, sequence.span());
+    requireNotAlias(last, sequence.span());
+    if (isFlow(sequence)) {
+      edits.add(retained.span().end(), last.span().end(), "");
+    } else {
+      edits.add(
+          source.nextLineStart(contentEnd(retained)), source.nextLineStart(contentEnd(last)), "");
+    }
   }
 
   /** Returns a comma, followed by a line break if the first element is on its own line. */

@@ -9,6 +9,8 @@ import dev.muster.format.Property;
 import dev.muster.format.SourceText;
 import dev.muster.format.Span;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,6 +128,24 @@ public final class Documents {
 
   public List<Document> all() {
     return all;
+  }
+
+  /** Identifies a document by its activation condition and its position among those with it. */
+  public record Condition(String text, int occurrence) {}
+
+  /**
+   * Flattens the documents, in order, by a key that matches them with those of another file.
+   *
+   * @param hasSeveral whether either file has several documents; single ones always match
+   */
+  public Map<Condition, Flattened> byCondition(boolean hasSeveral) {
+    Map<Condition, Flattened> documents = new LinkedHashMap<>();
+    Map<String, Integer> occurrences = new HashMap<>();
+    for (Flattened document : flatten()) {
+      String text = hasSeveral ? String.join(",", document.condition()) : "";
+      documents.put(new Condition(text, occurrences.merge(text, 1, Integer::sum)), document);
+    }
+    return documents;
   }
 
   /** Flattens every document, applying the limit on key length to the file as a whole. */
