@@ -141,6 +141,8 @@ public class RequestGate {
             credentials -> {
               try {
                 call.authenticate(credentials);
+                // A route replaces this tag. Without one, as for OPTIONS, it would be the raw path.
+                tagMetrics("/other");
                 protocol.dispatch(context);
               } catch (RuntimeException failure) {
                 reject(context, failure);

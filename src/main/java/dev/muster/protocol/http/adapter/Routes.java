@@ -112,4 +112,8 @@ public final class Routes {
   static MusterException unsupported() {
     return new MusterException(ErrorCode.NOT_FOUND, "Muster does not implement this endpoint.");
   }
+
+  int size() {
+    return routes.size();
+  }
 }
