@@ -13,6 +13,7 @@ import { FormDialog } from "../ui/FormDialog";
 import { NameField } from "../ui/NameField";
 import { Hint } from "../ui/Hint";
 import { notify } from "../ui/notices";
+import { showWarnings } from "../ui/warnings";
 import { saveRole, useRoles, VERBS, type Role } from "./api";
 
 interface GrantDraft {
@@ -41,7 +42,8 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
         grants: grants.map(({ verbs, on }) => ({ verbs: [...verbs], on: on.trim() })),
         holders: holders.split("\n").flatMap((line) => line.trim() || []),
       }),
-    onSuccess: () => {
+    onSuccess: ({ data }) => {
+      showWarnings(data);
       notify(role === undefined ? `Role ${name} created` : `Role ${name} updated`);
       void client.invalidateQueries({ queryKey: ["access"] });
       onClose();

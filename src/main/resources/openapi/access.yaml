@@ -25,6 +25,7 @@ RoleInfo:
   name: The role's name
   builtIn: Whether the role is built in and cannot be changed
   revision: The revision that last modified the role; 0 for a built-in role
+  warnings: The grants that can never match a resource, each with the reason
 
 RoleList:
   roles: All roles, including the built-in ones

@@ -4,7 +4,6 @@ import dev.muster.format.Format;
 import dev.muster.format.Property;
 import dev.muster.format.parse.Documents;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +68,8 @@ public final class SemanticDiff {
             (condition, document) ->
                 document
                     .properties()
-                    .forEach((key, property) -> all.put(new DocumentKey(condition, key), property)));
+                    .forEach(
+                        (key, property) -> all.put(new DocumentKey(condition, key), property)));
     return all;
   }
 

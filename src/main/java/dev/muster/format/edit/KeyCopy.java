@@ -153,7 +153,9 @@ public final class KeyCopy {
     }
   }
 
-  /** Checks that exactly the changed keys changed. An empty parent may gain or lose its children. */
+  /**
+   * Checks that exactly the changed keys changed. An empty parent may gain or lose its children.
+   */
   private static void verify(
       Map<String, Property> source,
       Map<String, Property> before,
@@ -180,6 +182,6 @@ public final class KeyCopy {
   }
 
   private static boolean isSame(@Nullable Property one, @Nullable Property other) {
-    return one == null || other == null ? Objects.equals(one, other) : one.hasSameValue(other);
+    return (one == null || other == null) ? Objects.equals(one, other) : one.hasSameValue(other);
   }
 }

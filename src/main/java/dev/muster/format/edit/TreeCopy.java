@@ -7,13 +7,11 @@ import dev.muster.format.Span;
 import dev.muster.format.Value;
 import dev.muster.format.Value.Mapping;
 import dev.muster.format.Value.Member;
-import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.ScalarType;
 import dev.muster.format.Value.Sequence;
 import dev.muster.format.Values;
 import dev.muster.format.edit.TreeEditor.NotInPlaceException;
 import dev.muster.format.parse.Document;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,7 +29,8 @@ final class TreeCopy {
   private static final Pattern SELF_CONTAINED = Pattern.compile("[^&!|>\\r\\n][^\\r\\n]*");
 
   /** Also valid inside brackets or braces. */
-  private static final Pattern FLOW_SAFE = Pattern.compile("[\"'][^\\r\\n]*|[^&!|>,\\[\\]{}\\r\\n]+");
+  private static final Pattern FLOW_SAFE =
+      Pattern.compile("[\"'][^\\r\\n]*|[^&!|>,\\[\\]{}\\r\\n]+");
 
   private final String sourceText;
   private final Pattern verbatim;
@@ -63,7 +62,9 @@ final class TreeCopy {
       }
     }
     throw new FormatException(
-        "The keys cannot be changed in place: " + Objects.requireNonNull(failure).getMessage() + ".");
+        "The keys cannot be changed in place: "
+            + Objects.requireNonNull(failure).getMessage()
+            + ".");
   }
 
   /** Returns the target's value with the source's selected leaves, or null if nothing is left. */
@@ -120,7 +121,9 @@ final class TreeCopy {
     if (old == merged) {
       return;
     }
-    if (old instanceof Mapping before && merged instanceof Mapping after && Values.hasChildren(after)) {
+    if (old instanceof Mapping before
+        && merged instanceof Mapping after
+        && Values.hasChildren(after)) {
       editMapping(before, after);
     } else if (old instanceof Sequence before
         && merged instanceof Sequence after
@@ -179,6 +182,8 @@ final class TreeCopy {
     }
     String written = sourceText.substring(value.span().start(), value.span().end());
     // The editor quotes only strings.
-    return verbatim.matcher(written).matches() ? Values.scalar(ScalarType.REFERENCE, written) : value;
+    return verbatim.matcher(written).matches()
+        ? Values.scalar(ScalarType.REFERENCE, written)
+        : value;
   }
 }

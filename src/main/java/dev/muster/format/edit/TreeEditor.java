@@ -210,7 +210,8 @@ final class TreeEditor {
       throw new NotInPlaceException("the sequence has an anchor or a tag");
     }
     String indent = " ".repeat(sequence.span().column() - 1);
-    insertLines(contentEnd(sequence), Emitter.yaml(Values.sequence(List.of(item)), indent, terminator));
+    insertLines(
+        contentEnd(sequence), Emitter.yaml(Values.sequence(List.of(item)), indent, terminator));
   }
 
   /** Removes the elements after the first {@code size}, which must be at least one. */

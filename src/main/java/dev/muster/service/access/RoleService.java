@@ -4,6 +4,7 @@ import static dev.muster.service.access.AccessService.ACCESS;
 
 import dev.muster.access.identity.Principal;
 import dev.muster.access.permission.Grant;
+import dev.muster.access.permission.ResourceAddresses;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.service.Action;
@@ -16,6 +17,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -45,7 +47,8 @@ public class RoleService {
       List<GrantInfo> grants,
       List<String> holders,
       boolean builtIn,
-      long revision) {}
+      long revision,
+      List<String> warnings) {}
 
   public record RoleList(List<RoleInfo> roles) {}
 
@@ -105,7 +108,19 @@ public class RoleService {
         role.grants().stream().map(GrantInfo::of).toList(),
         principals(role),
         Role.BUILT_IN.contains(role),
-        revision);
+        revision,
+        warnings(role));
+  }
+
+  private static List<String> warnings(Role role) {
+    List<String> warnings = new ArrayList<>();
+    for (Grant grant : role.grants()) {
+      String reason = ResourceAddresses.mismatchReason(grant.on());
+      if (reason != null) {
+        warnings.add("The grant on '%s' can never match. %s".formatted(grant.on(), reason));
+      }
+    }
+    return warnings;
   }
 
   private static List<String> principals(Role role) {

@@ -64,7 +64,11 @@ class KeyCopyTest {
   void copiesJsonAndProperties() {
     assertEquals(
         "{;  \"a\": \"2\",;  \"k\": 1,;  \"c\": [;    1;  ];}",
-        copy(Format.JSON, "{\"a\":\"2\",\"c\":[1],\"k\":2}", "{;  \"a\": 1,;  \"b\": 1,;  \"k\": 1;}", "a b c"));
+        copy(
+            Format.JSON,
+            "{\"a\":\"2\",\"c\":[1],\"k\":2}",
+            "{;  \"a\": 1,;  \"b\": 1,;  \"k\": 1;}",
+            "a b c"));
     assertEquals(
         "# c;a = 2;a.b=1;d.x=1;d.y=2;",
         copy(Format.PROPERTIES, "a=2;a.b=2;d.x=1;d.y=2;dd=1", "# c;a = 1;a.b=1;d.old=1;", "a d"));
@@ -105,9 +109,11 @@ class KeyCopyTest {
 
   @Test
   void limitsTheParsingOfLargeFiles() {
-    String keys = IntStream.range(0, 99).mapToObj(i -> "a." + i + "=1;").collect(Collectors.joining());
+    String keys =
+        IntStream.range(0, 99).mapToObj(i -> "a." + i + "=1;").collect(Collectors.joining());
     String large = "k=" + "x".repeat(1_000_000) + ";";
-    var thrown = assertThrows(FormatException.class, () -> copy(Format.PROPERTIES, keys, large, "a"));
+    var thrown =
+        assertThrows(FormatException.class, () -> copy(Format.PROPERTIES, keys, large, "a"));
     assertEquals("Too many keys are selected for files of this size.", thrown.getMessage());
   }
 
@@ -138,7 +144,8 @@ class KeyCopyTest {
         text.append(
             switch (random.nextInt(depth == 0 ? 3 : 5)) {
               case 0 -> " " + random.nextInt(3) + " # note;";
-              case 1 -> ";" + (indent + "- v" + random.nextInt(2) + ";").repeat(1 + random.nextInt(3));
+              case 1 ->
+                  ";" + (indent + "- v" + random.nextInt(2) + ";").repeat(1 + random.nextInt(3));
               case 2 -> " [" + "1, ".repeat(random.nextInt(3)) + "2];";
               default -> ";" + randomYaml(random, indent + "  ", depth - 1);
             });

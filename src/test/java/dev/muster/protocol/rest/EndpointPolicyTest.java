@@ -5,8 +5,10 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.access.permission.Address;
+import dev.muster.access.permission.ResourceAddresses;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.rest.binding.Endpoints;
 import dev.muster.protocol.rest.binding.Performs;
@@ -185,6 +187,9 @@ class EndpointPolicyTest {
         method + " " + template + " " + (response.statusCode() < 400 ? "" : response.asString());
     ServiceOperation operation = HttpCalls.call(last.context).operation();
     assertNotNull(operation, description);
+    for (Permission permission : operation.permissions()) {
+      assertNull(ResourceAddresses.mismatchReason(permission.resource()), description);
+    }
     if (operation.permissions().isEmpty()) {
       assertEquals("/access", template.substring(0, template.lastIndexOf('/')), description);
     } else if (!operation.permissions().equals(List.of(new Permission(null, Address.ALL)))) {

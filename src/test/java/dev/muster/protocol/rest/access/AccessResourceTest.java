@@ -191,6 +191,18 @@ class AccessResourceTest {
         .body("description", equalTo("first"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"/namespace/prod, 1", "/api/v1/namespaces/prod, 1", "/namespaces/prod, 0"})
+  void warnsAboutAGrantThatCanNeverMatch(String on, int warnings) {
+    String role = uniqueName("typo");
+    String body = "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"" + on + "\"}]}";
+    putRole(role, body, "If-None-Match", "*")
+        .then()
+        .statusCode(201)
+        .body("warnings.size()", equalTo(warnings));
+    as(admin).get(ACCESS + "/roles/" + role).then().body("warnings.size()", equalTo(warnings));
+  }
+
   private Response putRole(String name, String body, String header, String value) {
     return as(admin)
         .contentType(ContentType.JSON)
