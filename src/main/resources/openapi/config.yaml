@@ -1,7 +1,23 @@
 # Configuration items, their history, schemas, imports and effective configuration.
 # ApiDescriptions explains the format.
 
-Item, ChangedItem, PolledItem, ItemWritten, ItemProperty, Metadata, Diff, HistorySummary, RecentChange, ReleasePage, TransferStep:
+Item, ChangedItem, PolledItem, ItemWritten, ItemProperty, Metadata, Diff, HistorySummary, RecentChange, ReleasePage, Transfer, RequestDetail:
+  applications: The applications whose effective values change, as far as the caller may read them
+  applicationsTruncated: Whether a limit or a missing permission left an application out
+
+TransferBlocker:
+  code: The kind of blocker, as an error code such as `frozen` or `review-needed`
+  detail: What blocks the change, and how to resolve it
+  item: The blocked item; absent if the blocker concerns the whole change
+
+MetadataDiff:
+  field: "`contentType`, `description`, `owner`, `secret`, or `labels.` and a label's name"
+  before: The current value; absent if it is not set
+  after: The new value; absent if it is removed
+
+TransferStep:
+  metadata: The metadata fields that change; absent if none does
+  canary: True if the new content starts as a canary; otherwise absent
   name: The item's hierarchical name, such as `checkout/application.yaml`
 
 Item, Metadata, ItemProperty:
@@ -160,6 +176,9 @@ Transfer:
   namespace: The destination namespace
   dryRun: Whether this is only a preview and nothing was written
   origin: A description of the source of the items
+  opensRequest: Whether the changes go into a change request instead of being published
+  request: The number of the change request that was opened; absent in a dry run and for a publication
+  blockers: Why the real run would fail now; empty unless this is a dry run
   created: The number of items created, or that a dry run would create
   replaced: The number of items replaced, or that a dry run would replace
   deleted: The number of items deleted, or that a dry run would delete
@@ -170,7 +189,7 @@ Transfer:
 
 TransferStep:
   action: "The planned action: `create`, `replace`, `delete` or `unchanged`"
-  result: The outcome of the action; absent in a dry run and for an unchanged item
+  result: The outcome of the action; absent in a dry run, for a change request and for an unchanged item
   revision: The revision that wrote the item; absent if it was not written
   problem: Why the item was not written; absent if there was no error
   unified: The change as a unified diff; only with `diff=true`, and never for a secret

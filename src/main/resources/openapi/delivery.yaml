@@ -17,6 +17,8 @@ ProposedChange:
   description: The item's new description; keeps its value if omitted
   labels: Replaces all labels of the item; they are kept if omitted
   secret: Makes the item a secret; an existing secret stays one
+  metadata: The metadata fields that differ from the current item, with their values
+  rollback: The number of the release that the change rolls back to; absent if it is not a rollback
   base: The item's revision that the change is based on; the current one if omitted
   property: Edits one property of an existing item and preserves the rest of its text
 
@@ -58,7 +60,8 @@ RequestSummary:
   makers: The identities that created or edited the request, which cannot review it
   author: The request's author; may be empty
   message: The reason given by the author; may be empty
-  items: The names of the items that the request changes
+  items: The names of the first 32 items that the request changes
+  itemCount: The number of items that the request changes
   approvals: The approvals of the current version
   at: The scheduled publication time (RFC 3339); absent if there is none
   missed: Why the scheduled publication failed; absent unless it did
@@ -80,7 +83,8 @@ RequestDetail, NamespacedRequest:
   request: The change request, without its contents
 
 RequestDetail:
-  changes: The proposed state of each item
+  changes: The proposed state of each item on this page
+  next: The `after` parameter for the next page of `changes`; absent on the last page
   comments: The comments on all versions of the request
   blocked: The error code that publishing the request now would return; absent if nothing blocks it
   why: The message of the error in `blocked`

@@ -113,13 +113,21 @@ public final class ConfigLimits {
   /** The closed requests that are evicted when a new one is created. */
   public static final int REQUEST_EVICTION_BATCH_MAX = 16;
 
-  public static final int REQUEST_ITEMS_MAX = 32;
+  /** Beyond this many items in all requests of a namespace, closed requests are evicted. */
+  public static final int RETAINED_REQUEST_ITEMS_MAX = 50_000;
+
+  public static final int REQUEST_ITEMS_MAX = 1_000;
 
   /** Slightly below the limit for a release's message, which also names the change request. */
   public static final int REQUEST_MESSAGE_BYTES_MAX = 2_000;
 
   /** The total size of a request's contents, which are published in one transaction. */
-  public static final int REQUEST_BYTES_MAX = 768 << 10;
+  public static final int REQUEST_BYTES_MAX = 8 << 20;
+
+  /** The size of a request that members without {@code Feature.CHANGE_PIPELINE} can publish. */
+  public static final int BASELINE_REQUEST_ITEMS_MAX = 32;
+
+  public static final int BASELINE_REQUEST_BYTES_MAX = 768 << 10;
 
   public static final int RETAINED_RELEASES_DEFAULT = 100;
   public static final int RETAINED_RELEASES_MAX = 1_000;

@@ -30,6 +30,9 @@ public sealed interface WriteResult {
   /** The target was deleted at this store revision. */
   record Deleted(long revision) implements WriteResult {}
 
+  /** All items of a plan were published at this store revision. */
+  record Published(long revision) implements WriteResult {}
+
   /** The change request with this number was created or updated at this store revision. */
   record RequestUpdated(long revision, long number, Stat stat) implements WriteResult {}
 

@@ -11,10 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param version the revision that last changed the value, or {@link #NONE}
  * @param revision the store revision that the result reflects, or {@link #NONE}
  * @param created whether a write created the value
+ * @param accepted whether a write is stored but takes effect only later, after a review
  * @param large whether encoding the value is too slow for an event loop
  */
 public record Versioned<T>(
-    @Nullable T value, long version, long revision, boolean created, boolean large) {
+    @Nullable T value,
+    long version,
+    long revision,
+    boolean created,
+    boolean accepted,
+    boolean large) {
   public static final long NONE = -1;
 
   /** The version of something that does not exist. */
@@ -26,23 +32,27 @@ public record Versioned<T>(
   }
 
   public static <T> Versioned<T> at(long revision, T value) {
-    return new Versioned<>(value, NONE, revision, false, false);
+    return new Versioned<>(value, NONE, revision, false, false, false);
   }
 
   public static <T> Versioned<T> unchanged(long revision, long version) {
-    return new Versioned<>(null, version, revision, false, false);
+    return new Versioned<>(null, version, revision, false, false, false);
   }
 
   public Versioned<T> withVersion(long newVersion) {
-    return new Versioned<>(value, newVersion, revision, created, large);
+    return new Versioned<>(value, newVersion, revision, created, accepted, large);
   }
 
   public Versioned<T> createdIf(boolean condition) {
-    return new Versioned<>(value, version, revision, condition, large);
+    return new Versioned<>(value, version, revision, condition, accepted, large);
+  }
+
+  public Versioned<T> acceptedIf(boolean condition) {
+    return new Versioned<>(value, version, revision, created, condition, large);
   }
 
   public Versioned<T> largeIf(boolean condition) {
-    return new Versioned<>(value, version, revision, created, condition);
+    return new Versioned<>(value, version, revision, created, accepted, condition);
   }
 
   public boolean isUnchanged() {
@@ -56,6 +66,6 @@ public record Versioned<T>(
 
   public <U> Versioned<U> map(Function<T, U> convert) {
     return new Versioned<>(
-        value == null ? null : convert.apply(value), version, revision, created, large);
+        value == null ? null : convert.apply(value), version, revision, created, accepted, large);
   }
 }

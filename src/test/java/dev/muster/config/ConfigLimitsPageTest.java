@@ -48,9 +48,9 @@ class ConfigLimitsPageTest {
         row("Open change requests per namespace", "%,d", ConfigLimits.REQUESTS_OPEN_MAX),
         row(
             "Change request size",
-            "%,d items, %,d KiB of contents",
+            "%,d items, %,d MiB of contents",
             ConfigLimits.REQUEST_ITEMS_MAX,
-            ConfigLimits.REQUEST_BYTES_MAX >> 10),
+            ConfigLimits.REQUEST_BYTES_MAX >> 20),
         row(
             "Releases per item",
             "%,d, %,d MiB",

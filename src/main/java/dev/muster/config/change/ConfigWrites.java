@@ -4,20 +4,18 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
-import dev.muster.config.review.ChangeRule;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Guard;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.ContentionException;
+import dev.muster.store.replicated.write.LargeTransactions;
 import dev.muster.store.replicated.write.RetryLoop;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +31,13 @@ public final class ConfigWrites {
 
   private ConfigWrites() {}
 
-  /** What a planner decided. Exactly one field is set. */
-  private record Decision(@Nullable PlannedWrite write, @Nullable Rejected rejection) {}
+  /** What a planner decided: how to submit its write, or else a rejection. */
+  private record Decision(
+      boolean submits, Supplier<CompletableFuture<@Nullable WriteResult>> finish) {
+    static Decision rejecting(RejectedWriteException e) {
+      return new Decision(false, () -> CompletableFuture.completedFuture(e.rejection()));
+    }
+  }
 
   /** Runs a write whose planner is cheap enough for an event loop. */
   public static CompletableFuture<WriteResult> run(
@@ -67,46 +70,45 @@ public final class ConfigWrites {
   /** Plans and submits the write once. Completes with null if another attempt is needed. */
   private static CompletableFuture<@Nullable WriteResult> attempt(
       ReplicatedStore store, Function<State, CompletableFuture<PlannedWrite>> planner) {
-    return RetryLoop.decide(
-            store, state -> decide(state, planner), decision -> decision.write != null)
-        .thenCompose(decision -> submit(store, decision));
+    return RetryLoop.decide(store, state -> decide(store, state, planner), Decision::submits)
+        .thenCompose(decision -> decision.finish.get());
   }
 
   private static CompletableFuture<Decision> decide(
-      State state, Function<State, CompletableFuture<PlannedWrite>> planner) {
+      ReplicatedStore store,
+      State state,
+      Function<State, CompletableFuture<PlannedWrite>> planner) {
     try {
       return planner
           .apply(state)
-          .thenApply(write -> new Decision(enforceRules(state, write), null))
+          .thenApply(write -> submitting(store, state, write))
           .exceptionallyCompose(
               failure ->
                   failure.getCause() instanceof RejectedWriteException e
-                      ? CompletableFuture.completedFuture(new Decision(null, e.rejection()))
+                      ? CompletableFuture.completedFuture(Decision.rejecting(e))
                       : CompletableFuture.failedFuture(failure));
     } catch (RejectedWriteException e) {
-      return CompletableFuture.completedFuture(new Decision(null, e.rejection()));
+      return CompletableFuture.completedFuture(Decision.rejecting(e));
     }
   }
 
-  private static PlannedWrite enforceRules(State state, PlannedWrite write) {
-    List<Guard> guards = new ArrayList<>(write.guards());
-    guards.addAll(ChangeRule.enforce(state, write.changes(), write.reviewStatus()));
-    return new PlannedWrite(guards, write.changes(), write.toResult(), write.reviewStatus());
+  /** Submits a write that is already planned. Completes with null if it must be planned again. */
+  public static CompletableFuture<@Nullable WriteResult> submit(
+      ReplicatedStore store, State state, PlannedWrite write) {
+    return submitting(store, state, write).finish.get();
   }
 
-  private static CompletableFuture<@Nullable WriteResult> submit(
-      ReplicatedStore store, Decision decision) {
-    PlannedWrite write = decision.write;
-    if (write == null) {
-      return CompletableFuture.completedFuture(decision.rejection);
-    }
-    return store
-        .submit(new Command.Transact(write.guards(), write.changes()))
-        .thenApply(
-            reply ->
-                reply instanceof Reply.Rejected rejected
-                    ? permanentRejection(rejected)
-                    : write.toResult().apply((Reply.Done) reply));
+  private static Decision submitting(ReplicatedStore store, State state, PlannedWrite write) {
+    Command.Transact command = write.toCommand(state);
+    return new Decision(
+        true,
+        () ->
+            LargeTransactions.submit(store, state, command)
+                .thenApply(
+                    reply ->
+                        reply instanceof Reply.Rejected rejected
+                            ? permanentRejection(rejected)
+                            : write.toResult().apply((Reply.Done) reply)));
   }
 
   /** Converts a rejection by the store, or returns null if another attempt may succeed. */

@@ -1,11 +1,14 @@
 package dev.muster.config.change;
 
-import dev.muster.config.ConfigLimits;
+import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
@@ -14,7 +17,6 @@ import dev.muster.format.edit.SingleProperty;
 import dev.muster.format.parse.Document;
 import dev.muster.format.parse.Documents;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.State;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,119 +25,63 @@ import org.jspecify.annotations.Nullable;
 
 /** Factories for {@link ItemEdit}. */
 public final class ItemEdits {
+  /** Deletes the item. An item that does not exist is unchanged. */
+  public static final ItemEdit DELETE = new Deletion();
+
   private ItemEdits() {}
 
-  /** Replaces the content. Its syntax must already be validated. */
-  static ItemEdit put(String namespace, String name, Content content, MetadataChange metadata) {
-    return new ItemEdit() {
-      @Override
-      public NewVersion apply(State state, @Nullable Node item) {
-        return new NewVersion(
-            content,
-            metadata.applyTo(
-                item == null
-                    ? ItemMetadata.NONE.withSecret(Releases.wasSecret(state, namespace, name))
-                    : metadata(item)),
-            item != null && content.equals(Content.of(item))
-                ? Releases.Action.DESCRIBED
-                : Releases.Action.PUBLISHED,
-            0,
-            Validation.SCHEMAS,
-            true);
-      }
-
-      @Override
-      public boolean involvesSecret(State state, @Nullable Node item) {
-        return Boolean.TRUE.equals(metadata.secret())
-            || ItemEdit.super.involvesSecret(state, item)
-            || (item == null && Releases.wasSecret(state, namespace, name));
-      }
-    };
+  /** Replaces the content and the given metadata fields, and leaves the other fields alone. */
+  public static ItemEdit put(Content content, MetadataChange metadata, Validation validation) {
+    return new Replacement(content, metadata, validation);
   }
 
-  /** Replaces only the metadata. */
-  static ItemEdit setMetadata(String namespace, String name, ItemMetadata metadata) {
-    return new ItemEdit() {
-      @Override
-      public NewVersion apply(State state, @Nullable Node item) {
-        if (item == null) {
-          throw Rejected.unknownItem(namespace, name).toException();
-        }
-        return new NewVersion(
-            Content.of(item),
-            metadata.withSecret(metadata(item).isSecret()),
-            Releases.Action.DESCRIBED,
-            0,
-            Validation.NONE,
-            true);
-      }
-
-      @Override
-      public boolean dependsOnContent() {
-        return true; // The release includes a copy of the content.
-      }
-
-      @Override
-      public int attemptsMax() {
-        return ConfigLimits.EDIT_ATTEMPTS_MAX;
-      }
-    };
+  /** Replaces only the metadata, except for the secret flag. */
+  static ItemEdit setMetadata(ItemMetadata metadata) {
+    return new MetadataReplacement(metadata);
   }
 
   /** Restores the content and metadata of an old release. */
-  static ItemEdit rollback(String namespace, String name, long number) {
-    return new ItemEdit() {
-      @Override
-      public NewVersion apply(State state, @Nullable Node item) {
-        Releases.Release release = Releases.find(state, namespace, name, number);
-        if (release == null || release.action() == Releases.Action.DELETED) {
-          throw new Rejected(
-                  ErrorCode.UNKNOWN_RELEASE,
-                  "Release %d of '%s' %s."
-                      .formatted(
-                          number,
-                          name,
-                          release == null
-                              ? "does not exist or is no longer retained"
-                              : "is a deletion and has no content to restore"),
-                  number)
-              .toException();
-        }
-        boolean isSecret = item != null && metadata(item).isSecret(); // A secret stays secret.
-        return new NewVersion(
-            release.itemContent(),
-            release.metadata().withSecret(isSecret || release.metadata().isSecret()),
-            Releases.Action.ROLLED_BACK,
-            number,
-            Validation.ALL,
-            true);
+  public static ItemEdit rollback(long number) {
+    return current -> {
+      Releases.Release release =
+          Releases.find(current.state(), current.namespace(), current.name(), number);
+      if (release == null || release.action() == Releases.Action.DELETED) {
+        throw new Rejected(
+                ErrorCode.UNKNOWN_RELEASE,
+                "Release %d of '%s' %s."
+                    .formatted(
+                        number,
+                        current.name(),
+                        release == null
+                            ? "does not exist or is no longer retained"
+                            : "is a deletion and has no content to restore"),
+                number)
+            .toException();
       }
-
-      @Override
-      public long parsedBytes(@Nullable Node item) {
-        return Long.MAX_VALUE; // The release's size is not known yet.
-      }
+      boolean isSecret = current.node() != null && current.isSecret(); // A secret stays secret.
+      return new ItemVersion(
+          release.itemContent(),
+          release.metadata().withSecret(isSecret || release.metadata().isSecret()),
+          number,
+          Validation.UNLESS_BLANK);
     };
   }
 
+  /** Publishes the content of a rollout to all clients. */
+  static ItemEdit promote(Rollout rollout) {
+    return new Promotion(rollout);
+  }
+
   /** Applies a JSON merge patch to the document at {@code line}. */
-  static ItemEdit patch(
-      Publisher publisher, String namespace, String name, byte[] patch, int line) {
+  static ItemEdit patch(byte[] patch, int line) {
     return new PartialEdit(
-        publisher,
-        namespace,
-        name,
         patch.length,
         Format::isPatchable,
         documents -> Optional.of(MergePatch.apply(documents.at(line), patch)));
   }
 
-  public static ItemEdit setProperty(
-      Publisher publisher, String namespace, String name, String key, String value, int line) {
+  public static ItemEdit setProperty(String key, String value, int line) {
     return new PartialEdit(
-        publisher,
-        namespace,
-        name,
         value.length(),
         Format::isEditable,
         documents -> {
@@ -144,12 +90,8 @@ public final class ItemEdits {
         });
   }
 
-  public static ItemEdit removeProperty(
-      Publisher publisher, String namespace, String name, String key, int line) {
+  public static ItemEdit removeProperty(String key, int line) {
     return new PartialEdit(
-        publisher,
-        namespace,
-        name,
         0,
         Format::isEditable,
         documents ->
@@ -163,31 +105,83 @@ public final class ItemEdits {
     return Optional.of(new MergePatch.Patched(text, true));
   }
 
-  private static ItemMetadata metadata(Node item) {
-    return ItemMetadata.of(item.attributes());
+  private record Deletion() implements ItemEdit {
+    @Override
+    public @Nullable ItemVersion apply(CurrentItem current) {
+      return null;
+    }
+
+    @Override
+    public boolean isSlow(CurrentItem current) {
+      return false;
+    }
+  }
+
+  private record Replacement(Content content, MetadataChange metadata, Validation validation)
+      implements ItemEdit {
+    @Override
+    public ItemVersion apply(CurrentItem current) {
+      return new ItemVersion(content, metadata.applyTo(current.metadata()), 0, validation);
+    }
+
+    @Override
+    public boolean isSlow(CurrentItem current) {
+      return current.isSlowToPublish()
+          || Boolean.TRUE.equals(metadata.secret())
+          || validation != Validation.SCHEMAS; // The content must still be parsed.
+    }
+
+    @Override
+    public boolean dependsOnContent() {
+      return false;
+    }
+  }
+
+  private record MetadataReplacement(ItemMetadata metadata) implements ItemEdit {
+    @Override
+    public ItemVersion apply(CurrentItem current) {
+      Content content = Content.of(current.requireNode());
+      return new ItemVersion(content, metadata.withSecret(current.isSecret()), 0, Validation.NONE);
+    }
+
+    @Override
+    public boolean isSlow(CurrentItem current) {
+      return current.isSecret();
+    }
+  }
+
+  private record Promotion(Rollout rollout) implements ItemEdit {
+    @Override
+    public ItemVersion apply(CurrentItem current) {
+      if (current.node() == null) {
+        throw Rollouts.notFound(current.name()).toException();
+      }
+      Node canary = rollout.content();
+      return new ItemVersion(
+          Content.of(canary), current.metadata(), Releases.origin(canary), Validation.SCHEMAS);
+    }
+
+    @Override
+    public boolean isSlow(CurrentItem current) {
+      return current.isSlowToPublish();
+    }
   }
 
   /**
    * Edits part of the current content.
    *
-   * @param publisher reads and decrypts the current content
    * @param change returns the new content, or empty if the property does not exist
    */
   private record PartialEdit(
-      Publisher publisher,
-      String namespace,
-      String name,
       int changeBytes,
       Predicate<Format> supportsFormat,
       Function<Documents, Optional<MergePatch.Patched>> change)
       implements ItemEdit {
 
     @Override
-    public NewVersion apply(State state, @Nullable Node item) {
-      if (item == null) {
-        throw Rejected.unknownItem(namespace, name).toException();
-      }
-      Content before = publisher.readPlaintext(state, namespace, name, item);
+    public ItemVersion apply(CurrentItem current) {
+      String name = current.name();
+      Content before = current.plaintext();
       Format format = before.format(name);
       if (!supportsFormat.test(format)) {
         throw new Rejected(
@@ -205,11 +199,9 @@ public final class ItemEdits {
                   ErrorCode.UNKNOWN_PROPERTY, "Item '" + name + "' has no property with this key.")
               .toException();
         }
-
-        return new NewVersion(
+        return new ItemVersion(
             before.withText(after.text()),
-            metadata(item),
-            Releases.Action.PUBLISHED,
+            current.metadata(),
             0,
             Validation.SCHEMAS,
             after.inPlace());
@@ -223,18 +215,10 @@ public final class ItemEdits {
     }
 
     @Override
-    public long parsedBytes(@Nullable Node item) {
-      return (long) changeBytes + (item == null ? 0 : item.data().length());
-    }
-
-    @Override
-    public boolean dependsOnContent() {
-      return true;
-    }
-
-    @Override
-    public int attemptsMax() {
-      return ConfigLimits.EDIT_ATTEMPTS_MAX;
+    public boolean isSlow(CurrentItem current) {
+      Node item = current.node();
+      return current.isSlowToPublish()
+          || ParseExecutor.isLarge((long) changeBytes + (item == null ? 0 : item.data().length()));
     }
   }
 }

@@ -1,8 +1,10 @@
 package dev.muster.config.change;
 
+import dev.muster.config.ConfigLimits;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.history.Histories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
@@ -10,8 +12,8 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
-import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.ContentValidator;
+import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
@@ -19,7 +21,6 @@ import dev.muster.error.MusterException;
 import dev.muster.format.Format;
 import dev.muster.format.parse.Syntax;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -28,23 +29,22 @@ import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
 
-/** Publishes, edits, rolls back and deletes configuration items. */
+/** Publishes, edits, rolls back and deletes single items, through the {@link Planner}. */
 @Singleton
 public class ItemWriter {
   private final ReplicatedStore store;
-  private final Publisher publisher;
+  private final Planner planner;
+  private final boolean mayReveal;
 
   @Inject
   public ItemWriter(ReplicatedStore store, Secrets secrets) {
-    this(store, new Publisher(store, secrets, false));
+    this(store, new Planner(secrets), false);
   }
 
   /** Creates an instance without master keys. */
@@ -52,23 +52,20 @@ public class ItemWriter {
     this(store, new Secrets(MasterKeys.NONE));
   }
 
-  private ItemWriter(ReplicatedStore store, Publisher publisher) {
+  private ItemWriter(ReplicatedStore store, Planner planner, boolean mayReveal) {
     this.store = store;
-    this.publisher = publisher;
+    this.planner = planner;
+    this.mayReveal = mayReveal;
   }
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public ItemWriter withStore(ReplicatedStore other) {
-    return new ItemWriter(other, publisher.withStore(other));
+    return new ItemWriter(other, planner, mayReveal);
   }
 
-  /**
-   * Returns a copy for a caller with the reveal permission, which can edit parts of a secret and
-   * skips writes that change nothing. Other callers can only replace a secret, and the response
-   * does not disclose whether they guessed its content.
-   */
+  /** Returns a copy for a caller with the reveal permission; see {@link ChangeSet}. */
   public ItemWriter withRevealPermission() {
-    return new ItemWriter(store, publisher.withRevealPermission());
+    return new ItemWriter(store, planner, true);
   }
 
   /**
@@ -80,37 +77,9 @@ public class ItemWriter {
    */
   public @Nullable Rejected validate(
       State state, String namespace, String item, Content content, ItemMetadata metadata) {
-    return publisher.validate(state, namespace, item, content, metadata);
-  }
-
-  /** Validates an imported item like {@link #validate}, but allows empty JSON and XML. */
-  public @Nullable Rejected validateImported(
-      State state, String namespace, String item, Content content, ItemMetadata metadata) {
-    return publisher.validateImported(state, namespace, item, content, metadata);
-  }
-
-  /**
-   * Returns why this node cannot encrypt secrets for the namespace, or null if it can. May block.
-   */
-  public @Nullable String encryptionError(State state, String namespace) {
-    return publisher.encryptionError(state, namespace);
-  }
-
-  /** Publishes an item that passed {@link #validateImported}. An existing secret stays secret. */
-  public CompletableFuture<WriteResult> putImported(
-      String namespace,
-      String item,
-      Content content,
-      ItemMetadata metadata,
-      Publication publication,
-      Precondition precondition) {
-
-    return publisher.publish(
-        namespace,
-        item,
-        ItemEdits.put(namespace, item, content, MetadataChange.replaceAll(metadata)),
-        publication,
-        precondition);
+    Releases.path(namespace, item); // Rejects a name that is too long for a history path.
+    ItemVersion version = new ItemVersion(content, metadata.validated(), 0, Validation.STRICT);
+    return planner.validate(state, item, Schemas.covering(state, namespace, item), version);
   }
 
   /** Sets an item's content and type, preserving its metadata. */
@@ -141,7 +110,7 @@ public class ItemWriter {
     // Check the limits before parsing.
     content.validated();
     metadata.applyTo(ItemMetadata.NONE);
-    ItemEdit edit = ItemEdits.put(namespace, item, content, metadata);
+    ItemEdit edit = ItemEdits.put(content, metadata, Validation.SCHEMAS);
     return ParseExecutor.run(
             ParseExecutor.isLarge(content.data().length()),
             () -> Optional.ofNullable(ContentValidator.checkSyntax(item, content)))
@@ -149,7 +118,7 @@ public class ItemWriter {
             rejection ->
                 rejection.isPresent()
                     ? CompletableFuture.completedFuture(rejection.get())
-                    : publisher.publish(namespace, item, edit, publication, precondition));
+                    : publish(namespace, item, edit, publication, precondition));
   }
 
   /** Replaces an item's metadata, preserving its content and its secret flag. */
@@ -159,8 +128,8 @@ public class ItemWriter {
       ItemMetadata metadata,
       Publication publication,
       Precondition precondition) {
-    ItemEdit edit = ItemEdits.setMetadata(namespace, item, metadata.validated());
-    return publisher.publish(namespace, item, edit, publication, precondition);
+    ItemEdit edit = ItemEdits.setMetadata(metadata.validated());
+    return publish(namespace, item, edit, publication, precondition);
   }
 
   /** Applies a JSON merge patch (RFC 7396) to the JSON or YAML document at {@code line}. */
@@ -176,12 +145,8 @@ public class ItemWriter {
         .thenCompose(
             problems ->
                 problems.isEmpty()
-                    ? publisher.publish(
-                        namespace,
-                        item,
-                        ItemEdits.patch(publisher, namespace, item, patch, line),
-                        publication,
-                        precondition)
+                    ? publish(
+                        namespace, item, ItemEdits.patch(patch, line), publication, precondition)
                     : CompletableFuture.completedFuture(
                         new Rejected(
                             ErrorCode.INVALID_JSON,
@@ -201,8 +166,8 @@ public class ItemWriter {
       int line,
       Publication publication,
       Precondition precondition) {
-    ItemEdit edit = ItemEdits.setProperty(publisher, namespace, item, key, value, line);
-    return publisher.publish(namespace, item, edit, publication, precondition);
+    ItemEdit edit = ItemEdits.setProperty(key, value, line);
+    return publish(namespace, item, edit, publication, precondition);
   }
 
   /** Removes one property, as {@link #setProperty} sets it. */
@@ -213,8 +178,8 @@ public class ItemWriter {
       int line,
       Publication publication,
       Precondition precondition) {
-    ItemEdit edit = ItemEdits.removeProperty(publisher, namespace, item, key, line);
-    return publisher.publish(namespace, item, edit, publication, precondition);
+    ItemEdit edit = ItemEdits.removeProperty(key, line);
+    return publish(namespace, item, edit, publication, precondition);
   }
 
   /** Republishes an old release as a new one. This also restores a deleted item. */
@@ -224,26 +189,19 @@ public class ItemWriter {
       long number,
       Publication publication,
       Precondition precondition) {
-    ItemEdit edit = ItemEdits.rollback(namespace, item, number);
-    return publisher.publish(namespace, item, edit, publication, precondition);
+    return publish(namespace, item, ItemEdits.rollback(number), publication, precondition);
   }
 
   /** Deletes an item and any folders that become empty. */
   public CompletableFuture<WriteResult> delete(
       String namespace, String item, Publication publication, Precondition precondition) {
-    Path path = Configs.path(namespace, item);
-    return ConfigWrites.run(
+    ChangeSet deletion = changeSet(namespace, item, ItemEdits.DELETE, publication, precondition);
+    return ConfigWrites.runAsync(
         store,
+        ConfigWrites.ATTEMPTS_MAX,
         state -> {
-          Preconditions.requireNamespace(state, namespace);
-          Node node = Preconditions.requireItem(state, namespace, item);
-          Rejected.throwIfPresent(Rollouts.findBlocker(state, namespace, item));
-          Preconditions.check(precondition, "the item '" + item + "'", node);
-          List<Guard> guards = new ArrayList<>();
-          List<Change> changes = new ArrayList<>();
-          Rollouts.addHaltedRolloutRemoval(state, namespace, item, guards, changes);
-          addDeletion(state, path, node, publication, guards, changes);
-          return PlannedWrite.deletion(guards, changes);
+          Preconditions.requireItem(state, namespace, item);
+          return planner.planOne(state, deletion);
         });
   }
 
@@ -268,43 +226,25 @@ public class ItemWriter {
         });
   }
 
-  /**
-   * Appends the guards and changes that delete an item and record that as a release.
-   *
-   * @param changes the transaction so far, including any deletions below the item
-   */
-  public static void addDeletion(
-      State state,
-      Path path,
-      Node item,
+  private CompletableFuture<WriteResult> publish(
+      String namespace,
+      String item,
+      ItemEdit edit,
       Publication publication,
-      List<Guard> guards,
-      List<Change> changes) {
-    guards.add(new Guard.Modified(path, item.stat().modifiedRevision()));
-    Releases.addDeletion(state, path, publication, changes);
-    if (isEmptiedBy(changes, path, item)) {
-      changes.add(new Change.Delete(path));
-      deleteEmptyFolders(state, path, guards, changes);
-    } else {
-      changes.add(new Change.Put(path, Bytes.EMPTY, TreePMap.empty()));
-    }
+      Precondition precondition) {
+    ChangeSet changeSet = changeSet(namespace, item, edit, publication, precondition);
+    int attemptsMax =
+        edit.dependsOnContent() ? ConfigLimits.EDIT_ATTEMPTS_MAX : ConfigWrites.ATTEMPTS_MAX;
+    return ConfigWrites.runAsync(store, attemptsMax, state -> planner.planOne(state, changeSet));
   }
 
-  private static boolean isEmptiedBy(List<Change> changes, Path path, Node node) {
-    return node.children().keySet().stream()
-        .allMatch(child -> changes.contains(new Change.Delete(path.child(child))));
-  }
-
-  private static void deleteEmptyFolders(
-      State state, Path deleted, List<Guard> guards, List<Change> changes) {
-    for (int depth = deleted.depth() - 1; depth > 2; depth--) {
-      Path path = deleted.ancestor(depth);
-      Node folder = state.tree().find(path);
-      if (folder == null || Configs.isItem(folder) || !isEmptiedBy(changes, path, folder)) {
-        return;
-      }
-      guards.add(new Guard.Modified(path, folder.stat().modifiedRevision()));
-      changes.add(new Change.Delete(path));
-    }
+  private ChangeSet changeSet(
+      String namespace,
+      String item,
+      ItemEdit edit,
+      Publication publication,
+      Precondition precondition) {
+    ItemChange change = new ItemChange(item, edit).withPrecondition(precondition);
+    return new ChangeSet(namespace, List.of(change), publication).withReveal(any -> mayReveal);
   }
 }

@@ -81,12 +81,19 @@ public record NamespaceQuota(long itemsMax, long bytesMax) {
         ChangeRequest.path(namespace));
   }
 
+  /** Checks that the namespace is not full, for a write that adds no item. */
+  public static void checkQuota(State state, String namespace, List<Guard> guards) {
+    checkQuota(state, namespace, 0, 0, guards);
+  }
+
   /**
-   * Checks the quota and adds guards that enforce it at commit.
+   * Checks the quota and adds guards that enforce it at commit. One item may exceed the bytes.
    *
+   * @param earlierBytes what the write's other items add
    * @throws RejectedWriteException if the namespace is full
    */
-  public static void checkQuota(State state, String namespace, int newItems, List<Guard> guards) {
+  public static void checkQuota(
+      State state, String namespace, int newItems, long earlierBytes, List<Guard> guards) {
     Node node = NamespaceNodes.find(state, namespace);
     if (node == null) {
       return; // Another guard rejects a write to a missing namespace.
@@ -94,17 +101,19 @@ public record NamespaceQuota(long itemsMax, long bytesMax) {
     NamespaceQuota quota = of(node);
     if (quota.bytesMax < Limits.DATA_BUDGET_BYTES_MAX) {
       long bytes = usedBytes(state, namespace);
-      if (bytes >= quota.bytesMax) {
+      if (bytes + earlierBytes >= quota.bytesMax) {
         throw quotaExceeded(
                 namespace,
                 "bytesMax",
                 bytes,
                 quota.bytesMax,
-                "Its configuration uses %d bytes. Delete items, retain less history or raise the"
-                    + " quota.")
+                "Its configuration uses %d bytes"
+                    + (earlierBytes == 0 ? "" : ", and the change adds over " + earlierBytes)
+                    + ". Delete items, retain less history or raise the quota.")
             .toException();
       }
-      guards.add(new Guard.SubtreeBytesBelow(countedSubtrees(namespace), quota.bytesMax));
+      guards.add(
+          new Guard.SubtreeBytesBelow(countedSubtrees(namespace), quota.bytesMax - earlierBytes));
     }
     if (newItems > 0) {
       checkItemCount(state, namespace, newItems, quota.itemsMax, guards);
@@ -125,7 +134,9 @@ public record NamespaceQuota(long itemsMax, long bytesMax) {
               "itemsMax",
               items,
               itemsMax,
-              "It has %d items. Delete items or raise the quota.")
+              "It has %d items"
+                  + (newItems == 1 ? "" : ", and the change adds " + newItems)
+                  + ". Delete items or raise the quota.")
           .toException();
     }
     if (itemsMax < ConfigLimits.ITEMS_MAX) {

@@ -2,14 +2,21 @@ package dev.muster.config.change;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.history.Releases;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.write.LargeTransactions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +30,8 @@ public record PlannedWrite(
     List<Change> changes,
     Function<Reply.Done, @Nullable WriteResult> toResult,
     ReviewStatus reviewStatus) {
+  /** Further guards become changes. The rest of the limit is left to fences. */
+  private static final int LEADING_GUARDS_MAX = Limits.TRANSACTION_GUARDS_MAX / 2;
 
   public PlannedWrite(
       List<Guard> guards,
@@ -53,6 +62,46 @@ public record PlannedWrite(
 
   public PlannedWrite withReviewStatus(ReviewStatus other) {
     return new PlannedWrite(guards, changes, toResult, other);
+  }
+
+  PlannedWrite withResult(Function<Reply.Done, @Nullable WriteResult> other) {
+    return new PlannedWrite(guards, changes, other, reviewStatus);
+  }
+
+  /** Returns a copy with more guards and changes, which come first. */
+  public PlannedWrite with(List<Guard> moreGuards, List<Change> moreChanges) {
+    return new PlannedWrite(
+        concat(moreGuards, guards), concat(moreChanges, changes), toResult, reviewStatus);
+  }
+
+  /**
+   * Returns the command, guarded by the change rules of the namespaces that it affects.
+   *
+   * @throws RejectedWriteException if it violates a rule
+   */
+  public Command.Transact toCommand(State state) {
+    return command(concat(guards, ChangeRule.enforce(state, changes, reviewStatus)));
+  }
+
+  /** Throws a {@link LimitExceededException} if this does not fit in one transaction. */
+  public void checkSize(State state) {
+    LargeTransactions.check(state, command(guards));
+  }
+
+  private Command.Transact command(List<Guard> all) {
+    if (all.size() <= LEADING_GUARDS_MAX) {
+      return new Command.Transact(all, changes);
+    }
+    List<Guard> distinct = all.stream().distinct().toList();
+    Stream<Change> rest = distinct.stream().skip(LEADING_GUARDS_MAX).map(Change.Require::new);
+    return new Command.Transact(
+        distinct.stream().limit(LEADING_GUARDS_MAX).toList(), concat(rest.toList(), changes));
+  }
+
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    List<T> all = new ArrayList<>(first);
+    all.addAll(second);
+    return all;
   }
 
   /** Converts the reply to a transaction whose last change is to the target node. */

@@ -1,18 +1,16 @@
 package dev.muster.config.change;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.history.Releases;
-import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Bytes;
@@ -36,11 +34,11 @@ import org.pcollections.TreePMap;
 @Singleton
 public class RolloutWriter {
   private final ReplicatedStore store;
-  private final Publisher publisher;
+  private final Planner planner;
 
   @Inject
   public RolloutWriter(ReplicatedStore store, Secrets secrets) {
-    this(store, new Publisher(store, secrets, false));
+    this(store, new Planner(secrets));
   }
 
   /** Creates an instance without master keys. */
@@ -48,14 +46,14 @@ public class RolloutWriter {
     this(store, new Secrets(MasterKeys.NONE));
   }
 
-  private RolloutWriter(ReplicatedStore store, Publisher publisher) {
+  private RolloutWriter(ReplicatedStore store, Planner planner) {
     this.store = store;
-    this.publisher = publisher;
+    this.planner = planner;
   }
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public RolloutWriter withStore(ReplicatedStore other) {
-    return new RolloutWriter(other, publisher.withStore(other));
+    return new RolloutWriter(other, planner);
   }
 
   /**
@@ -73,48 +71,29 @@ public class RolloutWriter {
       long baseRevision,
       Publication publication,
       Precondition precondition) {
-    content.validated();
+    ItemChange change =
+        new ItemChange(
+                item, ItemEdits.put(content.validated(), MetadataChange.NONE, Validation.STRICT))
+            .withPrecondition(
+                baseRevision == 0
+                    ? new Precondition.None()
+                    : new Precondition.Modified(baseRevision))
+            .withCanary(plan)
+            .replacingRollout();
+    ChangeSet changeSet = new ChangeSet(namespace, List.of(change), publication);
     return ConfigWrites.runOnWorker(
         store,
         ConfigWrites.ATTEMPTS_MAX,
         state -> {
-          Node published = Preconditions.requireItem(state, namespace, item);
-          if (baseRevision != 0) {
-            Preconditions.check(
-                new Precondition.Modified(baseRevision), "the item '" + item + "'", published);
-          }
-          Preconditions.checkRollout(precondition, item, Rollouts.find(state, namespace, item));
-          ItemMetadata metadata = ItemMetadata.of(published.attributes());
-          Rejected.throwIfPresent(publisher.validate(state, namespace, item, content, metadata));
-          return planPut(state, namespace, item, published, content, publication, plan);
+          Preconditions.requireItem(state, namespace, item);
+          Rollout rollout = Rollouts.find(state, namespace, item);
+          Preconditions.checkRollout(precondition, item, rollout);
+          PlannedWrite write = planner.plan(state, changeSet).toWrite();
+          return PlannedWrite.put(
+              write.guards(),
+              write.changes(),
+              rollout == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED);
         });
-  }
-
-  private PlannedWrite planPut(
-      State state,
-      String namespace,
-      String item,
-      Node published,
-      Content content,
-      Publication publication,
-      RolloutPlan plan) {
-    Rollout rollout = Rollouts.find(state, namespace, item);
-    List<Guard> guards = new ArrayList<>();
-    guards.add(
-        new Guard.Modified(Configs.path(namespace, item), published.stat().modifiedRevision()));
-    guards.add(Schemas.unchanged(state, namespace));
-    guards.add(Rollouts.unchanged(namespace, item, rollout));
-    NamespaceQuota.checkQuota(state, namespace, 0, guards);
-    List<Change> changes = new ArrayList<>();
-    Content stored =
-        ItemMetadata.isSecret(published.attributes())
-            ? publisher.encrypt(state, namespace, item, content, guards, changes)
-            : content;
-    Rollouts.add(namespace, item, stored, plan, publication, changes);
-    return PlannedWrite.put(
-        guards,
-        changes,
-        rollout == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED);
   }
 
   /** Updates a rollout's plan, for example to raise its percentage or pause it. */
@@ -157,10 +136,18 @@ public class RolloutWriter {
         current != null && precondition instanceof Precondition.None
             ? new Precondition.Modified(current.node().stat().modifiedRevision())
             : precondition;
-    ItemEdit edit = new Promotion(namespace, item, effectivePrecondition, null);
-    Publication effectivePublication =
-        current == null ? publication : publication.withDefaultsFrom(current.publication());
-    return publisher.publish(namespace, item, edit, effectivePublication, new Precondition.None());
+    return ConfigWrites.runAsync(
+        store,
+        ConfigWrites.ATTEMPTS_MAX,
+        state -> {
+          Preconditions.requireNamespace(state, namespace);
+          Rollout rollout = Rollouts.find(state, namespace, item);
+          if (rollout == null) {
+            throw Rollouts.notFound(item).toException();
+          }
+          Preconditions.checkRollout(effectivePrecondition, item, rollout);
+          return planPromotion(state, namespace, rollout, publication);
+        });
   }
 
   /**
@@ -169,15 +156,28 @@ public class RolloutWriter {
    */
   public CompletableFuture<WriteResult> promote(
       String namespace, Rollout rollout, Guard fence, List<Change> changes) {
-    Precondition none = new Precondition.None();
     List<Guard> guards = List.of(fence, Rollouts.unchanged(namespace, rollout.item(), rollout));
-    ItemEdit edit =
-        new Promotion(
-            namespace,
-            rollout.item(),
-            none,
-            new Promotion.AutomaticPromotion(rollout.plan(), guards, changes));
-    return publisher.publish(namespace, rollout.item(), edit, rollout.publication(), none);
+    return ConfigWrites.runAsync(
+        store,
+        1,
+        state ->
+            planPromotion(state, namespace, rollout, Publication.ANONYMOUS)
+                .thenApply(
+                    write ->
+                        write
+                            .with(guards, changes)
+                            .withReviewStatus(
+                                ChangeRule.reviewStatus(state, namespace, rollout.plan()))));
+  }
+
+  private CompletableFuture<PlannedWrite> planPromotion(
+      State state, String namespace, Rollout rollout, Publication publication) {
+    ItemChange change =
+        new ItemChange(rollout.item(), ItemEdits.promote(rollout)).replacingRollout();
+    return planner.planOne(
+        state,
+        new ChangeSet(
+            namespace, List.of(change), publication.withDefaultsFrom(rollout.publication())));
   }
 
   /** Aborts the rollout, so that all clients receive the published content. */

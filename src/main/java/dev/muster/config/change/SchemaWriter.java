@@ -102,7 +102,7 @@ public class SchemaWriter {
           "schemas", all.children().size() + 1L, ConfigLimits.SCHEMAS_MAX, "in a namespace");
     }
     Rejected.throwIfPresent(existing.check(state));
-    NamespaceQuota.checkQuota(state, namespace, 0, guards);
+    NamespaceQuota.checkQuota(state, namespace, guards);
     guards.add(Schemas.unchanged(state, namespace));
     existing.unchangedGuard(state).ifPresent(guards::add);
     List<Change> changes =

@@ -9,7 +9,6 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
-import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -97,7 +96,6 @@ public final class Preview {
 
   private static PreviewResult apply(State state, List<Change> changes) {
     Command command = new Command.Transact(List.of(), changes);
-    Limits.check(command);
     long incarnation =
         state.proposers().containsKey(NO_PROPOSER)
             ? state.proposers().get(NO_PROPOSER).incarnation() + 1

@@ -38,6 +38,9 @@ public final class Releases {
   private static final String MESSAGE = "message";
   private static final String ORIGIN = "origin";
 
+  /** A transaction with more changes leaves further pruning to the {@link HistoryReaper}. */
+  private static final int PRUNING_CHANGES_MAX = 2_048;
+
   private Releases() {}
 
   public enum Action {
@@ -87,7 +90,7 @@ public final class Releases {
           node.stat().createdMillis(),
           Releases.action(node),
           Releases.publication(node),
-          Long.parseLong(attributes.getOrDefault(ORIGIN, "0")),
+          Releases.origin(node),
           attributes.getOrDefault(Configs.CONTENT_TYPE, ""),
           node.data(),
           ItemMetadata.of(attributes));
@@ -177,8 +180,7 @@ public final class Releases {
       long origin,
       Publication publication,
       List<Change> changes) {
-    PSortedMap<String, String> attributes = metadata.addTo(TreePMap.empty());
-    attributes = with(attributes, ORIGIN, origin == 0 ? "" : "" + origin);
+    PSortedMap<String, String> attributes = withOrigin(metadata.addTo(TreePMap.empty()), origin);
     attributes = with(attributes, Configs.CONTENT_TYPE, content.type());
     add(state, item, action, attributes, content.data(), publication, changes);
   }
@@ -198,7 +200,7 @@ public final class Releases {
     if (history == null || Configs.asItem(state.tree().find(item)) == null) {
       changes.add(new Change.Ensure(path, NodeLifetime.persistent()));
     }
-    if (history != null) {
+    if (history != null && changes.size() < PRUNING_CHANGES_MAX) {
       Retention.of(state, namespace)
           .prunedByWrite(action, content.length(), history, state.timeMillis())
           .forEach(name -> changes.add(new Change.DeleteSubtree(path.child(name))));
@@ -213,6 +215,17 @@ public final class Releases {
   public static PSortedMap<String, String> with(
       PSortedMap<String, String> attributes, Publication publication) {
     return with(with(attributes, AUTHOR, publication.author()), MESSAGE, publication.message());
+  }
+
+  /** Marks content as a rollback to the release with this number, unless it is 0. */
+  public static PSortedMap<String, String> withOrigin(
+      PSortedMap<String, String> attributes, long origin) {
+    return origin == 0 ? attributes : attributes.plus(ORIGIN, Long.toString(origin));
+  }
+
+  /** Returns the number of the release that a node's content rolls back to, or 0. */
+  public static long origin(Node content) {
+    return Long.parseLong(content.attributes().getOrDefault(ORIGIN, "0"));
   }
 
   /** Returns the name of the newest release with content, or null if only a deletion remains. */

@@ -28,6 +28,9 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
   /** The type of an imported file that does not parse. It is stored and served as it is. */
   public static final String TYPE_OPAQUE = "application/vnd.muster.opaque";
 
+  /** The type of a Consul value that is not valid in the format that its name implies. */
+  public static final String TYPE_OPAQUE_VALUE = "application/x-consul-value";
+
   /** Describes the valid types, which must be usable as a {@code Content-Type} header. */
   public static final String TYPE_RULE =
       "a media type of at most "

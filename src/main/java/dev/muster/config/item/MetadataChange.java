@@ -23,11 +23,15 @@ public record MetadataChange(
 
   /** Applies the update and validates the result. */
   public ItemMetadata applyTo(ItemMetadata before) {
+    return mergeInto(before).validated();
+  }
+
+  /** Applies the update without validation, for reads. */
+  public ItemMetadata mergeInto(ItemMetadata before) {
     return new ItemMetadata(
-            owner == null ? before.owner() : owner,
-            description == null ? before.description() : description,
-            labels == null ? before.labels() : labels,
-            secret == null ? before.isSecret() : secret)
-        .validated();
+        owner == null ? before.owner() : owner,
+        description == null ? before.description() : description,
+        labels == null ? before.labels() : labels,
+        secret == null ? before.isSecret() : secret);
   }
 }

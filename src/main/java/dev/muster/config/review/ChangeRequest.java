@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -85,6 +86,7 @@ public record ChangeRequest(
    *
    * @param content null for a deletion, and after the request is closed
    * @param base the item's revision that the change is based on; 0 for a new item
+   * @param origin the number of the release that the change rolls back to, or 0
    * @param plan the rollout to start; null to publish to all clients at once
    */
   public record Item(
@@ -93,10 +95,26 @@ public record ChangeRequest(
       @Nullable Content content,
       ItemMetadata metadata,
       long base,
+      long origin,
       @Nullable RolloutPlan plan) {
 
+    public Path path(Path request) {
+      return request.child(Segments.encode(name));
+    }
+
+    /** Returns the change that stores this item in a request. */
+    public Change put(Path request) {
+      return new Change.Put(
+          path(request), content == null ? Bytes.EMPTY : content.data(), attributes());
+    }
+
+    public Item asSecret(Content encrypted) {
+      return new Item(name, false, encrypted, metadata.withSecret(true), base, origin, plan);
+    }
+
     public PSortedMap<String, String> attributes() {
-      PSortedMap<String, String> based = TreePMap.singleton(BASE, Long.toString(base));
+      PSortedMap<String, String> based =
+          Releases.withOrigin(TreePMap.singleton(BASE, Long.toString(base)), origin);
       if (isDeletion) {
         return based.plus(DELETE, "true");
       }
@@ -120,11 +138,12 @@ public record ChangeRequest(
           content,
           plan != null && now.isSecret() == metadata.isSecret() ? now : metadata,
           current == null ? 0 : current.stat().modifiedRevision(),
+          origin,
           plan);
     }
 
     private Item withoutContent() {
-      return new Item(name, isDeletion, null, ItemMetadata.NONE, base, plan);
+      return new Item(name, isDeletion, null, ItemMetadata.NONE, base, origin, plan);
     }
 
     private static Item of(String segment, Node node) {
@@ -135,6 +154,7 @@ public record ChangeRequest(
           attributes.containsKey(Configs.CONTENT_TYPE) ? Content.of(node) : null,
           ItemMetadata.of(attributes),
           Long.parseLong(attributes.getOrDefault(BASE, "0")),
+          Releases.origin(node),
           RolloutPlan.find(attributes));
     }
 
@@ -226,7 +246,19 @@ public record ChangeRequest(
 
   /** Returns the changes, sorted by item name. */
   public List<Item> items() {
-    return node.children().entrySet().stream().map(e -> Item.of(e.getKey(), e.getValue())).toList();
+    return itemsAfter("");
+  }
+
+  /** Returns the changes that follow an item in the order of {@link #items}. */
+  public List<Item> itemsAfter(String item) {
+    return ListPage.childrenAfter(node, Segments.encode(item))
+        .map(child -> Item.of(child.getKey(), child.getValue()))
+        .toList();
+  }
+
+  /** Returns the names of the items in the order of {@link #items}, without decoding the rest. */
+  public Stream<String> itemNames() {
+    return node.children().keySet().stream().map(Segments::decode);
   }
 
   /** Returns the comments, oldest first. */
@@ -295,11 +327,7 @@ public record ChangeRequest(
     List<Change> changes = new ArrayList<>();
     for (Item item : items()) {
       if (item.content != null) {
-        changes.add(
-            new Change.Put(
-                path.child(Segments.encode(item.name)),
-                Bytes.EMPTY,
-                item.withoutContent().attributes()));
+        changes.add(item.withoutContent().put(path));
       }
     }
     // Older members cannot parse "rejected". They read the request as withdrawn, and so never

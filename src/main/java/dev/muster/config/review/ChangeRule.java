@@ -180,17 +180,27 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   private @Nullable Rejected rejection(String namespace, ReviewStatus reviewStatus) {
+    List<Rejected> all = rejections(namespace, reviewStatus);
+    return all.isEmpty() ? null : all.get(0);
+  }
+
+  /** Returns every error that a write would get now: missing approvals, then a freeze. */
+  public List<Rejected> rejections(String namespace, ReviewStatus reviewStatus) {
+    List<Rejected> all = new ArrayList<>();
     if (approvals > 0 && reviewStatus == ReviewStatus.NONE) {
-      return new Rejected(
-          ErrorCode.REVIEW_NEEDED,
-          ("Changes in namespace '%s' need %d approval%s. Create a change request, or ask a"
-                  + " namespace administrator to set 'approvals' to 0.")
-              .formatted(namespace, approvals, approvals == 1 ? "" : "s"),
-          Map.of("approvals", approvals));
+      all.add(
+          new Rejected(
+              ErrorCode.REVIEW_NEEDED,
+              ("Changes in namespace '%s' need %d approval%s. Create a change request; an import,"
+                      + " copy, promotion, rollback or restore does so with review=auto.")
+                  .formatted(namespace, approvals, approvals == 1 ? "" : "s"),
+              Map.of("approvals", approvals)));
     }
-    return reviewStatus == ReviewStatus.FORCED
-        ? null
-        : freezeRejection(namespace, System.currentTimeMillis());
+    Rejected frozen = freezeRejection(namespace, System.currentTimeMillis());
+    if (frozen != null && reviewStatus != ReviewStatus.FORCED) {
+      all.add(frozen);
+    }
+    return all;
   }
 
   /** Returns whether the change only pauses, halts or aborts a rollout. */

@@ -116,11 +116,14 @@ public final class Rollouts {
   /**
    * Appends the changes that store a rollout. The content must already be validated and, for a
    * secret item, encrypted.
+   *
+   * @param origin the number of the release that the content rolls back to, or 0
    */
   public static void add(
       String namespace,
       String item,
       Content content,
+      long origin,
       RolloutPlan plan,
       Publication publication,
       List<Change> changes) {
@@ -133,7 +136,8 @@ public final class Rollouts {
         new Change.Put(
             path.child(CONTENT),
             content.data(),
-            ItemMetadata.withSecretFlag(attributes, content.isEncrypted())));
+            ItemMetadata.withSecretFlag(
+                Releases.withOrigin(attributes, origin), content.isEncrypted())));
   }
 
   /**
@@ -176,15 +180,5 @@ public final class Rollouts {
     return rollout == null
         ? new Guard.Absent(path)
         : new Guard.Unchanged(path, rollout.node().stat().subtreeRevision());
-  }
-
-  /** Appends the deletion of a halted rollout, if any, and a guard that none starts or resumes. */
-  public static void addHaltedRolloutRemoval(
-      State state, String namespace, String item, List<Guard> guards, List<Change> changes) {
-    Rollout halted = find(state, namespace, item);
-    guards.add(unchanged(namespace, item, halted));
-    if (halted != null) {
-      changes.add(new Change.DeleteSubtree(path(namespace, item)));
-    }
   }
 }

@@ -3,6 +3,7 @@ package dev.muster.config.transfer;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
 import java.nio.charset.Charset;
@@ -31,8 +32,29 @@ public record Bundle(
     List<String> warnings,
     List<TransferException.FileError> problems,
     String origin) {
-  /** An item with its complete metadata. */
-  public record Item(String name, Content content, ItemMetadata metadata) {}
+  /**
+   * An item, with as much as the source says about it.
+   *
+   * @param change the metadata fields that the source specifies; an import leaves the others alone
+   * @param isTypeInferred whether the content type is only a guess, so that an existing item keeps
+   *     its own
+   */
+  public record Item(String name, Content content, MetadataChange change, boolean isTypeInferred) {
+    /** Creates an item whose type and metadata are all specified. */
+    public Item(String name, Content content, ItemMetadata metadata) {
+      this(name, content, MetadataChange.replaceAll(metadata), false);
+    }
+
+    /** Returns the metadata that a new item would get. */
+    public ItemMetadata metadata() {
+      return change.mergeInto(ItemMetadata.NONE);
+    }
+
+    /** Returns a copy with a specified content type. */
+    public Item withType(String type) {
+      return new Item(name, new Content(type, content.data()), change, false);
+    }
+  }
 
   /** A file that is not imported, and the reason. The names are part of the REST API. */
   public record SkippedFile(String file, String why) {}
@@ -59,7 +81,8 @@ public record Bundle(
     if (folder.isEmpty()) {
       return this;
     }
-    return map(item -> new Item(folder + '/' + item.name, item.content, item.metadata));
+    return map(
+        item -> new Item(folder + '/' + item.name, item.content, item.change, item.isTypeInferred));
   }
 
   /** Declares a charset for the text items that have none and are not valid UTF-8. */
@@ -74,12 +97,7 @@ public record Bundle(
               content.format(item.name).isText()
                   && !content.type().contains(";")
                   && content.text() == null;
-          return applies
-              ? new Item(
-                  item.name,
-                  new Content(content.type() + "; charset=" + charset, content.data()),
-                  item.metadata)
-              : item;
+          return applies ? item.withType(content.type() + "; charset=" + charset) : item;
         });
   }
 
@@ -97,8 +115,11 @@ public record Bundle(
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<TransferException.FileError> problems = new ArrayList<>();
 
+    /** Adds a file without metadata, whose type is inferred. */
     public void add(String file, String name, String contentType, byte[] content) {
-      add(file, new Item(name, new Content(contentType, Bytes.wrap(content)), ItemMetadata.NONE));
+      add(
+          file,
+          new Item(name, new Content(contentType, Bytes.wrap(content)), MetadataChange.NONE, true));
     }
 
     public void add(String file, Item item) {

@@ -52,7 +52,7 @@ public final class InvalidFiles {
     return existing == null || Content.of(existing).isOpaque();
   }
 
-  static boolean isOversized(Bundle.Item item) {
+  private static boolean isOversized(Bundle.Item item) {
     return item.content().data().length() > Limits.NODE_DATA_BYTES_MAX;
   }
 
@@ -71,12 +71,13 @@ public final class InvalidFiles {
       return;
     }
     WriteResult.Rejected malformed =
-        isOversized(item) ? null : ContentValidator.checkSyntaxUnlessBlank(name, item.content());
+        isOversized(item)
+            ? null
+            : ContentValidator.checkSyntaxUnlessBlank(name, BundleChanges.content(item, existing));
     if (malformed == null) {
       items.put(name, item);
     } else if (mayReplace(existing)) {
-      Content opaque = new Content(Content.TYPE_OPAQUE, item.content().data());
-      items.put(name, new Bundle.Item(name, opaque, item.metadata()));
+      items.put(name, item.withType(Content.TYPE_OPAQUE));
       warnings.add("'%s' is stored as an opaque item. %s".formatted(name, malformed.detail()));
     } else {
       problems.add(

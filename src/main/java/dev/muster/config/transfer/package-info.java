@@ -1,6 +1,6 @@
 /**
- * Plans and applies imports of item bundles. Only {@link dev.muster.config.transfer.BundleImporter}
- * writes to the store. The {@code archive} subpackage reads and writes the file formats.
+ * Bundles of items, and their translation into change sets. The {@code archive} subpackage reads
+ * and writes the file formats.
  */
 @NullMarked
 package dev.muster.config.transfer;

@@ -50,11 +50,13 @@ public record HttpResult(
   }
 
   /**
-   * Converts a service's result to a 200, 201 or 304. The function adds the body, if there is one.
+   * Converts a service's result to a 200, 201, 202 or 304. The function adds the body, if there is
+   * one.
    */
   public static <T> HttpResult from(
       Versioned<T> result, BiFunction<HttpResult, T, HttpResult> body) {
-    int status = result.isUnchanged() ? 304 : result.created() ? 201 : 200;
+    int status =
+        result.isUnchanged() ? 304 : result.created() ? 201 : result.accepted() ? 202 : 200;
     HttpResult head = of(status).withRevision(result.revision()).withEtag(result.version());
     return result.isUnchanged() ? head : body.apply(head, result.get());
   }

@@ -4,12 +4,10 @@ import dev.muster.access.permission.Address;
 import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFormat;
 import dev.muster.config.item.ConfigPages;
-import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.schema.Schemas;
-import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.ErrorCode;
@@ -47,6 +45,10 @@ import java.util.stream.Stream;
  */
 @Singleton
 public class NamespaceRestoreService {
+  private static final String SETTINGS_POSTPONED =
+      "Schemas and settings are not restored yet. Repeat the restore after the change request is"
+          + " published.";
+
   private final ConcurrencyLimit limit =
       new ConcurrencyLimit(1, ErrorCode.TOO_MANY_TRANSFERS, "namespace restore");
   private final ReplicatedStore store;
@@ -102,7 +104,6 @@ public class NamespaceRestoreService {
     if (missing) {
       notes.add("Creates the namespace.");
     }
-    steps.forEach(step -> notes.add(step.description()));
     Bundle bundle = bundle(state, backup, part, notes);
 
     Runnable prepare =
@@ -112,15 +113,23 @@ public class NamespaceRestoreService {
           }
         };
     Versioned<Transfer> result =
-        transfers
-            .apply(call, state, version, namespace, part.prefix(), bundle, options, prepare)
+        TransferService.atVersion(
+                state,
+                version,
+                options,
+                at -> transfers.apply(call, at, namespace, part.prefix(), bundle, options, prepare))
             .await()
             .indefinitely();
-    if (options.dryRun()) {
-      return result;
+    Transfer items = result.get();
+    if (items.opensRequest() && !steps.isEmpty()) {
+      return result.map(each -> each.withNotes(List.of(SETTINGS_POSTPONED)));
     }
-    steps.forEach(step -> step.write().run());
-    return Versioned.at(store.local().revision(), result.get()).largeIf(true);
+    List<String> settings = steps.stream().map(SettingsRestore.Step::description).toList();
+    if (!options.dryRun() && !items.opensRequest()) {
+      steps.forEach(step -> step.write().run());
+      result = Versioned.at(store.local().revision(), items).largeIf(true);
+    }
+    return result.map(each -> each.withNotes(settings));
   }
 
   private static long version(State state, String namespace) {
@@ -141,7 +150,7 @@ public class NamespaceRestoreService {
         ConfigPages.page(backup.state(), part.namespace(), part.prefix(), "", Integer.MAX_VALUE)
             .items()) {
       Bundle.Item item = decrypt(backup.state(), part.namespace(), saved.name(), saved.node());
-      items.put(item.name(), reuseStoredIfUnchanged(current, part.namespace(), item));
+      items.put(item.name(), item);
     }
     List<Bundle.SkippedFile> retainedSecrets =
         Bundle.of(current, part.namespace(), part.prefix()).skipped().stream()
@@ -153,20 +162,6 @@ public class NamespaceRestoreService {
             .toList();
     return new Bundle(
         items, retainedSecrets, notes, List.of(), "the backup of " + backup.createdAt());
-  }
-
-  /**
-   * Returns an unchanged secret as it is stored now, so that the import does not publish it again.
-   */
-  private Bundle.Item reuseStoredIfUnchanged(State current, String namespace, Bundle.Item item) {
-    Node node = Configs.find(current, namespace, item.name());
-    try {
-      return node != null && decrypt(current, namespace, item.name(), node).equals(item)
-          ? new Bundle.Item(item.name(), Content.of(node), item.metadata())
-          : item;
-    } catch (SecretException unreadable) {
-      return item; // The restore repairs it.
-    }
   }
 
   private Bundle.Item decrypt(State state, String namespace, String name, Node node) {

@@ -3,7 +3,7 @@ package dev.muster.service.backup;
 import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
-import dev.muster.config.transfer.TransferPlan;
+import dev.muster.config.transfer.BundleChanges;
 import dev.muster.service.Errors;
 import dev.muster.service.config.WriteResults;
 import dev.muster.store.core.Change;
@@ -36,10 +36,10 @@ final class SettingsRestore {
     this.namespace = namespace;
   }
 
-  List<Step> plan(State current, State saved, TransferPlan.Mode mode) {
+  List<Step> plan(State current, State saved, BundleChanges.Mode mode) {
     List<Step> steps = new ArrayList<>();
     for (Schema schema : schemasIn(current)) {
-      if (mode == TransferPlan.Mode.MIRROR
+      if (mode == BundleChanges.Mode.MIRROR
           && Schemas.find(saved, namespace, schema.target()) == null) {
         steps.add(
             new Step(

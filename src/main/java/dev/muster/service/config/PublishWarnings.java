@@ -3,11 +3,9 @@ package dev.muster.service.config;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.WriteResult;
 import dev.muster.config.effective.EffectiveConfigs;
-import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.PublishCheck;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.TextCipher;
@@ -18,7 +16,6 @@ import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
-import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
@@ -26,7 +23,6 @@ import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 /** Warns a publisher about suspicious content, and about configurations that its write breaks. */
 @Singleton
 public class PublishWarnings {
-  private static final Content EMPTY = new Content(Format.YAML.contentType(), Bytes.EMPTY);
-
   private final EffectiveConfigs configs;
   private final ReplicatedStore store;
   private final TextCipher cipher;
@@ -109,7 +103,7 @@ public class PublishWarnings {
   }
 
   /** Parses contents, keyed by item name, and returns the warnings that each causes alone. */
-  public List<String> ofContents(Map<String, Content> contents) {
+  private List<String> ofContents(Map<String, Content> contents) {
     List<String> warnings = new ArrayList<>();
     contents.forEach(
         (item, content) -> {
@@ -155,22 +149,6 @@ public class PublishWarnings {
 
   private static List<String> concat(List<String> first, List<String> second) {
     return Stream.concat(first.stream(), second.stream()).toList();
-  }
-
-  /** Returns the warnings that publishing a request would cause. Its secrets count as empty. */
-  public List<String> find(Call call, State state, String namespace, ChangeRequest request) {
-    Map<String, Preview.Edit> edits = new LinkedHashMap<>();
-    for (ChangeRequest.Item item : request.items()) {
-      Content content = item.content();
-      boolean isSecret =
-          content != null && (content.isEncrypted() || item.becameSecret(state, namespace));
-      edits.put(item.name(), new Preview.Edit(item.name(), isSecret ? EMPTY : content));
-    }
-    return find(
-        call,
-        Preview.of(state, namespace, List.copyOf(edits.values())).state(),
-        namespace,
-        edits.keySet());
   }
 
   private PublishCheck check(Call call, State state, String namespace, Set<String> items) {

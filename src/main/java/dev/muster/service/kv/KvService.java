@@ -1,7 +1,7 @@
 package dev.muster.service.kv;
 
 import dev.muster.access.permission.Verb;
-import dev.muster.config.change.Publisher;
+import dev.muster.config.change.Planner;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.rollout.Rollouts;
@@ -53,7 +53,7 @@ public class KvService {
   private final OptimisticWriter writer;
   private final SecretAccess secrets;
   private final DeliveryTracker tracker;
-  private final Publisher publisher;
+  private final Planner planner;
 
   KvService(
       BlockingQueries queries,
@@ -65,7 +65,7 @@ public class KvService {
     this.writer = writer;
     this.secrets = secrets;
     this.tracker = tracker;
-    this.publisher = new Publisher(writer.store(), encryption, false);
+    this.planner = new Planner(encryption);
   }
 
   /** An operation that caused a rollback, identified by its index in the transaction. */
@@ -157,7 +157,7 @@ public class KvService {
                   NamespaceChecks.requireExists(state, namespace);
                   var values = new ValueReader(call, secrets, tracker);
                   return new KvTransaction(call, state, namespace, secrets, values)
-                      .plan(operations, publisher);
+                      .plan(operations, planner);
                 }),
         Function.identity());
   }

@@ -1,7 +1,7 @@
 package dev.muster.service.kv;
 
 import dev.muster.access.permission.Verb;
-import dev.muster.config.change.Publisher;
+import dev.muster.config.change.Planner;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.SecretException;
 import dev.muster.service.Call;
@@ -68,7 +68,7 @@ final class KvTransaction {
     this.writes = new KeyWrites(state, namespace);
   }
 
-  WriteDecision<Versioned<List<KvEntry>>> plan(List<KvOperation> operations, Publisher publisher) {
+  WriteDecision<Versioned<List<KvEntry>>> plan(List<KvOperation> operations, Planner planner) {
     List<KvService.Failure> failures = new ArrayList<>();
     for (int i = 0; i < operations.size(); i++) {
       KvOperation operation = operations.get(i);
@@ -81,10 +81,12 @@ final class KvTransaction {
     if (!failures.isEmpty()) {
       throw KvService.rolledBack(failures);
     }
-    Set<String> unchanged = write(publisher);
+    Set<String> unchanged = write();
     return writes.isEmpty()
         ? new WriteDecision.Return<>(resultsAt(state.revision(), unchanged))
-        : new WriteDecision.Submit<>(writes.build(), done -> resultsAt(done.revision(), unchanged));
+        : new WriteDecision.Submit<>(
+            writes.build(planner, call.publication()),
+            done -> resultsAt(done.revision(), unchanged));
   }
 
   private @Nullable String checkSession(KvOperation operation) {
@@ -231,16 +233,16 @@ final class KvTransaction {
   }
 
   /** Adds the net changes, and returns the keys whose writes changed nothing. */
-  private Set<String> write(Publisher publisher) {
-    for (Draft draft : drafts.descendingMap().values()) {
+  private Set<String> write() {
+    for (Draft draft : drafts.values()) {
       writes.require(draft.stored.unchanged());
       if (draft.entry == null && draft.stored.item() != null) {
-        writes.delete(draft.stored, call.publication());
+        writes.delete(draft.stored);
       }
     }
     Set<String> unchanged = new HashSet<>();
     for (Draft draft : drafts.values()) {
-      if (draft.written && draft.entry != null && !put(draft.stored, draft.entry, publisher)) {
+      if (draft.written && draft.entry != null && !put(draft.stored, draft.entry)) {
         unchanged.add(draft.stored.key());
       }
     }
@@ -248,12 +250,12 @@ final class KvTransaction {
   }
 
   /** Returns whether anything changes. */
-  private boolean put(StoredKey stored, KvEntry after, Publisher publisher) {
+  private boolean put(StoredKey stored, KvEntry after) {
     KvEntry before = stored.entry();
     boolean publishes =
         before == null || before.flags() != after.flags() || !hasValue(stored, after.value());
     if (publishes) {
-      writes.put(stored, after.value(), after.flags(), publisher, call.publication());
+      writes.put(stored, after.value(), after.flags());
     }
     boolean locks =
         before == null

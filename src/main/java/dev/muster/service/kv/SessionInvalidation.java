@@ -2,9 +2,12 @@ package dev.muster.service.kv;
 
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.config.change.Planner;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.store.core.Change;
@@ -81,7 +84,7 @@ final class SessionInvalidation {
     writes.require(fence);
     writes.require(List.of(new Guard.Unchanged(path, stored.stat().subtreeRevision())));
     List<String> delayed = new ArrayList<>();
-    // Descending order puts children before their parent.
+    // Descending order deletes children in an earlier transaction than their parent.
     for (String child :
         stored.children().descendingKeySet().stream().limit(KEYS_PER_TRANSACTION_MAX).toList()) {
       StoredKey key = StoredKey.ofItem(state, namespace, Segments.decode(child));
@@ -93,7 +96,7 @@ final class SessionInvalidation {
       }
       boolean deletes = spec.deletesKeys() && mayDelete(state, key);
       if (deletes) {
-        writes.delete(key, new Publication("", "Consul session " + id + " ended"));
+        writes.delete(key);
       } else {
         writes.setLock(key, "", entry.lockIndex());
       }
@@ -112,7 +115,9 @@ final class SessionInvalidation {
                 KvNodes.LOCK_DELAYS.path(namespace, item), new NodeLifetime.Ttl(delayMillis)));
       }
     }
-    return new WriteDecision.Submit<>(writes.build(), Reply.Done::revision);
+    Planner planner = new Planner(new Secrets(MasterKeys.NONE)); // Deletions need no key.
+    Publication publication = new Publication("", "Consul session " + id + " ended");
+    return new WriteDecision.Submit<>(writes.build(planner, publication), Reply.Done::revision);
   }
 
   private static AuditedOperation auditEvent(

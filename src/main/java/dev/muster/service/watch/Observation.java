@@ -53,6 +53,7 @@ public record Observation<T>(
                 version,
                 state.revision(),
                 false,
+                false,
                 slow));
   }
 }

@@ -183,7 +183,15 @@ final class CommandWire {
           row(
               11,
               Change.Add.class,
-              record(Change.Add::new, PATH.from(Change.Add::path), LONG.from(Change.Add::delta))));
+              record(Change.Add::new, PATH.from(Change.Add::path), LONG.from(Change.Add::delta))),
+          row(
+              12,
+              Change.Move.class,
+              record(
+                  Change.Move::new,
+                  PATH.from(Change.Move::path),
+                  PATH.from(Change.Move::source),
+                  BOOL.from(Change.Move::sequential))));
 
   private static final Wire<Command.Transact> TRANSACT =
       record(

@@ -82,6 +82,17 @@ public sealed interface Change {
     }
   }
 
+  /**
+   * Deletes a node without children and writes its data and attributes to another path, like a
+   * {@link Put} or a sequential {@link Create}. Needs {@link Feature#CHANGE_PIPELINE}.
+   */
+  record Move(Path path, Path source, boolean sequential) implements Change {
+    @Override
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
+      return draft.move(this);
+    }
+  }
+
   /** Sets the data of an existing node, and keeps its attributes. */
   record SetData(Path path, Bytes data) implements Change {
     @Override

@@ -149,6 +149,21 @@ public final class Draft {
         data == null ? Event.Type.ATTRIBUTES_CHANGED : Event.Type.DATA_CHANGED);
   }
 
+  Reply.@Nullable Rejected move(Change.Move move) {
+    Node source = find(move.source());
+    Reply.@Nullable Rejected rejected = delete(move.source());
+    if (source == null || rejected != null) {
+      return rejected;
+    }
+    resultPaths.remove(resultPaths.size() - 1); // The result of a move is its target.
+    Change write =
+        move.sequential()
+            ? new Change.Create(
+                move.path(), source.data(), source.attributes(), NodeLifetime.persistent(), true)
+            : new Change.Put(move.path(), source.data(), source.attributes());
+    return write.applyTo(this);
+  }
+
   Reply.@Nullable Rejected add(Path path, long delta) {
     Node node = find(path);
     long sum = delta;

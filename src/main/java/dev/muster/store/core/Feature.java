@@ -16,7 +16,7 @@ public enum Feature {
    */
   EXTENDED_CATALOG(3),
 
-  /** Allows large change requests, Git sources and webhooks. */
+  /** Allows {@link Change.Move}, large change requests, Git sources and webhooks. */
   CHANGE_PIPELINE(4);
 
   private final int number;

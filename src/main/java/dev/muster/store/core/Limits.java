@@ -119,6 +119,8 @@ public final class Limits {
         bytes += checkAttributes(TreePMap.singleton(Acl.ATTRIBUTE, setAcl.acl().toString()));
       } else if (change instanceof Change.Require require) {
         bytes += bytes(require.guard());
+      } else if (change instanceof Change.Move move) {
+        bytes += utf8Length(move.source().toString());
       }
       if (change.lifetime() instanceof NodeLifetime.Ttl ttl) {
         requireBetween("node.ttl", ttl.ttlMillis(), NODE_TTL_MILLIS_MIN, NODE_TTL_MILLIS_MAX, "ms");

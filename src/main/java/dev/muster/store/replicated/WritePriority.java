@@ -33,6 +33,7 @@ public enum WritePriority {
   private static final Path SERVICES = Path.of("/services");
   private static final Path INTERNAL = Path.of("/muster");
   private static final Path LEADER = INTERNAL.child("leader");
+  private static final Path STAGED = INTERNAL.child("staged");
   private static final Path COORDINATION = INTERNAL.child("coordination");
   private static final Path DELIVERIES = INTERNAL.child("deliveries");
   private static final Path INSTANCE_OVERRIDES = INTERNAL.child("instance-overrides");
@@ -72,7 +73,8 @@ public enum WritePriority {
     /** Returns the priority of a change that adds bytes to a new or an existing node. */
     WritePriority classify(Change change, long growthBytes, boolean exists) {
       Path path = change.path();
-      boolean content = path.isAtOrUnder(CONFIG) || path.isAtOrUnder(HISTORY);
+      boolean content =
+          path.isAtOrUnder(CONFIG) || path.isAtOrUnder(HISTORY) || path.isAtOrUnder(STAGED);
       if (content
           ? recordsDeletion(change)
           : leaderTask || ADMINISTRATION.stream().anyMatch(path::isAtOrUnder)) {

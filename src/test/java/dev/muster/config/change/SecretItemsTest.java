@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.change.request.Proposal;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -115,8 +116,8 @@ class SecretItemsTest {
     ChangeRequests requests = new ChangeRequests(store, secrets);
     RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("5:10m,100"), Selector.all(), 0);
     Content next = new Content("application/yaml", Bytes.utf8("password: " + PASSWORD + "!"));
-    List<ChangeRequests.Proposal> proposals =
-        List.of(new ChangeRequests.Proposal("db.yaml", next, MetadataChange.NONE, null, plan));
+    List<Proposal> proposals =
+        List.of(new Proposal("db.yaml", next, MetadataChange.NONE, null, plan));
     long number =
         assertInstanceOf(
                 WriteResult.RequestUpdated.class,

@@ -7,10 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ConfigWrites;
-import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.PlannedWrite;
-import dev.muster.config.change.Publisher;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
@@ -186,16 +184,25 @@ class EvictingStoreTest {
   /** Skips validation, which would move large contents to another thread. */
   private CompletableFuture<WriteResult> publish(String item, int bytes, ItemMetadata metadata) {
     Content content = new Content("text/plain", Bytes.utf8("x".repeat(bytes)));
-    var version =
-        new ItemEdit.NewVersion(
-            content, metadata, Releases.Action.PUBLISHED, 0, ItemEdit.Validation.ALL, true);
-
     return ConfigWrites.run(
         publishing,
         state -> {
           List<Change> changes = new ArrayList<>();
-          Publisher.addWrite(
-              state, Configs.path("n", item), version, Publication.ANONYMOUS, changes);
+          Path path = Configs.path("n", item);
+          Releases.add(
+              state,
+              path,
+              Releases.Action.PUBLISHED,
+              content,
+              metadata,
+              0,
+              Publication.ANONYMOUS,
+              changes);
+          changes.add(
+              new Change.Put(
+                  path,
+                  content.data(),
+                  metadata.addTo(TreePMap.singleton(Configs.CONTENT_TYPE, content.type()))));
           return PlannedWrite.put(List.of(), changes, WriteResult.Effect.CREATED);
         });
   }

@@ -125,7 +125,8 @@ class GoldenFilesTest {
           new Change.Require(new Guard.Version(PATH, 7)),
           new Change.SetAcl(
               PATH, new Acl(List.of(new Acl.Rule(Acl.ALL, new Acl.Principal("ip", "10.0.0.0/8"))))),
-          new Change.Add(PATH, Long.MIN_VALUE));
+          new Change.Add(PATH, Long.MIN_VALUE),
+          new Change.Move(PATH, Path.of("/source"), true));
 
   private static final List<Command> COMMANDS =
       List.of(

@@ -4,20 +4,19 @@ import dev.muster.audit.AuditEvents;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.Blocker;
+import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ConfigWrites;
-import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.change.Planner;
 import dev.muster.config.change.Preconditions;
-import dev.muster.config.change.Publisher;
-import dev.muster.config.item.Content;
-import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Item;
 import dev.muster.config.review.ChangeRequest.Resolution;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
-import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
@@ -39,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -49,60 +49,37 @@ import org.pcollections.PSortedMap;
  */
 @Singleton
 public class ChangeRequests {
-
   private final ReplicatedStore store;
-  private final Publisher publisher;
+  private final Planner planner;
   private final RequestContents contents;
 
   @Inject
   public ChangeRequests(ReplicatedStore store, Secrets secrets) {
-    this.store = store;
-    this.publisher = new Publisher(store, secrets, false);
-    this.contents = new RequestContents(publisher);
+    this(store, new Planner(secrets));
   }
 
   ChangeRequests(ReplicatedStore store) {
     this(store, new Secrets(MasterKeys.NONE));
   }
 
-  /**
-   * A change to one item, as the caller specifies it. With neither content nor property, it deletes
-   * the item.
-   *
-   * @param base the revision that the change is based on; null for the current one
-   * @param plan the rollout to start; null to publish to all clients at once
-   * @param property derives the content from the current item
-   */
-  public record Proposal(
-      String item,
-      @Nullable Content content,
-      MetadataChange metadata,
-      @Nullable Long base,
-      @Nullable RolloutPlan plan,
-      @Nullable PropertyEdit property) {
-
-    public Proposal(
-        String item,
-        @Nullable Content content,
-        MetadataChange metadata,
-        @Nullable Long base,
-        @Nullable RolloutPlan plan) {
-      this(item, content, metadata, base, plan, null);
-    }
-
-    boolean isDeletion() {
-      return content == null && property == null;
-    }
+  private ChangeRequests(ReplicatedStore store, Planner planner) {
+    this.store = store;
+    this.planner = planner;
+    this.contents = new RequestContents(planner);
   }
 
-  /**
-   * Sets or removes one property.
-   *
-   * @param value null to remove it
-   * @param line a line of the document to edit in a multi-document file; 0 if not given
-   * @param mayReveal whether the caller may decrypt the item, which editing a secret requires
-   */
-  public record PropertyEdit(String key, @Nullable String value, int line, boolean mayReveal) {}
+  /** Returns a copy that writes through another store, such as one tied to a leader term. */
+  public ChangeRequests withStore(ReplicatedStore other) {
+    return new ChangeRequests(other, planner);
+  }
+
+  ReplicatedStore store() {
+    return store;
+  }
+
+  Planner planner() {
+    return planner;
+  }
 
   /**
    * The caller of an operation.
@@ -117,35 +94,24 @@ public class ChangeRequests {
     return "namespaces/" + namespace + "/change-requests/" + number;
   }
 
-  /**
-   * Returns what prevents publishing the request, or null. Validates contents, so it can be slow.
-   */
-  public @Nullable Rejected findBlocker(State state, String namespace, ChangeRequest request) {
-    if (request.resolution() != null) {
-      return alreadyClosed(request);
-    }
-    int required = ChangeRule.of(state, namespace).approvals();
-    int received = request.approvals().size();
-    if (received < required) {
-      return new Rejected(
-          ErrorCode.REVIEW_NEEDED,
-          "Version %d of change request %d has %d of %d approvals."
-              .formatted(request.version(), request.number(), received, required),
-          received,
-          Map.of("approvals", required));
-    }
-    for (Item item : request.items()) {
-      Rejected blocker = findBlocker(state, namespace, item);
-      if (blocker != null) {
-        return blocker;
-      }
-    }
-    return null;
+  /** Plans the publication of an open request. Validates contents, so it can be slow. */
+  public Plan plan(State state, String namespace, ChangeRequest request) {
+    return planner.plan(state, RequestContents.changeSet(namespace, request));
   }
 
-  /** Returns what prevents publishing one item, or null. */
-  public @Nullable Rejected findBlocker(State state, String namespace, Item item) {
-    return contents.findBlocker(state, namespace, item);
+  /** Returns the error for a request that lacks approvals, or null. */
+  public static @Nullable Rejected missingApprovals(
+      State state, String namespace, ChangeRequest request) {
+    int required = ChangeRule.of(state, namespace).approvals();
+    int received = request.approvals().size();
+    return received >= required
+        ? null
+        : new Rejected(
+            ErrorCode.REVIEW_NEEDED,
+            "Version %d of change request %d has %d of %d approvals."
+                .formatted(request.version(), request.number(), received, required),
+            received,
+            Map.of("approvals", required));
   }
 
   /**
@@ -154,37 +120,32 @@ public class ChangeRequests {
    */
   public CompletableFuture<WriteResult> create(
       String namespace, List<Proposal> proposals, String author, Publication publication) {
+    ChangeSet changeSet = Proposal.changeSet(namespace, proposals, publication);
     return ConfigWrites.runOnWorker(
         store,
         ConfigWrites.ATTEMPTS_MAX,
         state -> {
           Preconditions.requireNamespace(state, namespace);
-          return create(
-              state,
-              namespace,
-              proposals,
-              ChangeRequest.versionAttributes(1, Set.of(author), publication));
+          return planVersion(
+              planner.plan(state, changeSet),
+              Proposal.bases(proposals),
+              null,
+              author,
+              any -> List.of());
         });
   }
 
-  private PlannedWrite create(
+  /** Returns the dry run of {@link #create}. */
+  public Submission preview(
       State state,
       String namespace,
       List<Proposal> proposals,
-      PSortedMap<String, String> attributes) {
-    Path all = ChangeRequest.path(namespace);
-    Node existing = state.tree().find(all);
-    long number = existing == null ? 1 : existing.stat().childrenCreated() + 1L;
-    Path path = ChangeRequest.path(namespace, number);
-    List<Guard> guards =
-        List.of(new Guard.Exists(NamespaceNodes.path(namespace)), new Guard.Absent(path));
-    List<Change> changes = new ArrayList<>();
-    changes.add(new Change.Ensure(all, NodeLifetime.persistent()));
-    if (existing != null) {
-      RequestContents.evictClosed(state, all, existing, changes);
-    }
-    changes.add(new Change.Create(path, Bytes.EMPTY, attributes, NodeLifetime.persistent(), false));
-    return planContents(state, namespace, number, proposals, guards, changes, attributes);
+      String author,
+      Publication publication) {
+    Preconditions.requireNamespace(state, namespace);
+    Plan plan = planner.plan(state, Proposal.changeSet(namespace, proposals, publication));
+    var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.ALWAYS, null, author, 0);
+    return new Submission(this, route, plan, plan, List.of());
   }
 
   /** Replaces the changes of a request, which resets its approvals. */
@@ -194,43 +155,65 @@ public class ChangeRequests {
       List<Proposal> proposals,
       Actor actor,
       Publication publication) {
+    ChangeSet changeSet = Proposal.changeSet(namespace, proposals, publication);
     return update(
         namespace,
         number,
         actor,
-        (state, request) -> {
-          Path path = ChangeRequest.path(namespace, number);
-          List<Change> changes = new ArrayList<>();
-          for (String item : request.node().children().keySet()) {
-            changes.add(new Change.Delete(path.child(item)));
-          }
-          return planContents(
-              state,
-              namespace,
-              number,
-              proposals,
-              List.of(unchangedGuard(namespace, request)),
-              changes,
-              request.revised(actor.name(), publication));
-        });
+        (state, request) ->
+            planVersion(
+                planner.plan(state, changeSet),
+                Proposal.bases(proposals),
+                request,
+                actor.name(),
+                any -> List.of()));
   }
 
-  private PlannedWrite planContents(
-      State state,
-      String namespace,
-      long number,
-      List<Proposal> proposals,
-      List<Guard> guards,
-      List<Change> changes,
-      PSortedMap<String, String> attributes) {
-    List<Guard> all = new ArrayList<>(guards);
-    // Deletions are allowed in a full namespace.
-    if (!proposals.stream().allMatch(Proposal::isDeletion)) {
-      NamespaceQuota.checkQuota(state, namespace, 0, all);
+  /**
+   * Plans the transaction that stores a plan as a new request, or as the next version of one.
+   *
+   * @param bases the base revisions that the caller declared, by item
+   * @param alongside returns more changes for the transaction, given the request's number
+   */
+  PlannedWrite planVersion(
+      Plan plan,
+      Map<String, Long> bases,
+      @Nullable ChangeRequest replaced,
+      String editor,
+      LongFunction<List<Change>> alongside) {
+    String namespace = plan.namespace();
+    Publication publication = plan.changeSet().publication();
+    Path all = ChangeRequest.path(namespace);
+    Node existing = plan.state().tree().find(all);
+    long next = existing == null ? 1 : existing.stat().childrenCreated() + 1L;
+    long number = replaced == null ? next : replaced.number();
+    Path path = ChangeRequest.path(namespace, number);
+    List<Guard> guards = new ArrayList<>(List.of(new Guard.Exists(NamespaceNodes.path(namespace))));
+    List<Change> changes = new ArrayList<>(alongside.apply(number));
+    PSortedMap<String, String> attributes;
+    if (replaced == null) {
+      attributes = ChangeRequest.versionAttributes(1, Set.of(editor), publication);
+      guards.add(new Guard.Absent(path));
+      changes.add(new Change.Ensure(all, NodeLifetime.persistent()));
+      if (existing != null) {
+        RequestContents.evictClosed(plan.state(), all, existing, changes);
+      }
+      changes.add(
+          new Change.Create(path, Bytes.EMPTY, attributes, NodeLifetime.persistent(), false));
+    } else {
+      attributes = replaced.revised(editor, publication);
+      guards.add(unchangedGuard(namespace, replaced));
+      replaced
+          .node()
+          .children()
+          .keySet()
+          .forEach(item -> changes.add(new Change.Delete(path.child(item))));
     }
-    contents.add(state, namespace, ChangeRequest.path(namespace, number), proposals, all, changes);
-    changes.add(new Change.SetAttributes(ChangeRequest.path(namespace, number), attributes));
-    return planUpdate(number, all, changes);
+    contents.add(plan, bases, path, guards, changes);
+    changes.add(new Change.SetAttributes(path, attributes));
+    // Closing the request takes about as many changes as storing it.
+    plan.checkSize(changes);
+    return planUpdate(number, guards, changes);
   }
 
   /**
@@ -306,7 +289,8 @@ public class ChangeRequests {
         number,
         actor,
         (state, request) -> {
-          Rejected.throwIfPresent(findBlocker(state, namespace, request));
+          Rejected.throwIfPresent(missingApprovals(state, namespace, request));
+          Blocker.throwFirst(plan(state, namespace, request).itemBlockers());
           Rejected.throwIfPresent(
               ChangeRule.of(state, namespace).freezeRejection(namespace, atMillis));
           Path path = ChangeRequest.path(namespace, number);
@@ -386,13 +370,10 @@ public class ChangeRequests {
       ReviewStatus reviewStatus,
       List<Guard> extraGuards,
       List<Change> audit) {
-    List<Guard> guards = new ArrayList<>(extraGuards);
-    guards.add(unchangedGuard(namespace, request));
-    List<Change> changes = new ArrayList<>();
-    Rejected.throwIfPresent(findBlocker(state, namespace, request));
-    new RequestPublication(publisher, state, namespace, request).addTo(guards, changes);
-    changes.addAll(audit);
-    changes.addAll(request.close(namespace, Resolution.PUBLISHED));
-    return planUpdate(request.number(), guards, changes).withReviewStatus(reviewStatus);
+    Rejected.throwIfPresent(missingApprovals(state, namespace, request));
+    PlannedWrite items = plan(state, namespace, request).toWrite().with(extraGuards, audit);
+    return planUpdate(namespace, request, request.close(namespace, Resolution.PUBLISHED))
+        .with(items.guards(), items.changes())
+        .withReviewStatus(reviewStatus);
   }
 }

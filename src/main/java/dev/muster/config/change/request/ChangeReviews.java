@@ -106,7 +106,7 @@ public class ChangeReviews {
               "request.comments", all.length(), ReviewComment.TOTAL_BYTES_MAX, "bytes");
           List<Guard> guards = new ArrayList<>();
           guards.add(ChangeRequests.unchangedGuard(namespace, request));
-          NamespaceQuota.checkQuota(state, namespace, 0, guards);
+          NamespaceQuota.checkQuota(state, namespace, guards);
           Change append = new Change.SetData(ChangeRequest.path(namespace, number), all);
           return ChangeRequests.planUpdate(number, guards, List.of(append));
         });

@@ -6,6 +6,7 @@ import dev.muster.config.transfer.TransferLimits;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.config.transfer.ChangeParams;
 import dev.muster.protocol.rest.config.transfer.TransferResource.TransferParams;
 import dev.muster.protocol.rest.openapi.RawBody;
 import dev.muster.protocol.rest.openapi.Statuses;
@@ -42,7 +43,7 @@ public class NamespaceRestoreResource {
           "Works like an import, and includes secrets. `warnings` lists the changes to schemas and settings.")
   @Performs(Action.NAMESPACE_RESTORE)
   @RawBody
-  @Statuses(422)
+  @Statuses({202, 422})
   public Uni<Versioned<Transfer>> restore(
       @RestPath String namespace,
       @Parameter(
@@ -50,12 +51,13 @@ public class NamespaceRestoreResource {
           @RestQuery
           @Nullable String prefix,
       @BeanParam TransferParams transfer,
+      @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
     return restores.restore(
         attribution.call(),
         namespace,
         Objects.requireNonNullElse(prefix, ""),
         Bodies.bytes(context(), TransferLimits.ARCHIVE_BYTES_MAX),
-        transfer.options());
+        transfer.options(change));
   }
 }

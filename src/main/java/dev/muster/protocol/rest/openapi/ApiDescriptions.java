@@ -44,6 +44,7 @@ public class ApiDescriptions implements OASFilter {
           "coordination",
           "delivery",
           "discovery",
+          "impact",
           "search");
 
   @Override

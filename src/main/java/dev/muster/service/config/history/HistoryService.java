@@ -1,5 +1,8 @@
 package dev.muster.service.config.history;
 
+import dev.muster.access.permission.Verb;
+import dev.muster.config.change.ItemChange;
+import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.history.Histories;
 import dev.muster.config.history.Releases;
@@ -17,6 +20,9 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.WriteResults;
+import dev.muster.service.config.transfer.ChangeOptions;
+import dev.muster.service.config.transfer.ChangeService;
+import dev.muster.service.config.transfer.Transfer;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -31,6 +37,7 @@ import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, restores and purges the releases of items, including deleted items. */
@@ -41,17 +48,19 @@ public class HistoryService {
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
   private final PublishWarnings warnings;
+  private final ChangeService changes;
 
   HistoryService(
       ItemWriter writer,
       BlockingQueries queries,
       NamespaceQueries lists,
-      PublishWarnings warnings) {
-
+      PublishWarnings warnings,
+      ChangeService changes) {
     this.writer = writer;
     this.queries = queries;
     this.lists = lists;
     this.warnings = warnings;
+    this.changes = changes;
   }
 
   public record HistorySummary(
@@ -142,6 +151,26 @@ public class HistoryService {
                   .completionStage(write)
                   .flatMap(result -> warnings.written(call, key, result));
             });
+  }
+
+  /** Previews a rollback or submits it for review. The result discloses the item's content. */
+  public Uni<Versioned<Transfer>> rollBack(
+      Call call, ItemKey key, long release, Precondition precondition, ChangeOptions options) {
+    List<ItemChange> rollback =
+        List.of(
+            new ItemChange(key.name(), ItemEdits.rollback(release)).withPrecondition(precondition));
+    String origin = "release " + release;
+    Function<State, Uni<Versioned<Transfer>>> work =
+        state ->
+            changes.submit(
+                call,
+                changes.prepare(call, state, key.namespace(), rollback, origin, options),
+                Transfer.Source.of(origin),
+                options);
+    Action action = options.dryRun() ? Action.IMPORT_OR_COPY_DRY_RUN : Action.CONFIG_RESTORE;
+    return call.perform(action, key.address())
+        .requiring(Verb.READ, key.address())
+        .run(() -> changes.withLatest(key.namespace(), work));
   }
 
   /** Permanently deletes all releases of an item except the current one. */

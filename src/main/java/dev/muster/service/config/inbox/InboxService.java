@@ -8,7 +8,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
-import dev.muster.service.config.review.ChangeRequestService;
+import dev.muster.service.config.ReviewIdentity;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Node;
@@ -105,7 +105,7 @@ public class InboxService {
     if (request.resolution() != null || !isAllowed(call, Verb.READ, namespace, request)) {
       return null;
     }
-    String user = ChangeRequestService.actorName(call);
+    String user = ReviewIdentity.of(call);
     if (request.editors().contains(user)) {
       return inbox.own;
     }

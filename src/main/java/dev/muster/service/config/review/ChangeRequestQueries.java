@@ -1,10 +1,14 @@
 package dev.muster.service.config.review;
 
 import dev.muster.access.permission.Verb;
+import dev.muster.config.ListPage;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.Blocker;
+import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
 import dev.muster.config.review.ChangeRequest;
-import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ReviewComment;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -12,38 +16,47 @@ import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
+import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
-import dev.muster.service.config.PublishWarnings;
+import dev.muster.service.config.impact.Impact;
+import dev.muster.service.config.transfer.PlanEffects;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and reads change requests. */
 @Singleton
 public class ChangeRequestQueries {
+  /** A page of a request ends once its proposed and current contents exceed this size. */
+  private static final int PAGE_BYTES = 1 << 20;
+
   private final ChangeRequests requests;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
-  private final PublishWarnings warnings;
+  private final PlanEffects effects;
 
   ChangeRequestQueries(
       ChangeRequests requests,
       BlockingQueries queries,
       NamespaceQueries lists,
-      PublishWarnings warnings) {
+      PlanEffects effects) {
     this.requests = requests;
     this.queries = queries;
     this.lists = lists;
-    this.warnings = warnings;
+    this.effects = effects;
   }
 
   public record RequestPage(
@@ -53,14 +66,20 @@ public class ChangeRequestQueries {
 
   public record AllRequestsPage(List<NamespacedRequest> requests, @Nullable String next) {}
 
-  /** A request in full. {@code blocked} is the code of the error that prevents publishing. */
+  /**
+   * A request with a page of its changes. {@code blocked} is the code of the error that prevents
+   * publishing.
+   */
   public record RequestDetail(
       String namespace,
       RequestSummary request,
       List<RequestedItem> changes,
+      @Nullable String next,
       List<RequestComment> comments,
       @Nullable String blocked,
       @Nullable String why,
+      List<Impact.ApplicationChange> applications,
+      boolean applicationsTruncated,
       List<String> warnings) {}
 
   public record RequestComment(String by, String at, long version, String action, String message) {
@@ -102,44 +121,75 @@ public class ChangeRequestQueries {
                     call, options, ChangeRequest.ALL, cursor, reader, AllRequestsPage::new));
   }
 
-  /** Returns a request if the caller may read all of its items. Secrets are never included. */
+  /**
+   * Returns a request if the caller may read all of its items. Secrets are never included.
+   *
+   * @param after the item that the previous page ended with; empty for the first page
+   */
   public Uni<Versioned<RequestDetail>> get(
-      Call call, String namespace, long number, ReadOptions options) {
+      Call call, String namespace, long number, String after, ReadOptions options) {
     return call.perform(Action.BROWSE, Addresses.configs(NamespaceChecks.requireName(namespace)))
         .run(
             () ->
                 queries.readOnWorker(
-                    call, options, state -> detail(call, state, namespace, number)));
+                    call, options, state -> detail(call, state, namespace, number, after)));
   }
 
-  private RequestDetail detail(Call call, State state, String namespace, long number) {
+  private RequestDetail detail(
+      Call call, State state, String namespace, long number, String after) {
     NamespaceChecks.requireExists(state, namespace);
     ChangeRequest request = ChangeRequest.find(state, namespace, number);
     if (request == null) {
       throw new MusterException(
           ErrorCode.UNKNOWN_CHANGE_REQUEST, "Change request " + number + " does not exist.");
     }
-    request
-        .items()
-        .forEach(item -> call.require(Verb.READ, Addresses.item(namespace, item.name())));
-    boolean open = request.resolution() == null;
-    List<RequestedItem> changes = new ArrayList<>();
-    for (ChangeRequest.Item item : request.items()) {
-      Rejected rejection = open ? requests.findBlocker(state, namespace, item) : null;
-      changes.add(RequestedItem.of(state, namespace, item, open, rejection));
+    request.itemNames().forEach(item -> call.require(Verb.READ, Addresses.item(namespace, item)));
+    Plan plan = request.resolution() == null ? requests.plan(state, namespace, request) : null;
+    Map<String, Rejected> problems = new HashMap<>();
+    Rejected blocked = null;
+    if (plan != null) {
+      blocked = ChangeRequests.missingApprovals(state, namespace, request);
+      for (Blocker blocker : plan.blockers()) {
+        MusterException error = Errors.of(blocker.error());
+        Rejected rejection = new Rejected(error.code(), error.detail(), error.members());
+        blocked = blocked == null ? rejection : blocked;
+        problems.putIfAbsent(Objects.requireNonNullElse(blocker.item(), ""), rejection);
+      }
     }
-    Rejected blocked = open ? requests.findBlocker(state, namespace, request) : null;
-    if (open && blocked == null) {
-      blocked =
-          ChangeRule.of(state, namespace).freezeRejection(namespace, System.currentTimeMillis());
-    }
+    ListPage<ChangeRequest.Item> page = page(state, namespace, request, after);
+    PlanEffects.Effects found = plan == null ? PlanEffects.Effects.NONE : effects.of(call, plan);
     return new RequestDetail(
         namespace,
         RequestSummary.of(request),
-        changes,
+        page.entries().stream()
+            .map(
+                item ->
+                    RequestedItem.of(
+                        state, namespace, item, plan != null, problems.get(item.name())))
+            .toList(),
+        page.next(ChangeRequest.Item::name),
         request.comments().stream().map(RequestComment::of).toList(),
         blocked == null ? null : blocked.code().text(),
         blocked == null ? null : blocked.detail(),
-        open ? warnings.find(call, state, namespace, request) : List.of());
+        found.impact().applications(),
+        found.impact().truncated(),
+        found.warnings());
+  }
+
+  private static ListPage<ChangeRequest.Item> page(
+      State state, String namespace, ChangeRequest request, String after) {
+    List<ChangeRequest.Item> items = new ArrayList<>();
+    long bytes = 0;
+    for (ChangeRequest.Item item : request.itemsAfter(after)) {
+      if (bytes > PAGE_BYTES && items.size() >= RequestSummary.ITEMS_MAX) {
+        return new ListPage<>(items, true);
+      }
+      items.add(item);
+      Content content = item.content();
+      Node current = Configs.find(state, namespace, item.name());
+      bytes += content == null ? 0 : content.data().length();
+      bytes += current == null || request.resolution() != null ? 0 : current.data().length();
+    }
+    return new ListPage<>(items, false);
   }
 }

@@ -1,24 +1,29 @@
 package dev.muster.service.config.review;
 
-import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.TreeAddresses;
 import dev.muster.access.permission.Verb;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.WriteResult;
+import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.ChangeRequests.Actor;
-import dev.muster.config.change.request.ChangeRequests.Proposal;
 import dev.muster.config.change.request.ChangeReviews;
+import dev.muster.config.change.request.Proposal;
+import dev.muster.config.change.request.Submission;
 import dev.muster.config.item.Configs;
-import dev.muster.config.review.ChangeRequest;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.ReviewIdentity;
 import dev.muster.service.config.WriteResults;
+import dev.muster.service.config.transfer.ChangeOptions;
+import dev.muster.service.config.transfer.ChangeService;
+import dev.muster.service.config.transfer.Transfer;
+import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -27,22 +32,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Creates, reviews and publishes change requests. Permissions are checked on each item. */
 @Singleton
 public class ChangeRequestService {
-  /** The prefix of a name that is declared by the caller instead of authenticated. */
-  private static final String UNVERIFIED_NAME_PREFIX = "said:";
-
   private static final Duration SCHEDULE_AHEAD_MAX = Duration.ofDays(366);
 
   private final ChangeRequests requests;
   private final ChangeReviews reviews;
+  private final ChangeService previews;
 
-  ChangeRequestService(ChangeRequests requests, ChangeReviews reviews) {
+  ChangeRequestService(ChangeRequests requests, ChangeReviews reviews, ChangeService previews) {
     this.requests = requests;
     this.reviews = reviews;
+    this.previews = previews;
   }
 
   /** Identifies a request and the version that it must have, or 0 for any version. */
@@ -76,7 +81,7 @@ public class ChangeRequestService {
                 requests.create(
                     namespace,
                     authorize(call, namespace, changes),
-                    actorName(call),
+                    ReviewIdentity.of(call),
                     call.publication()),
             writeResult -> {
               Versioned<RequestWritten> result = written(namespace, writeResult);
@@ -84,6 +89,26 @@ public class ChangeRequestService {
                   action, ChangeRequests.auditSubject(namespace, result.get().number), Map.of());
               return result.createdIf(true);
             });
+  }
+
+  /** Returns the plan of {@link #create}, which discloses the current contents of the items. */
+  public Uni<Versioned<Transfer>> preview(
+      Call call, String namespace, List<Proposal> changes, boolean diff) {
+    var options = new ChangeOptions(true, diff, ChangePipeline.ReviewMode.ALWAYS, null);
+    Function<State, Uni<Versioned<Transfer>>> work =
+        state -> {
+          changes.forEach(each -> call.require(Verb.READ, Addresses.item(namespace, each.item())));
+          Submission submission =
+              requests.preview(
+                  state,
+                  namespace,
+                  authorize(call, namespace, changes),
+                  ReviewIdentity.of(call),
+                  call.publication());
+          return previews.submit(call, submission, Transfer.Source.of(""), options);
+        };
+    return call.perform(Action.BROWSE, Addresses.configs(NamespaceChecks.requireName(namespace)))
+        .run(() -> previews.withLatest(namespace, work));
   }
 
   /** Replaces the changes and resets the approvals. */
@@ -163,7 +188,7 @@ public class ChangeRequestService {
     if (message.isBlank() && (review == Review.COMMENT || review == Review.REJECT)) {
       throw MusterException.invalidParameter("message", "is required to comment or reject");
     }
-    if (actorName(call).equals(UNVERIFIED_NAME_PREFIX)) {
+    if (ReviewIdentity.of(call).equals(ReviewIdentity.UNVERIFIED_PREFIX)) {
       throw MusterException.invalidParameter(
           "author", "is required when you are not authenticated");
     }
@@ -199,14 +224,6 @@ public class ChangeRequestService {
     return ChangeRequests.auditSubject(ref.namespace, ref.number);
   }
 
-  /** Returns the name under which the caller edits and approves requests. */
-  public static String actorName(Call call) {
-    Identity identity = call.caller().identity();
-    return identity == Identity.ANYONE
-        ? UNVERIFIED_NAME_PREFIX + call.declaredAuthor()
-        : identity.name();
-  }
-
   private static Actor publisher(Call call, RequestRef ref) {
     return actor(call, ref, Verb.PUBLISH);
   }
@@ -214,10 +231,10 @@ public class ChangeRequestService {
   /** Returns an actor that needs one of the verbs on each item, and the expected version. */
   private static Actor actor(Call call, RequestRef ref, Verb... anyOf) {
     return new Actor(
-        actorName(call),
+        ReviewIdentity.of(call),
         request -> {
-          for (ChangeRequest.Item item : request.items()) {
-            Address address = Addresses.item(ref.namespace, item.name());
+          for (String item : request.itemNames().toList()) {
+            Address address = Addresses.item(ref.namespace, item);
             if (Arrays.stream(anyOf).noneMatch(verb -> call.isAllowed(verb, address))) {
               call.require(anyOf[0], address);
             }
@@ -242,7 +259,7 @@ public class ChangeRequestService {
     }
     call.require(Verb.READ, address); // Errors can quote the current content.
     edit =
-        new ChangeRequests.PropertyEdit(
+        new Proposal.PropertyEdit(
             edit.key(), edit.value(), edit.line(), call.isAllowed(Verb.REVEAL, address));
     return new Proposal(
         change.item(), change.content(), change.metadata(), change.base(), change.plan(), edit);

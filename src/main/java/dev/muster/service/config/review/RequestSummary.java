@@ -17,12 +17,15 @@ public record RequestSummary(
     String author,
     String message,
     List<String> items,
+    int itemCount,
     List<Approval> approvals,
     @Nullable String at,
     @Nullable String missed,
     String created,
     String modified,
     long revision) {
+  /** The items that a summary names, and the fewest on a page of a request. */
+  static final int ITEMS_MAX = 32;
 
   /** An approval of the current version. */
   public record Approval(String by, String at) {}
@@ -35,7 +38,8 @@ public record RequestSummary(
         List.copyOf(request.editors()),
         request.publication().author(),
         request.publication().message(),
-        request.items().stream().map(ChangeRequest.Item::name).toList(),
+        request.itemNames().limit(ITEMS_MAX).toList(),
+        request.node().children().size(),
         request.approvals().entrySet().stream()
             .map(
                 each ->

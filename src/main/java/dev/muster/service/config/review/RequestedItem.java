@@ -4,16 +4,18 @@ import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
-import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataDiff;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.service.Payload;
 import dev.muster.service.config.schema.ValidationError;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +34,9 @@ public record RequestedItem(
     @Nullable String description,
     @Nullable Map<String, String> labels,
     List<String> differs,
+    List<MetadataDiff> metadata,
     @Nullable PlannedRollout rollout,
+    @Nullable Long rollback,
     long base,
     boolean moved,
     @Nullable String unified,
@@ -67,6 +71,10 @@ public record RequestedItem(
     boolean secret =
         (content != null && content.isEncrypted()) || item.becameSecret(state, namespace);
     Payload payload = content == null || secret ? Payload.NONE : Payload.of(content.data());
+    List<MetadataDiff> metadata =
+        content == null
+            ? List.of()
+            : MetadataDiff.between(current, content, item.rebased(current).metadata());
     return new RequestedItem(
         item.name(),
         item.isDeletion(),
@@ -77,8 +85,10 @@ public record RequestedItem(
         content == null ? null : item.metadata().owner(),
         content == null ? null : item.metadata().description(),
         content == null ? null : item.metadata().labels(),
-        current == null || content == null ? List.of() : changedFields(current, item, content),
+        current == null ? List.of() : changedFields(metadata),
+        metadata,
         item.plan() == null ? null : PlannedRollout.of(item.plan()),
+        item.origin() == 0 ? null : item.origin(),
         item.base(),
         open && item.isOutdated(state, namespace),
         open && !secret ? diff(current == null ? null : Content.of(current), item) : null,
@@ -86,18 +96,12 @@ public record RequestedItem(
         ValidationError.allOf(rejection));
   }
 
-  private static List<String> changedFields(
-      Node current, ChangeRequest.Item item, Content content) {
-    ItemMetadata before = ItemMetadata.of(current.attributes());
-    ItemMetadata after =
-        item.plan() == null ? item.metadata() : before; // A rollout keeps the metadata.
-    Map<String, Boolean> same = new LinkedHashMap<>();
-    same.put("type", Configs.contentType(current).equals(content.type()));
-    same.put("owner", before.owner().equals(after.owner()));
-    same.put("description", before.description().equals(after.description()));
-    same.put("labels", before.labels().equals(after.labels()));
-    same.values().removeIf(Boolean::booleanValue);
-    return List.copyOf(same.keySet());
+  private static List<String> changedFields(List<MetadataDiff> metadata) {
+    Set<String> changed =
+        metadata.stream().map(diff -> diff.field().split("\\.", 2)[0]).collect(Collectors.toSet());
+    return Stream.of("type", "owner", "description", "labels")
+        .filter(field -> changed.contains(field.equals("type") ? "contentType" : field))
+        .toList();
   }
 
   private static @Nullable String diff(@Nullable Content before, ChangeRequest.Item item) {

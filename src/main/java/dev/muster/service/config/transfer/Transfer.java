@@ -1,35 +1,59 @@
 package dev.muster.service.config.transfer;
 
-import dev.muster.config.WriteResult;
-import dev.muster.config.effective.Applications;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.Blocker;
+import dev.muster.config.change.ItemVersion;
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.Plan.Step;
+import dev.muster.config.change.request.Submission;
+import dev.muster.config.change.request.Submission.Outcome;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
+import dev.muster.config.item.MetadataDiff;
 import dev.muster.config.transfer.Bundle;
-import dev.muster.config.transfer.BundleImporter;
-import dev.muster.config.transfer.TransferPlan;
+import dev.muster.error.MusterException;
+import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.config.WriteResults;
+import dev.muster.service.config.impact.Impact;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The changes that an import or copy applied or, in a dry run, would apply. */
+/** The changes that were published or submitted for review or, in a dry run, would be. */
 public record Transfer(
     String namespace,
     boolean dryRun,
     String origin,
+    boolean opensRequest,
+    @Nullable Long request,
     int created,
     int replaced,
     int deleted,
     int unchanged,
     List<TransferStep> steps,
+    List<TransferBlocker> blockers,
+    List<Impact.ApplicationChange> applications,
+    boolean applicationsTruncated,
     List<Bundle.SkippedFile> skipped,
     List<String> warnings) {
+
+  /** Where the changes come from, and what the source has to report about them. */
+  public record Source(String origin, List<Bundle.SkippedFile> skipped, List<String> warnings) {
+    public static Source of(String origin) {
+      return new Source(origin, List.of(), List.of());
+    }
+  }
+
+  /** A reason why the real run would fail. */
+  public record TransferBlocker(String code, String detail, @Nullable String item) {
+    static TransferBlocker of(Blocker blocker) {
+      MusterException error = Errors.of(blocker.error());
+      return new TransferBlocker(error.code().text(), error.detail(), blocker.item());
+    }
+  }
 
   /** The change to one item. The diff of a secret is never returned. */
   public record TransferStep(
@@ -39,83 +63,101 @@ public record Transfer(
       @Nullable Long revision,
       @Nullable String problem,
       @Nullable String unified,
+      @Nullable List<MetadataDiff> metadata,
+      @Nullable Boolean canary,
       @Nullable Boolean secret) {
-    static TransferStep of(
-        TransferPlan.Step step, @Nullable WriteResult outcome, @Nullable String diff) {
-      String result = null;
-      Long revision = null;
-      String problem = null;
-      if (outcome instanceof WriteResult.Written written) {
-        result = WriteResults.effectName(written);
-        revision = written.stat().modifiedRevision();
-      } else if (outcome instanceof WriteResult.Deleted deletion) {
-        result = "deleted";
-        revision = deletion.revision();
-      } else if (outcome instanceof WriteResult.Rejected rejected) {
-        result = "refused";
-        problem = rejected.detail();
-      }
+    static TransferStep of(Step step, @Nullable Outcome outcome, @Nullable String diff) {
       String action = step.action().name().toLowerCase(Locale.ROOT);
+      Long revision = outcome == null ? null : outcome.published().get(step.item());
+      Rejected rejection =
+          outcome == null || revision != null || step.action() == Plan.Action.UNCHANGED
+              ? null
+              : outcome.rejection();
+      ItemVersion after = step.after();
+      List<MetadataDiff> metadata =
+          after == null
+              ? List.of()
+              : MetadataDiff.between(step.before(), after.content(), after.metadata());
       return new TransferStep(
-          step.name(), action, result, revision, problem, diff, step.isSecret() ? true : null);
+          step.item(),
+          action,
+          revision != null ? action + "d" : rejection != null ? "refused" : null,
+          revision,
+          rejection == null ? null : rejection.detail(),
+          diff,
+          metadata.isEmpty() ? null : metadata,
+          step.change().canary() != null ? true : null,
+          step.isSecret() ? true : null);
     }
   }
 
+  /** Describes a submission and its outcome, which is null in a dry run. */
   static Transfer of(
-      String namespace,
-      Bundle bundle,
-      TransferPlan plan,
-      TransferOptions options,
-      List<BundleImporter.StepResult> writes,
-      List<String> publishWarnings) {
-    Map<String, WriteResult> outcomes = new HashMap<>();
-    writes.forEach(write -> outcomes.put(write.step().name(), write.outcome()));
+      Submission submission,
+      Source source,
+      ChangeOptions options,
+      @Nullable Outcome outcome,
+      PlanEffects.Effects effects) {
+    Plan plan = submission.plan();
     List<TransferStep> steps = new ArrayList<>();
     int diffCharsLeft = options.diff() ? RequestLimits.TRANSFER_DIFF_CHARS_MAX : 0;
-    for (TransferPlan.Step step : plan.steps()) {
+    for (Step step : plan.steps()) {
       String diff = diffCharsLeft > 0 ? diff(step) : null;
       diffCharsLeft -= diff == null ? 0 : diff.length();
-      steps.add(TransferStep.of(step, outcomes.get(step.name()), diffCharsLeft < 0 ? null : diff));
+      steps.add(TransferStep.of(step, outcome, diffCharsLeft < 0 ? null : diff));
     }
-    List<TransferPlan.Action> actions =
-        plan.steps().stream().map(TransferPlan.Step::action).toList();
+    List<Plan.Action> actions = plan.steps().stream().map(Step::action).toList();
+    Stream<Bundle.SkippedFile> postponed =
+        submission.postponedDeletions().stream()
+            .map(item -> new Bundle.SkippedFile(item, "is not deleted together with a canary"));
     return new Transfer(
-        namespace,
+        plan.namespace(),
         options.dryRun(),
-        bundle.origin(),
-        Collections.frequency(actions, TransferPlan.Action.CREATE),
-        Collections.frequency(actions, TransferPlan.Action.REPLACE),
-        Collections.frequency(actions, TransferPlan.Action.DELETE),
-        Collections.frequency(actions, TransferPlan.Action.UNCHANGED),
+        source.origin,
+        submission.opensRequest(),
+        outcome == null || outcome.request() == 0 ? null : outcome.request(),
+        Collections.frequency(actions, Plan.Action.CREATE),
+        Collections.frequency(actions, Plan.Action.REPLACE),
+        Collections.frequency(actions, Plan.Action.DELETE),
+        Collections.frequency(actions, Plan.Action.UNCHANGED),
         steps,
-        bundle.skipped(),
-        Stream.of(bundle.warnings(), plan.warnings(), misplacedFileWarnings(plan), publishWarnings)
+        outcome == null
+            ? submission.blockers().stream().map(TransferBlocker::of).toList()
+            : List.of(),
+        effects.impact().applications(),
+        effects.impact().truncated(),
+        Stream.concat(source.skipped.stream(), postponed).toList(),
+        Stream.of(source.warnings, PlanWarnings.of(submission, options), effects.warnings())
             .flatMap(List::stream)
             .toList());
   }
 
-  private static @Nullable String diff(TransferPlan.Step step) {
-    if (step.isSecret() || step.action() == TransferPlan.Action.UNCHANGED) {
+  /** Returns a copy with more warnings. */
+  public Transfer withNotes(List<String> notes) {
+    return new Transfer(
+        namespace,
+        dryRun,
+        origin,
+        opensRequest,
+        request,
+        created,
+        replaced,
+        deleted,
+        unchanged,
+        steps,
+        blockers,
+        applications,
+        applicationsTruncated,
+        skipped,
+        Stream.concat(warnings.stream(), notes.stream()).toList());
+  }
+
+  private static @Nullable String diff(Step step) {
+    if (step.isSecret() || step.action() == Plan.Action.UNCHANGED) {
       return null;
     }
     Content before = step.before() == null ? null : Content.of(step.before());
     Content after = step.after() == null ? null : step.after().content();
-    return ContentDiff.unified(step.name(), before, step.name(), after);
-  }
-
-  private static List<String> misplacedFileWarnings(TransferPlan plan) {
-    return plan.steps().stream()
-        .filter(step -> step.action() == TransferPlan.Action.CREATE)
-        .map(TransferPlan.Step::name)
-        .filter(Applications::isMisplaced)
-        .limit(1)
-        .map(
-            item ->
-                "Files such as '"
-                    + item
-                    + "' are not layers of any application. Import their folder with root=FOLDER,"
-                    + " or name them in muster.include. Spring clients find them if the folder is in"
-                    + " muster.spring.search-paths.")
-        .toList();
+    return ContentDiff.unified(step.item(), before, step.item(), after);
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.service.config.transfer;
 
-import dev.muster.config.transfer.TransferPlan;
+import dev.muster.config.transfer.BundleChanges;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,8 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param keepInvalid whether invalid files are kept or skipped, instead of failing the transfer
  */
 public record TransferOptions(
-    TransferPlan.Mode mode,
-    boolean dryRun,
-    boolean diff,
+    BundleChanges.Mode mode,
     @Nullable Long expectedVersion,
-    boolean keepInvalid) {}
+    boolean keepInvalid,
+    ChangeOptions change) {
+
+  public boolean dryRun() {
+    return change.dryRun();
+  }
+}

@@ -12,7 +12,6 @@ import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests.Actor;
-import dev.muster.config.change.request.ChangeRequests.Proposal;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;

@@ -102,7 +102,7 @@ class ScheduledRequestsTest {
 
   private long schedule(String item, long atMillis) {
     var proposal =
-        new ChangeRequests.Proposal(
+        new Proposal(
             item, new Content("text/plain", Bytes.utf8("1")), MetadataChange.NONE, null, null);
     WriteResult created = requests.create("n", List.of(proposal), "ann", ANN).join();
     long number =

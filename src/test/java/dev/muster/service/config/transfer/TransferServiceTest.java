@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.access.identity.Identity;
+import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.transfer.Bundle;
-import dev.muster.config.transfer.TransferPlan;
+import dev.muster.config.transfer.BundleChanges;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -39,7 +40,11 @@ class TransferServiceTest {
         "shop",
         "",
         source,
-        new TransferOptions(TransferPlan.Mode.MERGE, true, false, null, false));
+        new TransferOptions(
+            BundleChanges.Mode.MERGE,
+            null,
+            false,
+            new ChangeOptions(true, false, ChangePipeline.ReviewMode.NEVER, null)));
   }
 
   private static ErrorCode failure(Uni<?> result) {

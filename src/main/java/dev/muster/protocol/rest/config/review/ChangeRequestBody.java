@@ -1,7 +1,7 @@
 package dev.muster.protocol.rest.config.review;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.change.request.Proposal;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.rollout.RolloutPlan;
@@ -53,7 +53,7 @@ public record ChangeRequestBody(
       @Nullable Boolean delete,
       @Nullable Integer line) {
 
-    private ChangeRequests.PropertyEdit edit(String field) {
+    private Proposal.PropertyEdit edit(String field) {
       if (key == null || key.isEmpty() || key.length() > ConfigLimits.PROPERTY_KEY_CHARS_MAX) {
         throw MusterException.invalidField(
             field + ".key",
@@ -72,7 +72,7 @@ public record ChangeRequestBody(
             ConfigLimits.PROPERTY_VALUE_BYTES_MAX,
             "bytes");
       }
-      return new ChangeRequests.PropertyEdit(key, value, line == null ? 0 : line, false);
+      return new Proposal.PropertyEdit(key, value, line == null ? 0 : line, false);
     }
   }
 
@@ -81,7 +81,7 @@ public record ChangeRequestBody(
    *
    * @throws MusterException if the body is malformed
    */
-  public List<ChangeRequests.Proposal> toChanges() {
+  public List<Proposal> toChanges() {
     if (changes.isEmpty()) {
       throw new MusterException(
               ErrorCode.MISSING_FIELD, "Field 'changes' must list at least one item.")
@@ -92,7 +92,7 @@ public record ChangeRequestBody(
         changes,
         ProposedChange::item,
         (change, item, field) ->
-            new ChangeRequests.Proposal(
+            new Proposal(
                 item,
                 content(item, change, field),
                 metadata(change),

@@ -25,6 +25,7 @@ import dev.muster.service.config.review.ChangeRequestService;
 import dev.muster.service.config.review.ChangeRequestService.RequestRef;
 import dev.muster.service.config.review.ChangeRequestService.RequestWritten;
 import dev.muster.service.config.review.ChangeRequestService.Review;
+import dev.muster.service.config.transfer.Transfer;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;
@@ -39,9 +40,10 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Locale;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestPath;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -86,16 +88,39 @@ public class ChangeRequestResource {
       summary = "Create a change request for one or more items",
       description =
           "Validates the contents as publishing would. Requires `publish` permission on each item."
-              + " A `property` edit also requires `read`, and `reveal` if the item is secret.")
+              + " A `property` edit also requires `read`, and `reveal` if the item is secret. A dry run requires `read`.")
   @Produces(HttpResult.JSON)
-  @APIResponseSchema(value = RequestWritten.class, responseCode = "201")
-  @Performs(Action.CHANGE_REQUEST_CREATE)
+  @APIResponse(
+      responseCode = "200",
+      description = "The plan of a dry run",
+      content =
+          @Content(mediaType = HttpResult.JSON, schema = @Schema(implementation = Transfer.class)))
+  @APIResponse(
+      responseCode = "201",
+      description = "Created",
+      content =
+          @Content(
+              mediaType = HttpResult.JSON,
+              schema = @Schema(implementation = RequestWritten.class)))
+  @Performs(
+      value = Action.CHANGE_REQUEST_CREATE,
+      unless = @Variant(query = "dryRun", action = Action.BROWSE))
   @Statuses(422)
-  public Uni<Versioned<RequestWritten>> create(
+  public Uni<HttpResult> create(
       @RestPath String namespace,
+      @Parameter(description = "Returns the plan without creating the request") @RestQuery
+          boolean dryRun,
+      @Parameter(description = "Includes a diff of each text item in a dry run") @RestQuery
+          boolean diff,
       @BeanParam Attribution attribution,
       @MaxBytes(RequestLimits.REQUEST_BODY_BYTES_MAX) ChangeRequestBody body) {
-    return requests.create(attribution.call(), namespace, body.toChanges());
+    return dryRun
+        ? requests
+            .preview(attribution.call(), namespace, body.toChanges(), diff)
+            .flatMap(HttpResult::json)
+        : requests
+            .create(attribution.call(), namespace, body.toChanges())
+            .flatMap(HttpResult::json);
   }
 
   @GET
@@ -105,8 +130,13 @@ public class ChangeRequestResource {
       summary = "Get a change request with its diffs, comments and status",
       description = "Requires `read` permission on each item. Never returns secret content.")
   public Uni<Versioned<RequestDetail>> get(
-      @RestPath String namespace, @RestPath String number, @BeanParam ReadParams read) {
-    return queries.get(call(), namespace, parseNumber(number), read.options());
+      @RestPath String namespace,
+      @RestPath String number,
+      @Parameter(description = "The `next` of the previous page of a large request") @RestQuery
+          @Nullable String after,
+      @BeanParam ReadParams read) {
+    return queries.get(
+        call(), namespace, parseNumber(number), after == null ? "" : after, read.options());
   }
 
   @PUT

@@ -75,7 +75,8 @@ public record RolloutParams(
     return state == null ? null : RolloutStatus.valueOf(state.toUpperCase(Locale.ROOT));
   }
 
-  private static <V> @Nullable V parse(
+  /** Parses an optional parameter, and names it in the error. */
+  public static <V> @Nullable V parse(
       String name, @Nullable String text, Function<String, V> parser) {
     try {
       return text == null ? null : parser.apply(text);

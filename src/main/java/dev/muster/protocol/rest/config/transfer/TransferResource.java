@@ -6,8 +6,8 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.muster.config.transfer.Bundle;
+import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.TransferLimits;
-import dev.muster.config.transfer.TransferPlan;
 import dev.muster.config.transfer.archive.BundleFormat;
 import dev.muster.config.transfer.archive.ImportOptions;
 import dev.muster.error.ErrorCode;
@@ -74,10 +74,6 @@ public class TransferResource {
           @RestQuery
           @Schema(enumeration = {"merge", "mirror"})
           @Nullable String mode,
-      @Parameter(description = "Reports the changes without applying them") @RestQuery
-          boolean dryRun,
-      @Parameter(description = "Includes a diff of each text item in `unified`") @RestQuery
-          boolean diff,
       @Parameter(
               description =
                   "`keep` stores files that do not parse as opaque items and skips those that"
@@ -85,7 +81,7 @@ public class TransferResource {
           @RestQuery
           @Schema(enumeration = {"reject", "keep"})
           @Nullable String invalid) {
-    public TransferOptions options() {
+    public TransferOptions options(ChangeParams change) {
       Precondition precondition = precondition();
       if (precondition instanceof Precondition.Absent) {
         throw new MusterException(
@@ -93,11 +89,10 @@ public class TransferResource {
             "If-None-Match is not supported here. Send If-Match with the ETag of a dry run.");
       }
       return new TransferOptions(
-          "mirror".equals(mode) ? TransferPlan.Mode.MIRROR : TransferPlan.Mode.MERGE,
-          dryRun,
-          diff,
+          "mirror".equals(mode) ? BundleChanges.Mode.MIRROR : BundleChanges.Mode.MERGE,
           precondition instanceof Precondition.Modified expected ? expected.revision() : null,
-          "keep".equals(invalid));
+          "keep".equals(invalid),
+          change.options());
     }
   }
 
@@ -174,18 +169,19 @@ public class TransferResource {
       operationId = "importConfigs",
       summary = "Import items from an archive",
       description =
-          "Validates all entries, then publishes each item unless it was changed concurrently."
+          "Validates all entries, then publishes the changed items or opens a change request."
               + " Send a dry run's `ETag` as `If-Match` to require an unchanged namespace.")
   @Performs(
       value = Action.CONFIG_IMPORT,
       unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))
   @RawBody
-  @Statuses(422)
+  @Statuses({202, 422})
   public Uni<Versioned<Transfer>> importArchive(
       @RestPath String namespace,
       @Parameter(description = "The destination folder") @RestQuery @Nullable String under,
       @BeanParam ArchiveParams archive,
       @BeanParam TransferParams transfer,
+      @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
     MediaTypes.rejectMultipart(Headers.single(context(), "Content-Type"));
     Function<byte[], Bundle> decoder = archive.decoder();
@@ -193,7 +189,11 @@ public class TransferResource {
         Bodies.bytes(context(), TransferLimits.ARCHIVE_BYTES_MAX)
             .flatMap(bytes -> Workers.offload(() -> decoder.apply(bytes)));
     return transfers.importBundle(
-        attribution.call(), namespace, requireNonNullElse(under, ""), bundle, transfer.options());
+        attribution.call(),
+        namespace,
+        requireNonNullElse(under, ""),
+        bundle,
+        transfer.options(change));
   }
 
   @POST
@@ -205,19 +205,20 @@ public class TransferResource {
   @Performs(
       value = Action.CONFIG_COPY,
       unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))
-  @Statuses(422)
+  @Statuses({202, 422})
   public Uni<Versioned<Transfer>> copy(
       @RestPath String namespace,
       @Parameter(required = true, description = "The namespace to copy from") @RestQuery
           @Nullable String from,
       @Parameter(description = PREFIX_DESCRIPTION) @RestQuery @Nullable String prefix,
       @BeanParam TransferParams transfer,
+      @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
     return transfers.copy(
         attribution.call(),
         requireNonNullElse(from, ""),
         namespace,
         requireNonNullElse(prefix, ""),
-        transfer.options());
+        transfer.options(change));
   }
 }

@@ -1,0 +1,45 @@
+package dev.muster.config.change;
+
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRule.ReviewStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The changes that a source asks for in one namespace, which the {@link Planner} turns into a plan.
+ *
+ * @param changes of distinct items; sorted by name, so that a folder precedes its children
+ * @param publication the author and message of the releases
+ * @param mayReveal whether the caller may read a secret item. Only then can an edit change part of
+ *     it or make it plain, and only then is identical content reported as unchanged: otherwise the
+ *     result would confirm a guess
+ * @param reviewStatus the approval that the changes have
+ */
+public record ChangeSet(
+    String namespace,
+    List<ItemChange> changes,
+    Publication publication,
+    Predicate<String> mayReveal,
+    ReviewStatus reviewStatus) {
+
+  public ChangeSet {
+    changes = changes.stream().sorted(Comparator.comparing(ItemChange::item)).toList();
+  }
+
+  public ChangeSet(String namespace, List<ItemChange> changes, Publication publication) {
+    this(namespace, changes, publication, item -> false, ReviewStatus.NONE);
+  }
+
+  public ChangeSet withReveal(Predicate<String> other) {
+    return new ChangeSet(namespace, changes, publication, other, reviewStatus);
+  }
+
+  public ChangeSet withReviewStatus(ReviewStatus other) {
+    return new ChangeSet(namespace, changes, publication, mayReveal, other);
+  }
+
+  ChangeSet withChanges(List<ItemChange> other) {
+    return new ChangeSet(namespace, other, publication, mayReveal, reviewStatus);
+  }
+}

@@ -1,0 +1,195 @@
+package dev.muster.config.change;
+
+import dev.muster.config.WriteResult;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.write.Precondition;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a {@link ChangeSet} does to one state, and what prevents it. Immutable. */
+public final class Plan {
+  private final Planner planner;
+  private final State state;
+  private final ChangeSet changeSet;
+  private final List<Step> steps;
+  private final List<Blocker> problems;
+
+  Plan(
+      Planner planner, State state, ChangeSet changeSet, List<Step> steps, List<Blocker> problems) {
+    this.planner = planner;
+    this.state = state;
+    this.changeSet = changeSet;
+    this.steps = List.copyOf(steps);
+    this.problems = List.copyOf(problems);
+  }
+
+  public enum Action {
+    CREATE,
+    REPLACE,
+    UNCHANGED,
+    DELETE
+  }
+
+  /**
+   * A validated change to one item.
+   *
+   * @param before null if the item does not exist
+   * @param after null for a deletion. It can hold a secret's plaintext: see {@link #isSecret}
+   */
+  public record Step(
+      ItemChange change, Action action, @Nullable Node before, @Nullable ItemVersion after) {
+    public String item() {
+      return change.item();
+    }
+
+    /** Returns whether the item is or becomes a secret, so that its content must not be shown. */
+    public boolean isSecret() {
+      return (before != null && ItemMetadata.isSecret(before.attributes()))
+          || (after != null && after.metadata().isSecret());
+    }
+
+    /** Returns whether the step replaces the stored bytes or type of an existing item. */
+    public boolean replacesContent() {
+      return action == Action.REPLACE
+          && before != null
+          && after != null
+          && !after.content().equals(Content.of(before));
+    }
+
+    /** Returns the step that requires the item to stay as it was planned. */
+    private Step pinned() {
+      Precondition same =
+          before == null
+              ? new Precondition.Absent()
+              : new Precondition.Modified(before.stat().modifiedRevision());
+      return new Step(change.withPrecondition(same), action, before, after);
+    }
+
+    /** Converts the reply to a transaction that has only this step. */
+    WriteResult result(Reply.Done done) {
+      if (after == null) {
+        return new WriteResult.Deleted(done.revision());
+      }
+      if (before != null && action == Action.UNCHANGED) {
+        return new WriteResult.Written(
+            WriteResult.Effect.UNCHANGED, done.revision(), before.stat(), 0, true);
+      }
+      return PlannedWrite.written(
+          done,
+          before == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED,
+          after.inPlace());
+    }
+  }
+
+  public State state() {
+    return state;
+  }
+
+  public ChangeSet changeSet() {
+    return changeSet;
+  }
+
+  public String namespace() {
+    return changeSet.namespace();
+  }
+
+  /** Returns the steps of the valid changes, sorted by item name. */
+  public List<Step> steps() {
+    return steps;
+  }
+
+  /** Returns the invalid changes. These can be neither published nor submitted for review. */
+  public List<Blocker> problems() {
+    return problems;
+  }
+
+  /** Returns the rollouts in progress that block an item, followed by the {@link #problems}. */
+  public List<Blocker> itemBlockers() {
+    List<Blocker> blockers = new ArrayList<>();
+    for (ItemChange change : changeSet.changes()) {
+      Rejected rollout =
+          change.replacesRollout() ? null : Rollouts.findBlocker(state, namespace(), change.item());
+      if (rollout != null) {
+        blockers.add(Blocker.of(change.item(), rollout));
+      }
+    }
+    blockers.addAll(problems);
+    return blockers;
+  }
+
+  /** Returns every reason why publishing would fail now, the one that it would report first. */
+  public List<Blocker> blockers() {
+    List<Blocker> blockers = itemBlockers();
+    blockers.addAll(new PlanTransaction(planner, this).blockers());
+    if (steps.stream().anyMatch(step -> step.action != Action.UNCHANGED)) {
+      ChangeRule.of(state, namespace())
+          .rejections(namespace(), changeSet.reviewStatus())
+          .forEach(rejection -> blockers.add(Blocker.of(null, rejection)));
+    }
+    return blockers;
+  }
+
+  /** Returns the transaction that publishes all steps, or throws the first blocker. */
+  public PlannedWrite toWrite() {
+    Blocker.throwFirst(itemBlockers());
+    PlanTransaction transaction = new PlanTransaction(planner, this);
+    Blocker.throwFirst(transaction.blockers());
+    return transaction.toWrite();
+  }
+
+  /** Throws a {@link LimitExceededException} unless one transaction fits this and more changes. */
+  public void checkSize(List<Change> more) {
+    new PlanTransaction(planner, this).toWrite().with(List.of(), more).checkSize(state);
+  }
+
+  public Plan withReviewStatus(ReviewStatus other) {
+    return new Plan(planner, state, changeSet.withReviewStatus(other), steps, problems);
+  }
+
+  /**
+   * Returns only the steps that change something. If the result's change set is planned again, an
+   * item that was written in the meantime is a conflict instead of being overwritten.
+   */
+  public Plan pinnedChanges() {
+    return withSteps(
+        steps.stream().filter(step -> step.action != Action.UNCHANGED).map(Step::pinned).toList());
+  }
+
+  /**
+   * Returns the plan that delivers new content of existing items through a rollout. If there is
+   * any, deletions are left out: the content that most clients still get may depend on those items.
+   */
+  public Plan withCanary(RolloutPlan canary) {
+    List<Step> remaining = new ArrayList<>();
+    List<Blocker> invalid = new ArrayList<>(problems);
+    boolean startsRollout = steps.stream().anyMatch(Step::replacesContent);
+    for (Step step : steps) {
+      Node before = step.before;
+      ItemVersion after = step.after;
+      if (before != null && after != null && step.replacesContent()) {
+        invalid.addAll(Blocker.from(step.item(), () -> Planner.checkCanary(before, after)));
+        remaining.add(new Step(step.change.withCanary(canary), step.action, before, after));
+      } else if (step.action != Action.DELETE || !startsRollout) {
+        remaining.add(step);
+      }
+    }
+    return new Plan(planner, state, withSteps(remaining).changeSet, remaining, invalid);
+  }
+
+  /** Returns a plan of only these steps, which keeps all problems. */
+  public Plan withSteps(List<Step> subset) {
+    ChangeSet reduced = changeSet.withChanges(subset.stream().map(Step::change).toList());
+    return new Plan(planner, state, reduced, subset, problems);
+  }
+}

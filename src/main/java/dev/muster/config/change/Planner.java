@@ -1,0 +1,156 @@
+package dev.muster.config.change;
+
+import dev.muster.config.ParseExecutor;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.ItemVersion.Validation;
+import dev.muster.config.change.Plan.Step;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.schema.ContentValidator;
+import dev.muster.config.schema.Schemas.Schema;
+import dev.muster.config.secret.SecretException;
+import dev.muster.config.secret.Secrets;
+import dev.muster.error.ErrorCode;
+import dev.muster.format.Format;
+import dev.muster.format.Problem;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans every write to configuration items: applies the edits of a {@link ChangeSet} to one state
+ * and validates the results. Planning writes nothing, so a plan is also the dry run.
+ */
+public final class Planner {
+  private final Secrets secrets;
+  private final ContentValidator validator = new ContentValidator();
+
+  public Planner(Secrets secrets) {
+    this.secrets = secrets;
+  }
+
+  /** Plans a change set and collects the problems of all its items. Too slow for an event loop. */
+  public Plan plan(State state, ChangeSet changeSet) {
+    List<Step> steps = new ArrayList<>();
+    List<Blocker> problems = new ArrayList<>();
+    for (ItemChange change : changeSet.changes()) {
+      Runnable planItem =
+          () -> steps.add(step(new CurrentItem(state, changeSet, secrets, change.item()), change));
+      problems.addAll(Blocker.from(change.item(), planItem));
+    }
+    return new Plan(this, state, changeSet, steps, problems);
+  }
+
+  /** Plans the write of a change set with one item, on a worker only if the edit is slow. */
+  CompletableFuture<PlannedWrite> planOne(State state, ChangeSet changeSet) {
+    Preconditions.requireNamespace(state, changeSet.namespace());
+    ItemChange change = changeSet.changes().get(0);
+    boolean isSlow =
+        change.edit().isSlow(new CurrentItem(state, changeSet, secrets, change.item()));
+    return ParseExecutor.run(
+        isSlow,
+        () -> {
+          Plan plan = plan(state, changeSet);
+          return plan.toWrite().withResult(done -> plan.steps().get(0).result(done));
+        });
+  }
+
+  private Step step(CurrentItem current, ItemChange change) {
+    Node before = current.node();
+    Preconditions.check(change.precondition(), "the item '" + change.item() + "'", before);
+    ItemVersion after = change.edit().apply(current);
+    if (after == null) {
+      return new Step(
+          change, before == null ? Plan.Action.UNCHANGED : Plan.Action.DELETE, before, null);
+    }
+    if (current.isSecret() && !after.metadata().isSecret() && !current.mayReveal()) {
+      // Otherwise the caller could read the next version in plaintext.
+      throw revealDenied(change.item(), "making it a plain item requires the reveal permission");
+    }
+    if (change.canary() != null) {
+      checkCanary(current.requireNode(), after);
+    } else if (before != null
+        && !change.replacesRollout()
+        && before.attributes().equals(after.attributes())
+        && current.hasContent(after.content())) {
+      return new Step(change, Plan.Action.UNCHANGED, before, after);
+    }
+    Rejected.throwIfPresent(validate(current.state(), change.item(), current.schemas(), after));
+    return new Step(
+        change, before == null ? Plan.Action.CREATE : Plan.Action.REPLACE, before, after);
+  }
+
+  static void checkCanary(Node before, ItemVersion after) {
+    if (!after.metadata().equals(ItemMetadata.of(before.attributes()))) {
+      throw new Rejected(
+              ErrorCode.INAPPLICABLE_CHANGE,
+              "A rollout can only change the content. Change the metadata in a separate request.")
+          .toException();
+    }
+  }
+
+  /**
+   * Validates a version, unless it is a republished ciphertext. Otherwise a caller with publish but
+   * not reveal permission could use schemas to probe the secret.
+   */
+  @Nullable Rejected validate(State state, String item, List<Schema> schemas, ItemVersion version) {
+    Content content = version.content();
+    if (content.isEncrypted() || version.validation() == Validation.NONE) {
+      return null;
+    }
+    Rejected malformed =
+        switch (version.validation()) {
+          case STRICT -> ContentValidator.checkSyntax(item, content.validated());
+          case UNLESS_BLANK -> ContentValidator.checkSyntaxUnlessBlank(item, content.validated());
+          default -> null;
+        };
+    if (malformed != null) {
+      return malformed;
+    }
+    if (version.metadata().isSecret()) {
+      Limits.requireAtMost("secret.bytes", content.data().length(), Secrets.BYTES_MAX, "bytes");
+    }
+    List<Problem> repeated =
+        state.settings().has(Feature.EXTENDED_CATALOG) ? List.of() : content.repeatedKeys(item);
+    return repeated.isEmpty()
+        ? validator.checkSchemas(item, schemas, content)
+        : new Rejected(
+            ErrorCode.INVALID_CONTENT,
+            repeated.get(0) + " Repeated keys are accepted once every member is upgraded.",
+            Map.of("format", Format.PROPERTIES.contentType(), "problems", repeated));
+  }
+
+  /**
+   * Encrypts a secret for storage, unless it is already encrypted.
+   *
+   * @param guards receives the guards that the write needs
+   * @param changes receives the changes that must precede the write
+   */
+  public Content encrypt(
+      State state,
+      String namespace,
+      String item,
+      Content content,
+      List<Guard> guards,
+      List<Change> changes) {
+    if (content.isEncrypted()) {
+      guards.add(secrets.decryptableGuard(state, namespace, item, content.data()));
+      return content;
+    }
+    return content.withData(
+        secrets.encrypt(state, namespace, item, content.data(), guards, changes), true);
+  }
+
+  public static SecretException revealDenied(String item, String reason) {
+    return new SecretException(
+        ErrorCode.NOT_ALLOWED, "Item '" + item + "' is secret: " + reason + ".");
+  }
+}

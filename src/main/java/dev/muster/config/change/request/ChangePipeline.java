@@ -1,0 +1,64 @@
+package dev.muster.config.change.request;
+
+import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.Plan.Step;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entry point for sources of changes, such as imports: plans a change set, and decides whether
+ * it is published or becomes a change request.
+ */
+@Singleton
+public class ChangePipeline {
+  private final ChangeRequests requests;
+
+  public ChangePipeline(ChangeRequests requests) {
+    this.requests = requests;
+  }
+
+  /** When changes go through a change request. */
+  public enum ReviewMode {
+    /** Publishes directly, which fails if the namespace requires approvals. */
+    NEVER,
+    /** Opens a request if the namespace requires approvals. */
+    AUTO,
+    ALWAYS
+  }
+
+  /**
+   * How changes reach the clients.
+   *
+   * @param canary the rollout for changed contents, which always needs a change request
+   * @param editor the identity that creates the request, and so cannot approve it
+   * @param replaces a request that gets these changes as a new version if it is still open, or 0
+   */
+  public record Route(
+      ReviewMode review, @Nullable RolloutPlan canary, String editor, long replaces) {}
+
+  /** Returns a copy that writes through another store, such as one tied to a leader term. */
+  public ChangePipeline withStore(ReplicatedStore other) {
+    return new ChangePipeline(requests.withStore(other));
+  }
+
+  /**
+   * Plans a change set without writing anything. Too slow for an event loop.
+   *
+   * @param state should be linearizable, because unchanged items are not checked again
+   */
+  public Submission prepare(State state, ChangeSet changeSet, Route route) {
+    Plan requested = requests.planner().plan(state, changeSet);
+    Plan plan = route.canary == null ? requested : requested.withCanary(route.canary);
+    Set<String> planned = plan.steps().stream().map(Step::item).collect(Collectors.toSet());
+    List<String> postponed =
+        requested.steps().stream().map(Step::item).filter(item -> !planned.contains(item)).toList();
+    return new Submission(requests, route, plan, plan.pinnedChanges(), postponed);
+  }
+}

@@ -1,0 +1,100 @@
+package dev.muster.config.change.request;
+
+import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.CurrentItem;
+import dev.muster.config.change.ItemChange;
+import dev.muster.config.change.ItemEdit;
+import dev.muster.config.change.ItemEdits;
+import dev.muster.config.change.ItemVersion;
+import dev.muster.config.change.ItemVersion.Validation;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.RolloutPlan;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change to one item, as the author of a change request specifies it. With neither content nor
+ * property, it deletes the item.
+ *
+ * @param base the revision that the change is based on; null for the current one
+ * @param plan the rollout to start; null to publish to all clients at once
+ * @param property derives the content from the current item
+ */
+public record Proposal(
+    String item,
+    @Nullable Content content,
+    MetadataChange metadata,
+    @Nullable Long base,
+    @Nullable RolloutPlan plan,
+    @Nullable PropertyEdit property) {
+
+  /**
+   * Sets or removes one property.
+   *
+   * @param value null to remove it
+   * @param line a line of the document to edit in a multi-document file; 0 if not given
+   * @param mayReveal whether the caller may decrypt the item, which editing a secret requires
+   */
+  public record PropertyEdit(String key, @Nullable String value, int line, boolean mayReveal) {}
+
+  public Proposal(
+      String item,
+      @Nullable Content content,
+      MetadataChange metadata,
+      @Nullable Long base,
+      @Nullable RolloutPlan plan) {
+    this(item, content, metadata, base, plan, null);
+  }
+
+  static ChangeSet changeSet(String namespace, List<Proposal> proposals, Publication publication) {
+    Set<String> readable =
+        proposals.stream()
+            .filter(each -> each.property != null && each.property.mayReveal)
+            .map(Proposal::item)
+            .collect(Collectors.toSet());
+    List<ItemChange> changes =
+        proposals.stream()
+            .map(each -> new ItemChange(each.item, each::apply).withCanary(each.plan))
+            .toList();
+    return new ChangeSet(namespace, changes, publication).withReveal(readable::contains);
+  }
+
+  /** Returns the declared base revisions by item. */
+  static Map<String, Long> bases(List<Proposal> proposals) {
+    Map<String, Long> bases = new HashMap<>();
+    for (Proposal proposal : proposals) {
+      if (proposal.base != null) {
+        bases.put(proposal.item, proposal.base);
+      }
+    }
+    return bases;
+  }
+
+  private @Nullable ItemVersion apply(CurrentItem current) {
+    if (content != null) {
+      return ItemEdits.put(content, metadata, Validation.STRICT).apply(current);
+    }
+    if (property == null) {
+      if (base == null) {
+        current.requireNode();
+      }
+      return null;
+    }
+    if (base != null && base != current.requireNode().stat().modifiedRevision()) {
+      throw RequestContents.baseMoved(current, "revision " + base + ". Reload it.");
+    }
+    ItemEdit edit =
+        property.value == null
+            ? ItemEdits.removeProperty(property.key, property.line)
+            : ItemEdits.setProperty(property.key, property.value, property.line);
+    ItemVersion edited = Objects.requireNonNull(edit.apply(current));
+    return edited.withMetadata(metadata.applyTo(edited.metadata()));
+  }
+}

@@ -1,0 +1,202 @@
+package dev.muster.config.change.request;
+
+import dev.muster.config.WriteResult;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.Blocker;
+import dev.muster.config.change.ConfigWrites;
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.Plan.Step;
+import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.change.Preconditions;
+import dev.muster.config.change.request.ChangePipeline.ReviewMode;
+import dev.muster.config.change.request.ChangePipeline.Route;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A plan on its way to publication or review. Everything but {@link #run} is the dry run. All
+ * methods may block.
+ */
+public final class Submission {
+  private final ChangeRequests requests;
+  private final Route route;
+  private final Plan plan;
+  private final Plan changes;
+  private final List<String> postponedDeletions;
+  private @Nullable List<Blocker> blockers;
+
+  /**
+   * What a submission wrote.
+   *
+   * @param request the number of the change request that holds the changes, or 0
+   * @param published the revision that published each item
+   * @param rejection why the other changed items were not published; null if there are none
+   */
+  public record Outcome(
+      long revision, long request, Map<String, Long> published, @Nullable Rejected rejection) {}
+
+  /** Creates a submission of {@code changes}, which is the part of the plan that is written. */
+  Submission(
+      ChangeRequests requests,
+      Route route,
+      Plan plan,
+      Plan changes,
+      List<String> postponedDeletions) {
+    this.requests = requests;
+    this.route = route;
+    this.plan = plan;
+    this.changes = changes;
+    this.postponedDeletions = postponedDeletions;
+  }
+
+  /** Returns the plan, including unchanged items. */
+  public Plan plan() {
+    return plan;
+  }
+
+  /** Returns the items that are not deleted, because a canary is rolled out first. */
+  public List<String> postponedDeletions() {
+    return postponedDeletions;
+  }
+
+  public boolean hasChanges() {
+    return !changes.steps().isEmpty();
+  }
+
+  /** Returns whether {@link #run} creates or updates a change request instead of publishing. */
+  public boolean opensRequest() {
+    return hasChanges()
+        && (route.canary() != null
+            || route.review() == ReviewMode.ALWAYS
+            || (route.review() == ReviewMode.AUTO && rule().approvals() > 0));
+  }
+
+  /** Returns why {@link #run} would fail now. */
+  public List<Blocker> blockers() {
+    if (blockers == null) {
+      blockers =
+          opensRequest()
+              ? Blocker.from(null, () -> planRequest(changes, request -> List.of()))
+              : changes.blockers();
+    }
+    return blockers;
+  }
+
+  /** Returns what would prevent publishing the change request now, apart from its approvals. */
+  public List<Blocker> requestBlockers() {
+    return opensRequest() ? changes.withReviewStatus(ReviewStatus.APPROVED).blockers() : List.of();
+  }
+
+  public CompletableFuture<Outcome> run() {
+    return run(request -> List.of());
+  }
+
+  /**
+   * Stores the change request or publishes the changes, and never overwrites an item that was
+   * written since the plan. Changes that do not fit in one transaction are published in batches.
+   * Throws the first of the {@link #blockers}, or fails with it.
+   *
+   * @param alongside returns more changes for the last transaction, given {@link Outcome#request}
+   */
+  public CompletableFuture<Outcome> run(LongFunction<List<Change>> alongside) {
+    if (opensRequest()) {
+      return submit(changes, true, planned -> planRequest(planned, alongside))
+          .thenApply(
+              result -> {
+                if (result instanceof Rejected rejected) {
+                  throw rejected.toException();
+                }
+                var stored = (WriteResult.RequestUpdated) result;
+                return new Outcome(stored.revision(), stored.number(), Map.of(), null);
+              });
+    }
+    Blocker.throwFirstWithItem(blockers());
+    List<Change> last = alongside.apply(0);
+    Outcome nothing = new Outcome(plan.state().revision(), 0, Map.of(), null);
+    var outcome = CompletableFuture.completedFuture(nothing);
+    List<Plan> batches = hasChanges() || !last.isEmpty() ? split(changes, last) : List.of();
+    for (int i = 0; i < batches.size(); i++) {
+      Plan batch = batches.get(i);
+      List<Change> more = i == batches.size() - 1 ? last : List.of();
+      outcome = outcome.thenCompose(earlier -> publish(batch, more, earlier));
+    }
+    return outcome;
+  }
+
+  private PlannedWrite planRequest(Plan planned, LongFunction<List<Change>> alongside) {
+    ChangeRequest replaced =
+        ChangeRequest.find(planned.state(), planned.namespace(), route.replaces());
+    return requests.planVersion(
+        planned,
+        Map.of(),
+        replaced == null || replaced.resolution() != null ? null : replaced,
+        route.editor(),
+        alongside);
+  }
+
+  /** Halves a plan until each part fits in a transaction. */
+  private static List<Plan> split(Plan whole, List<Change> more) {
+    List<Step> steps = whole.steps();
+    if (steps.size() < 2 || Blocker.from(null, () -> whole.checkSize(more)).isEmpty()) {
+      return List.of(whole);
+    }
+    int half = steps.size() / 2;
+    return Stream.of(steps.subList(0, half), steps.subList(half, steps.size()))
+        .flatMap(part -> split(whole.withSteps(part), more).stream())
+        .toList();
+  }
+
+  private CompletableFuture<Outcome> publish(Plan batch, List<Change> more, Outcome earlier) {
+    if (earlier.rejection != null) {
+      return CompletableFuture.completedFuture(earlier);
+    }
+    boolean isFirst = earlier.published.isEmpty();
+    return submit(batch, isFirst, planned -> planned.toWrite().with(List.of(), more))
+        .thenApply(
+            result -> {
+              if (result instanceof Rejected rejected) {
+                return new Outcome(earlier.revision, 0, earlier.published, rejected);
+              }
+              long revision = ((WriteResult.Published) result).revision();
+              Map<String, Long> published = new HashMap<>(earlier.published);
+              batch.steps().forEach(step -> published.put(step.item(), revision));
+              return new Outcome(revision, 0, published, null);
+            });
+  }
+
+  /** Submits a plan as it is if it is still current, and plans it again after a conflict. */
+  private CompletableFuture<WriteResult> submit(
+      Plan planned, boolean isCurrent, Function<Plan, PlannedWrite> toWrite) {
+    ReplicatedStore store = requests.store();
+    Function<State, PlannedWrite> replan =
+        state -> {
+          Preconditions.requireNamespace(state, planned.namespace());
+          return toWrite.apply(requests.planner().plan(state, planned.changeSet()));
+        };
+    CompletableFuture<@Nullable WriteResult> first =
+        isCurrent
+            ? ConfigWrites.submit(store, planned.state(), toWrite.apply(planned))
+            : CompletableFuture.completedFuture(null);
+    return first.thenCompose(
+        result ->
+            result != null
+                ? CompletableFuture.completedFuture(result)
+                : ConfigWrites.runOnWorker(store, ConfigWrites.ATTEMPTS_MAX, replan));
+  }
+
+  private ChangeRule rule() {
+    return ChangeRule.of(plan.state(), plan.namespace());
+  }
+}

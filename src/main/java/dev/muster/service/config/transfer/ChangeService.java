@@ -1,0 +1,140 @@
+package dev.muster.service.config.transfer;
+
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.Blocker;
+import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.ItemChange;
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.request.ChangePipeline;
+import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.change.request.Submission;
+import dev.muster.config.change.request.Submission.Outcome;
+import dev.muster.config.item.Publication;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceOperation;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.ReviewIdentity;
+import dev.muster.service.config.SecretAccess;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Previews or publishes a change set, or submits it for review, and reports the result. The calling
+ * service authorizes the call first, and prepares and submits within {@link #withLatest}.
+ */
+@Singleton
+public class ChangeService {
+  private final ReplicatedStore store;
+  private final ChangePipeline pipeline;
+  private final PlanEffects effects;
+
+  ChangeService(ReplicatedStore store, ChangePipeline pipeline, PlanEffects effects) {
+    this.store = store;
+    this.pipeline = pipeline;
+    this.effects = effects;
+  }
+
+  /** Runs the work on a worker, with a linearizable state in which the namespace exists. */
+  public Uni<Versioned<Transfer>> withLatest(
+      String namespace, Function<State, Uni<Versioned<Transfer>>> work) {
+    return Uni.createFrom()
+        .completionStage(store::linearizable)
+        .emitOn(Infrastructure.getDefaultWorkerPool())
+        .flatMap(
+            state -> {
+              NamespaceChecks.requireExists(state, namespace);
+              return work.apply(state);
+            });
+  }
+
+  /**
+   * Plans changes with the call's author, message, fences and reveal permission.
+   *
+   * @param state must be linearizable
+   * @param origin describes the source, for releases without a message; may be empty
+   */
+  public Submission prepare(
+      Call call,
+      State state,
+      String namespace,
+      List<ItemChange> changes,
+      String origin,
+      ChangeOptions options) {
+    Publication publication =
+        call.publication()
+            .withDefaultsFrom(new Publication("", origin.isEmpty() ? "" : "from " + origin));
+    ChangeSet changeSet =
+        new ChangeSet(namespace, changes, publication)
+            .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
+    var route =
+        new ChangePipeline.Route(options.review(), options.canary(), ReviewIdentity.of(call), 0);
+    return call.fenced(pipeline, pipeline::withStore).prepare(state, changeSet, route);
+  }
+
+  /**
+   * Runs a submission or, in a dry run, describes it. An invalid change fails both.
+   *
+   * @throws MusterException {@code incomplete-transfer} if a write is rejected after all, for
+   *     example because of a concurrent one
+   */
+  public Uni<Versioned<Transfer>> submit(
+      Call call, Submission submission, Transfer.Source source, ChangeOptions options) {
+    Plan plan = submission.plan();
+    Blocker.throwFirstWithItem(plan.problems());
+    if (options.dryRun()) {
+      Transfer preview = describe(call, submission, source, options, null);
+      return Uni.createFrom().item(Versioned.at(plan.state().revision(), preview).largeIf(true));
+    }
+    return Uni.createFrom()
+        .completionStage(submission.run())
+        .flatMap(
+            outcome ->
+                Workers.offload(
+                    () ->
+                        result(
+                            call, describe(call, submission, source, options, outcome), outcome)));
+  }
+
+  private Transfer describe(
+      Call call,
+      Submission submission,
+      Transfer.Source source,
+      ChangeOptions options,
+      @Nullable Outcome outcome) {
+    return Transfer.of(submission, source, options, outcome, effects.of(call, submission.plan()));
+  }
+
+  private static Versioned<Transfer> result(Call call, Transfer transfer, Outcome outcome) {
+    Rejected rejection = outcome.rejection();
+    if (rejection != null) {
+      int changed = transfer.steps().size() - transfer.unchanged();
+      throw new MusterException(
+              ErrorCode.INCOMPLETE_TRANSFER,
+              "%s of %s items were not written. %s Repeat the request to write the rest."
+                  .formatted(changed - outcome.published().size(), changed, rejection.detail()))
+          .with("transfer", transfer)
+          .at(outcome.revision());
+    }
+    ServiceOperation operation = call.operation();
+    if (outcome.request() != 0 && operation != null) {
+      String subject = ChangeRequests.auditSubject(transfer.namespace(), outcome.request());
+      call.recordAuditDetails(
+          operation.action(), subject, Map.of("request", Long.toString(outcome.request())));
+    }
+    return Versioned.at(outcome.revision(), transfer)
+        .acceptedIf(outcome.request() != 0)
+        .largeIf(true);
+  }
+}

@@ -1,0 +1,78 @@
+package dev.muster.service.config.transfer;
+
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.Plan.Step;
+import dev.muster.config.change.request.Submission;
+import dev.muster.config.effective.Applications;
+import dev.muster.config.item.Content;
+import dev.muster.store.core.Node;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes the effects of a plan that its author may not expect. */
+final class PlanWarnings {
+  private static final int NAMES_MAX = 5;
+
+  private PlanWarnings() {}
+
+  static List<String> of(Submission submission, ChangeOptions options) {
+    List<Step> steps = submission.plan().steps();
+    List<String> warnings = new ArrayList<>();
+    for (Step step : steps) {
+      Node before = step.before();
+      if (step.isSecret() && before != null && !Content.of(before).isEncrypted()) {
+        warnings.add(
+            "'%s' becomes a secret, but its earlier releases stay readable. Rotate its credentials."
+                .formatted(step.item()));
+      }
+    }
+    steps.stream()
+        .filter(
+            step -> step.action() == Plan.Action.CREATE && Applications.isMisplaced(step.item()))
+        .findFirst()
+        .ifPresent(
+            step ->
+                warnings.add(
+                    "Files such as '"
+                        + step.item()
+                        + "' are not layers of any application. Import their folder with root=FOLDER,"
+                        + " or name them in muster.include. Spring clients find them if the folder is in"
+                        + " muster.spring.search-paths."));
+    if (options.canary() != null) {
+      addCanaryWarnings(submission, warnings);
+    }
+    submission.requestBlockers().stream()
+        .limit(NAMES_MAX)
+        .forEach(
+            blocker ->
+                warnings.add("The change request cannot be published yet. " + blocker.detail()));
+    return warnings;
+  }
+
+  private static void addCanaryWarnings(Submission submission, List<String> warnings) {
+    List<String> immediate =
+        submission.plan().steps().stream()
+            .filter(
+                step -> step.action() != Plan.Action.UNCHANGED && step.change().canary() == null)
+            .map(Step::item)
+            .toList();
+    if (!immediate.isEmpty()) {
+      warnings.add(
+          "Only new content of an existing item can have a canary. These changes reach all clients"
+              + " when the request is published: "
+              + names(immediate));
+    }
+    if (!submission.postponedDeletions().isEmpty()) {
+      warnings.add(
+          "Clients outside the canary may still need the items that the source lacks. Repeat this"
+              + " call after the rollouts to delete them: "
+              + names(submission.postponedDeletions()));
+    }
+  }
+
+  private static String names(List<String> items) {
+    int shown = Math.min(items.size(), NAMES_MAX);
+    return String.join(", ", items.subList(0, shown))
+        + (shown < items.size() ? " and " + (items.size() - shown) + " more." : ".");
+  }
+}
