@@ -91,8 +91,8 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
         />
         <Hint>
           Identities that get this role without a token, one per line: dns:payment.shop or
-          uri:spiffe://… (client certificate), group:shop-devs (single sign-on), sasl:kafka or
-          zookeeper:anyone (ZooKeeper port).
+          uri:spiffe://… (client certificate), group:shop-devs (single sign-on),
+          serviceaccount:shop/payment (Kubernetes), sasl:kafka or zookeeper:anyone (ZooKeeper port).
         </Hint>
       </FormGroup>
       {grants.map((grant, index) => (

@@ -2111,7 +2111,7 @@ export interface components {
              * @description How the caller authenticated; absent if it did not
              * @enum {string}
              */
-            kind?: "token" | "user" | "certificate" | "single-sign-on" | "sasl";
+            kind?: "token" | "user" | "certificate" | "single-sign-on" | "sasl" | "service-account";
             /** @description The reason given by the caller */
             message?: string;
             /** @description The node that received the request */
@@ -2342,7 +2342,7 @@ export interface components {
         CallerInfo: {
             /** @description The grants of all the caller's roles */
             grants: components["schemas"]["GrantInfo"][];
-            /** @description How the caller authenticated: `token`, `user`, `certificate`, `single-sign-on` or `sasl`; `anyone` without authentication */
+            /** @description How the caller authenticated: `token`, `user`, `certificate`, `single-sign-on`, `sasl` or `service-account`; `anyone` without authentication */
             kind: string;
             /** @description This node's authentication mode: `tokens` (required), `this-machine` (off, loopback only) or `everybody` (off) */
             lets: string;
@@ -7073,7 +7073,7 @@ export interface operations {
                 /** @description The caller's address */
                 from?: string;
                 /** @description The kind of identity. A token and a user can have the same name */
-                kind?: "token" | "user" | "certificate" | "single-sign-on" | "sasl";
+                kind?: "token" | "user" | "certificate" | "single-sign-on" | "sasl" | "service-account";
                 /** @description The maximum number of results */
                 limit?: number;
                 /** @description The result of the action */
@@ -7191,7 +7191,7 @@ export interface operations {
                 /** @description The caller's address */
                 from?: string;
                 /** @description The kind of identity. A token and a user can have the same name */
-                kind?: "token" | "user" | "certificate" | "single-sign-on" | "sasl";
+                kind?: "token" | "user" | "certificate" | "single-sign-on" | "sasl" | "service-account";
                 /** @description Exports only this node's records */
                 node?: string;
                 /** @description The result of the action */

@@ -20,6 +20,7 @@ export function KindFilter({
       <FormSelectOption value="certificate" label="Certificates" />
       <FormSelectOption value="single-sign-on" label="Single sign-on" />
       <FormSelectOption value="sasl" label="SASL" />
+      <FormSelectOption value="service-account" label="Service accounts" />
     </FormSelect>
   );
 }

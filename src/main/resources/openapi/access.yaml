@@ -7,7 +7,7 @@ AccessDecision:
 
 CallerInfo:
   name: The caller's name
-  kind: "How the caller authenticated: `token`, `user`, `certificate`, `single-sign-on` or `sasl`; `anyone` without authentication"
+  kind: "How the caller authenticated: `token`, `user`, `certificate`, `single-sign-on`, `sasl` or `service-account`; `anyone` without authentication"
   roles: The names of the caller's roles
   lets: "This node's authentication mode: `tokens` (required), `this-machine` (off, loopback only) or `everybody` (off)"
   grants: The grants of all the caller's roles

@@ -14,30 +14,40 @@ import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /**
- * Creates a cluster's initial admin token, in a file that only its owner can read. The token is
- * never logged.
+ * Creates a cluster's initial admin token, unless the cluster has ever had a token. Every node
+ * proposes one, and the first proposal wins.
  *
- * <p>Every node proposes one, and the first proposal wins. A node saves its proposal beforehand, so
- * that a crash cannot lose it, but gives the file its final name only once the token is valid.
+ * <p>A configured token is neither saved nor logged. A generated token goes to a file that only its
+ * owner can read, and is logged only on request. A node saves it before proposing it, so that a
+ * crash cannot lose it, but gives the file its final name only once the token is valid.
  */
 @Singleton
 class FirstToken {
   private static final Logger LOG = Logger.getLogger("muster");
   private static final String NAME = "admin";
   private static final long RETRY_SECONDS = 2;
+  private static final int FILE_BYTES_MAX = 1_024;
+  private static final Pattern CONFIGURED =
+      Pattern.compile(Tokens.PREFIX + NAME + "_\\p{XDigit}{40}");
 
   private final Tokens tokens;
   private final AuditLog auditLog;
+  private final MusterConfig.Access config;
   private final Path file;
   private final Path pending;
   private volatile boolean stopped;
@@ -46,16 +56,27 @@ class FirstToken {
   FirstToken(Tokens tokens, AuditLog auditLog, MusterConfig config) {
     this.tokens = tokens;
     this.auditLog = auditLog;
+    this.config = config.access();
     this.file = config.data().dir().resolve("admin-token").toAbsolutePath();
     this.pending = file.resolveSibling("admin-token.pending");
   }
 
   void start(@Observes StartupEvent event, AuthenticationMode mode) throws IOException {
-    if (mode == AuthenticationMode.TOKENS) {
-      Path saved = Files.exists(file) ? file : pending;
-      propose(
-          Files.exists(saved) ? Files.readString(saved).trim() : tokens.generateSecret(NAME),
-          saved);
+    Optional<String> configured = configured(config);
+    if (mode != AuthenticationMode.TOKENS) {
+      return;
+    }
+    if (configured.isPresent()) {
+      propose(configured.get(), () -> {}, FirstToken::reportConfigured);
+      return;
+    }
+    Path saved = Files.exists(file) ? file : pending;
+    String token =
+        Files.exists(saved) ? Files.readString(saved).trim() : tokens.generateSecret(NAME);
+    if (Tokens.isToken(token)) {
+      propose(token, () -> save(token, saved), valid -> finish(token, saved, valid));
+    } else {
+      LOG.debugf("%s does not contain a token", saved);
     }
   }
 
@@ -63,26 +84,53 @@ class FirstToken {
     stopped = true;
   }
 
-  /** Retries until the cluster responds, because it may have no quorum yet. */
-  private void propose(String token, Path saved) {
-    CompletableFuture<Boolean> created;
-    try {
-      created = tokens.createFirst(token, () -> save(token, saved));
-    } catch (MusterException malformed) {
-      LOG.debugf("%s does not contain a token", saved);
-      return;
+  /** Returns the operator's token. Errors never quote it. */
+  static Optional<String> configured(MusterConfig.Access config) {
+    if (config.firstToken().isPresent() && config.firstTokenFile().isPresent()) {
+      throw StartFailures.invalidConfiguration(
+          "Set only one of muster.access.first-token and muster.access.first-token-file.");
     }
+    Optional<String> token =
+        config.firstTokenFile().map(FirstToken::read).or(config::firstToken).map(String::strip);
+    if (token.isPresent() && !CONFIGURED.matcher(token.get()).matches()) {
+      throw StartFailures.invalidConfiguration(
+          "muster.access.first-token or its file must contain muster_admin_ and 40 random"
+              + " hexadecimal digits. Generate it with: echo muster_admin_$(openssl rand -hex 20)");
+    }
+    return token;
+  }
+
+  private static String read(Path tokenFile) {
+    try (InputStream content = Files.newInputStream(tokenFile)) {
+      return new String(content.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8);
+    } catch (IOException failure) {
+      throw StartFailures.invalidConfiguration(
+          "Cannot read muster.access.first-token-file: " + failure);
+    }
+  }
+
+  /**
+   * Retries until the cluster responds, because it may have no quorum yet.
+   *
+   * @param done receives whether the token is valid, whichever node created it
+   */
+  private void propose(String token, Runnable save, Consumer<Boolean> done) {
     var unused =
-        created.whenComplete(
-            (won, failure) -> {
-              if (failure == null) {
-                finish(token, saved, won);
-              } else if (!stopped) {
-                warnOnce(failure);
-                CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS)
-                    .execute(() -> propose(token, saved));
-              }
-            });
+        tokens
+            .createFirst(token, save)
+            .whenComplete(
+                (won, failure) -> {
+                  if (failure == null) {
+                    if (won) {
+                      audit();
+                    }
+                    done.accept(won || isValid(token));
+                  } else if (!stopped) {
+                    warnOnce(failure);
+                    CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS)
+                        .execute(() -> propose(token, save, done));
+                  }
+                });
   }
 
   private void warnOnce(Throwable failure) {
@@ -93,19 +141,35 @@ class FirstToken {
     }
   }
 
-  private void finish(String token, Path saved, boolean won) {
-    if (won) {
-      var unused =
-          auditLog.record(
-              AuditEntry.system(
-                  "token.create", "access/tokens/" + NAME, Map.of("roles", Role.ADMIN.name())));
+  private void audit() {
+    var unused =
+        auditLog.record(
+            AuditEntry.system(
+                "token.create", "access/tokens/" + NAME, Map.of("roles", Role.ADMIN.name())));
+  }
+
+  private static void reportConfigured(boolean valid) {
+    if (valid) {
+      LOG.info("The configured initial admin token is valid");
+    } else {
+      LOG.warn(
+          "The configured initial admin token is ignored, because this cluster has had tokens"
+              + " before. It was revoked or changed, or another member proposed a different one.");
     }
+  }
+
+  private void finish(String token, Path saved, boolean valid) {
     try {
-      if (!won && !isValid(token)) {
+      if (!valid) {
         Files.deleteIfExists(saved);
-      } else if (saved.equals(pending)) {
+        return;
+      }
+      if (saved.equals(pending)) {
         AtomicFile.rename(pending, file);
         LOG.infof("The initial admin token is in %s. Move it to a safe place.", file);
+      }
+      if (config.printFirstToken()) {
+        LOG.infof("Sign in to the dashboard with this admin token: %s", token);
       }
     } catch (IOException failure) {
       LOG.warnf(failure, "Cannot rename or delete %s", saved);

@@ -136,6 +136,16 @@ public interface MusterConfig {
 
     /** The IP addresses and CIDR ranges of the proxies whose X-Forwarded-* headers are used. */
     Optional<List<String>> trustedProxies();
+
+    /** The initial admin token, instead of a generated one. Identical on every node. */
+    Optional<String> firstToken();
+
+    /** A file with {@link #firstToken}. */
+    Optional<Path> firstTokenFile();
+
+    /** Whether a generated initial token is logged at each start, until its file is deleted. */
+    @WithDefault("false")
+    boolean printFirstToken();
   }
 
   /**

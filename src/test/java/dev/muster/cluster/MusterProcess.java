@@ -47,6 +47,7 @@ public final class MusterProcess implements AutoCloseable {
   private final int zooKeeperPort = Ports.free();
   private final List<String> jvmOptions = new ArrayList<>(JVM_OPTIONS);
   private final Map<String, String> properties = new TreeMap<>();
+  private final Map<String, String> environment = new TreeMap<>();
   private List<String> customCommand = List.of();
   private volatile URI uri;
   private Path jar;
@@ -76,6 +77,12 @@ public final class MusterProcess implements AutoCloseable {
   /** Sets a configuration property for later starts. */
   public MusterProcess set(String property, String value) {
     properties.put(property, value);
+    return this;
+  }
+
+  /** Sets an environment variable for later starts. Properties take precedence. */
+  public MusterProcess environment(String variable, String value) {
+    environment.put(variable, value);
     return this;
   }
 
@@ -112,8 +119,11 @@ public final class MusterProcess implements AutoCloseable {
       Files.createDirectories(data);
       Files.createDirectories(logs);
       log = logs.resolve(name + "-" + ++starts + ".log");
+      ProcessBuilder builder =
+          new ProcessBuilder(customCommand.isEmpty() ? command() : customCommand);
+      builder.environment().putAll(environment);
       process =
-          new ProcessBuilder(customCommand.isEmpty() ? command() : customCommand)
+          builder
               .directory(data.toFile())
               .redirectErrorStream(true)
               .redirectOutput(log.toFile())

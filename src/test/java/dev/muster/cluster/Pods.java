@@ -3,7 +3,6 @@ package dev.muster.cluster;
 import dev.muster.cluster.PodNetwork.Partition;
 import dev.muster.kubernetes.Dockerfile;
 import dev.muster.kubernetes.Manifests;
-import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.net.URI;
@@ -21,20 +20,8 @@ import java.util.Map;
  * replaced. Not thread-safe.
  */
 final class Pods implements AutoCloseable {
-  private static final String JAVA_HOME = "/opt/java/openjdk";
-  private static final String JVM_OPTIONS =
-      // The image's JVM may be newer than the one that runs the tests.
-      "-XX:+IgnoreUnrecognizedVMOptions -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
-
   private final Manifests manifests;
-  private final Dockerfile.Stage image = Dockerfile.of("Dockerfile.jvm").image();
-
-  /** The image's argument file, which is not part of the package that pods mount. */
-  private final List<String> imageOptions =
-      Files.readAllLines(Path.of("src/main/dist/jvm/options")).stream()
-          .filter(line -> line.startsWith("-"))
-          .toList();
-
+  private final Container container;
   private final PodNetwork network;
   private final Path secrets;
   private final List<MusterProcess> processes = new ArrayList<>();
@@ -46,6 +33,7 @@ final class Pods implements AutoCloseable {
     this.manifests = manifests;
     this.network = new PodNetwork(folder);
     this.secrets = Files.createDirectories(folder.resolve("tls"));
+    this.container = new Container(Dockerfile.of("Dockerfile.jvm").image(), network, secrets);
     StatefulSet set = manifests.statefulSet();
     for (int i = 0; i < set.getSpec().getReplicas(); i++) {
       String name = set.getMetadata().getName() + "-" + i;
@@ -86,42 +74,9 @@ final class Pods implements AutoCloseable {
   /** Starts a pod at its current address. */
   void start(MusterProcess pod) {
     String address = addresses.get(pod);
-    PodSecurityContext user =
-        manifests.statefulSet().getSpec().getTemplate().getSpec().getSecurityContext();
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "unshare",
-                "--net",
-                "--mount",
-                PodNetwork.script("pod.sh"),
-                Long.toString(network.pid()),
-                address,
-                Manifests.NAMESPACE + ".svc.cluster.local svc.cluster.local cluster.local",
-                pod.data().toString(),
-                secrets.toString(),
-                MusterProcess.jar().getParent().toString(),
-                System.getProperty("java.home"),
-                user.getRunAsUser() + ":" + user.getRunAsGroup(),
-                "env",
-                "--ignore-environment",
-                "--chdir=" + image.only("WORKDIR")));
-    environment(pod.name(), address).forEach((name, value) -> command.add(name + "=" + value));
-    for (String word : image.entryPoint()) {
-      command.addAll(word.equals("@options") ? imageOptions : List.of(word));
-    }
     pod.setUri(uri(pod));
-    pod.command(command).start();
-  }
-
-  private Map<String, String> environment(String pod, String address) {
-    Map<String, String> environment = new LinkedHashMap<>();
-    environment.put("JAVA_HOME", JAVA_HOME);
-    environment.put("PATH", JAVA_HOME + "/bin:/usr/bin:/bin");
-    environment.put("JDK_JAVA_OPTIONS", JVM_OPTIONS);
-    environment.putAll(image.environment());
-    environment.putAll(manifests.environment(pod, address));
-    return environment;
+    pod.command(container.command(address, pod.data(), manifests.environment(pod.name(), address)))
+        .start();
   }
 
   /** Waits until all pods are ready, and uses the bootstrap token from then on. */

@@ -25,6 +25,7 @@ import io.fabric8.openshift.api.model.monitoring.v1.PrometheusRule;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,18 +91,26 @@ public final class Manifests {
     command.add(Path.of("k8s", folder).toString());
     Path errorLog = Files.createTempFile("kustomize", ".log");
     Process process = new ProcessBuilder(command).redirectError(errorLog.toFile()).start();
-    List<HasMetadata> objects = new ArrayList<>();
-    try (var documents =
-        YAML.readerFor(JsonNode.class).<JsonNode>readValues(process.getInputStream())) {
-      while (documents.hasNext()) {
-        objects.add(typed(documents.next()));
-      }
-    }
+    String yaml = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
       throw new AssertionError(command + ": " + Files.readString(errorLog));
     }
     Files.delete(errorLog);
+    return parse(yaml);
+  }
+
+  static Manifests parse(String yaml) throws IOException {
+    List<HasMetadata> objects = new ArrayList<>();
+    for (JsonNode document : documents(yaml)) {
+      objects.add(typed(document));
+    }
     return new Manifests(objects);
+  }
+
+  static List<JsonNode> documents(String yaml) throws IOException {
+    try (var documents = YAML.readerFor(JsonNode.class).<JsonNode>readValues(yaml)) {
+      return documents.readAll();
+    }
   }
 
   private static HasMetadata typed(JsonNode document) throws JsonProcessingException {

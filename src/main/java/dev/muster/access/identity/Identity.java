@@ -29,7 +29,9 @@ public record Identity(Kind kind, String name, List<String> roles, List<Principa
     /** An OpenID Connect provider. */
     SINGLE_SIGN_ON,
     /** A SASL handshake on the ZooKeeper port. */
-    SASL;
+    SASL,
+    /** A Kubernetes service account token. */
+    SERVICE_ACCOUNT;
 
     /** Returns whether the caller signed in interactively. The other kinds are usually programs. */
     public boolean isPerson() {

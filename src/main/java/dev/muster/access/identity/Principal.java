@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -30,6 +31,8 @@ public record Principal(Kind kind, String name) {
     GROUP("group:shop-devs"),
     /** A ZooKeeper client's SASL id. */
     SASL("sasl:kafka"),
+    /** A Kubernetes service account, or with the name {@code *} all accounts of a namespace. */
+    SERVICEACCOUNT("serviceaccount:shop/payment"),
     /** Any client of the ZooKeeper port. */
     ZOOKEEPER("zookeeper:anyone");
 
@@ -43,6 +46,9 @@ public record Principal(Kind kind, String name) {
 
   public static final Principal ANY_ZOOKEEPER_CLIENT = new Principal(Kind.ZOOKEEPER, "anyone");
 
+  private static final Pattern SERVICE_ACCOUNT_NAME =
+      Pattern.compile("[a-z0-9-]+/([a-z0-9.-]+|\\*)");
+
   public Principal {
     if (kind == Kind.DNS) {
       name = name.toLowerCase(Locale.ROOT);
@@ -53,13 +59,13 @@ public record Principal(Kind kind, String name) {
   public static Principal parse(String text) {
     int bytes = text.getBytes(StandardCharsets.UTF_8).length;
     Limits.requireAtMost("access.holder", bytes, AccessLimits.PRINCIPAL_BYTES_MAX, "bytes");
-    Optional<Kind> kind =
+    Optional<Principal> principal =
         Arrays.stream(Kind.values())
             .filter(each -> text.startsWith(each.prefix) && !text.equals(each.prefix))
-            .findFirst();
-    boolean invalidZooKeeperName =
-        text.startsWith(Kind.ZOOKEEPER.prefix) && !text.equals("zookeeper:anyone");
-    if (kind.isEmpty() || invalidZooKeeperName || PlainText.firstInvalidIndex(text).isPresent()) {
+            .findFirst()
+            .map(kind -> new Principal(kind, text.substring(kind.prefix.length())))
+            .filter(Principal::hasValidName);
+    if (principal.isEmpty() || PlainText.firstInvalidIndex(text).isPresent()) {
       throw new MusterException(
           ErrorCode.INVALID_FIELD,
           "A role holder must be plain text in one of these forms: "
@@ -68,7 +74,15 @@ public record Principal(Kind kind, String name) {
                   .collect(Collectors.joining(", "))
               + ".");
     }
-    return new Principal(kind.get(), text.substring(kind.get().prefix.length()));
+    return principal.get();
+  }
+
+  private boolean hasValidName() {
+    return switch (kind) {
+      case ZOOKEEPER -> equals(ANY_ZOOKEEPER_CLIENT);
+      case SERVICEACCOUNT -> SERVICE_ACCOUNT_NAME.matcher(name).matches();
+      default -> true;
+    };
   }
 
   @Override

@@ -48,6 +48,9 @@ public record Role(
   /** Holds SASL principals separately, because nodes without SASL fail on an unknown kind. */
   private static final String SASL_HOLDERS = "sasl-holders";
 
+  /** Holds service accounts separately, for the same reason. */
+  private static final String SERVICE_ACCOUNT_HOLDERS = "service-account-holders";
+
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
   public Role {
@@ -76,7 +79,7 @@ public record Role(
   }
 
   static List<Principal> principals(Node node) {
-    return Stream.of(HOLDERS, SASL_HOLDERS)
+    return Stream.of(HOLDERS, SASL_HOLDERS, SERVICE_ACCOUNT_HOLDERS)
         .flatMap(key -> node.attributes().getOrDefault(key, "").lines())
         .map(Principal::parse)
         .toList();
@@ -92,8 +95,16 @@ public record Role(
         principals.stream()
             .collect(
                 Collectors.groupingBy(
-                    principal -> principal.kind() == Principal.Kind.SASL ? SASL_HOLDERS : HOLDERS,
+                    Role::attributeOf,
                     Collectors.mapping(Principal::toString, Collectors.joining("\n")))));
+  }
+
+  private static String attributeOf(Principal principal) {
+    return switch (principal.kind()) {
+      case SASL -> SASL_HOLDERS;
+      case SERVICEACCOUNT -> SERVICE_ACCOUNT_HOLDERS;
+      default -> HOLDERS;
+    };
   }
 
   /** Returns the node data, which has one line per grant. */

@@ -3,10 +3,12 @@ package dev.muster.access.role;
 import dev.muster.access.AccessLimits;
 import dev.muster.access.AccessNodes;
 import dev.muster.access.AccessWrites;
+import dev.muster.access.identity.Principal;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -44,6 +46,7 @@ public final class Roles {
         PATH,
         state -> {
           requireCustomName(role.name());
+          requireSupportedHolders(state, role);
           Path path = PATH.child(role.name());
           Node existing = state.tree().find(path);
           Guard unchanged =
@@ -87,6 +90,17 @@ public final class Roles {
           return new WriteDecision.Submit<>(
               AccessWrites.audited(state, event, guards, changes), Reply.Done::revision);
         });
+  }
+
+  /** An older member would drop the service accounts when it updates the role. */
+  private static void requireSupportedHolders(State state, Role role) {
+    if (!state.settings().has(Feature.CHANGE_PIPELINE)
+        && role.principals().stream()
+            .anyMatch(holder -> holder.kind() == Principal.Kind.SERVICEACCOUNT)) {
+      throw new MusterException(
+          ErrorCode.INVALID_FIELD,
+          "A service account can hold a role once all members of the cluster are upgraded.");
+    }
   }
 
   private static void requireCustomName(String name) {

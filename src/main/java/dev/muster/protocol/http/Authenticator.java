@@ -50,7 +50,9 @@ public class Authenticator {
     boolean fromProvider =
         secret == null
             ? singleSignOn.hasSession(context)
-            : header != null && singleSignOn.isProviderToken(secret);
+            : header != null
+                && singleSignOn.isProviderToken(secret)
+                && !authentication.isServiceAccountToken(secret);
     if (fromProvider) {
       return singleSignOn
           .verify(context)

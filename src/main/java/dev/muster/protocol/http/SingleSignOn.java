@@ -3,6 +3,7 @@ package dev.muster.protocol.http;
 import dev.muster.access.identity.Principal;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.service.access.AuthenticationService;
 import io.quarkus.oidc.runtime.OidcAuthenticationMechanism;
 import io.quarkus.security.AuthenticationException;
 import io.quarkus.security.AuthenticationFailedException;
@@ -38,9 +39,6 @@ public class SingleSignOn {
   /** The name of Quarkus' session cookie, and the prefix of its chunks. */
   private static final String COOKIE = "q_session";
 
-  /** A JSON Web Token starts with a Base64-encoded object. */
-  private static final String JWT_PREFIX = "eyJ";
-
   private final boolean enabled;
   private final OidcAuthenticationMechanism oidc;
   private final IdentityProviderManager identities;
@@ -69,7 +67,7 @@ public class SingleSignOn {
   }
 
   boolean isProviderToken(String bearerToken) {
-    return enabled && bearerToken.startsWith(JWT_PREFIX);
+    return enabled && bearerToken.startsWith(AuthenticationService.JWT_PREFIX);
   }
 
   boolean hasSession(RoutingContext context) {

@@ -2,6 +2,7 @@ package dev.muster.service.access;
 
 import dev.muster.access.identity.Identity;
 import dev.muster.access.identity.Principal;
+import dev.muster.access.identity.ServiceAccountTokens;
 import dev.muster.access.role.Authorizer;
 import dev.muster.access.role.EffectivePermissions;
 import dev.muster.access.role.RoleBindings;
@@ -16,6 +17,7 @@ import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Turns credentials into an identity, for any protocol. Methods read only this node's state and are
@@ -23,28 +25,34 @@ import java.util.List;
  */
 @Singleton
 public class AuthenticationService {
+  /** A JSON Web Token starts with a Base64-encoded object. */
+  public static final String JWT_PREFIX = "eyJ";
+
   private final ReplicatedStore store;
   private final Tokens tokens;
   private final SignIns signIns;
   private final RoleBindings bindings;
   private final Authorizer authorizer;
+  private final Optional<ServiceAccountTokens> serviceAccounts;
 
   public AuthenticationService(
       ReplicatedStore store,
       Tokens tokens,
       SignIns signIns,
       RoleBindings bindings,
-      Authorizer authorizer) {
+      Authorizer authorizer,
+      Optional<ServiceAccountTokens> serviceAccounts) {
     this.store = store;
     this.tokens = tokens;
     this.signIns = signIns;
     this.bindings = bindings;
     this.authorizer = authorizer;
+    this.serviceAccounts = serviceAccounts;
   }
 
   /**
-   * Identifies the owner of an API token or a sign-in secret, or fails with {@link
-   * ErrorCode#INVALID_TOKEN}.
+   * Identifies the owner of an API token, a sign-in secret or a service account token, or fails
+   * with {@link ErrorCode#INVALID_TOKEN}.
    */
   public Identity bySecret(String secret) {
     return bySecret(secret, 0);
@@ -59,12 +67,31 @@ public class AuthenticationService {
   public Identity bySecret(String secret, long seenRevision) {
     boolean behind = store.local().revision() < seenRevision;
     try {
+      if (serviceAccounts.isPresent() && secret.startsWith(JWT_PREFIX)) {
+        return byServiceAccount(serviceAccounts.get().verify(secret));
+      }
       return SignIns.isSessionSecret(secret)
           ? signIns.authenticate(secret)
           : tokens.authenticate(secret).identity();
     } catch (MusterException invalid) {
       throw behind ? notReplicated(seenRevision) : Errors.of(invalid);
     }
+  }
+
+  /** Returns whether a JSON Web Token is for {@link #bySecret}, and not for single sign-on. */
+  public boolean isServiceAccountToken(String jwt) {
+    return serviceAccounts.isPresent() && ServiceAccountTokens.isToken(jwt);
+  }
+
+  /** Any pod can get a valid token, so an account without a role is not authenticated at all. */
+  private Identity byServiceAccount(List<Principal> principals) {
+    String name = principals.get(0).toString();
+    List<String> roles = bindings.roles(store.local(), principals);
+    if (roles.isEmpty()) {
+      throw new MusterException(
+          ErrorCode.INVALID_TOKEN, "No role lists " + name + " among its holders.");
+    }
+    return new Identity(Identity.Kind.SERVICE_ACCOUNT, name, roles);
   }
 
   private static MusterException notReplicated(long revision) {

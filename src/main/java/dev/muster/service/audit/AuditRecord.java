@@ -15,7 +15,15 @@ public record AuditRecord(
     @Schema(description = "The sequence number on that node, starting at 1") long number,
     String at,
     @Schema(description = "The caller's name, if it was authenticated") @Nullable String who,
-    @Schema(enumeration = {"token", "user", "certificate", "single-sign-on", "sasl"})
+    @Schema(
+            enumeration = {
+              "token",
+              "user",
+              "certificate",
+              "single-sign-on",
+              "sasl",
+              "service-account"
+            })
         @Nullable String kind,
     @Schema(description = "The author given by the caller (not verified)") @Nullable String author,
     @Schema(description = "The caller's address") @Nullable String from,

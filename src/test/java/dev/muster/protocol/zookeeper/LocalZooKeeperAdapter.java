@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -93,7 +94,8 @@ final class LocalZooKeeperAdapter implements ProtocolServer {
     var authenticator =
         new ZnodeAuthenticator(
             new Policy(store, authorizer, rateLimits, auditLog),
-            new AuthenticationService(store, tokens, signIns, new RoleBindings(), authorizer),
+            new AuthenticationService(
+                store, tokens, signIns, new RoleBindings(), authorizer, Optional.empty()),
             tokens,
             authenticationOff,
             settings.superUser());

@@ -29,7 +29,14 @@ public record AuditFilterParams(
             schema =
                 @Schema(
                     type = SchemaType.STRING,
-                    enumeration = {"token", "user", "certificate", "single-sign-on", "sasl"}))
+                    enumeration = {
+                      "token",
+                      "user",
+                      "certificate",
+                      "single-sign-on",
+                      "sasl",
+                      "service-account"
+                    }))
         @RestQuery
         @Nullable String kind,
     @Parameter(description = "The author given by the caller") @RestQuery @Nullable String author,

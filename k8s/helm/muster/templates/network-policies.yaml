@@ -1,0 +1,48 @@
+{{- if .Values.networkPolicy.enabled -}}
+# Without TLS, any peer that reaches the Raft port can join the cluster. Egress is not restricted.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{ include "muster.metadata" (list . "") }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "muster.selector" . | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector: {}
+        {{- range .Values.networkPolicy.extraClients }}
+        - {{ toJson . }}
+        {{- end }}
+      ports:
+        {{- range include "muster.clientPorts" . | fromYamlArray }}
+        - port: {{ .name }}
+        {{- end }}
+    - from:
+        - podSelector:
+            matchLabels:
+              {{- include "muster.selector" . | nindent 14 }}
+      ports:
+        - port: raft
+{{- if .Values.dns.enabled }}
+---
+# Allows queries from this namespace and from CoreDNS.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{ include "muster.metadata" (list . "-dns") }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "muster.selector" . | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector: {}
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: kube-system
+      ports:
+        - {port: dns, protocol: UDP}
+        - {port: dns-tcp, protocol: TCP}
+{{- end }}
+{{- end }}

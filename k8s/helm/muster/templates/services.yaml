@@ -1,0 +1,50 @@
+# Routes to members that are in a quorum and up to date.
+apiVersion: v1
+kind: Service
+{{ include "muster.metadata" (list . "") }}
+spec:
+  selector:
+    {{- include "muster.selector" . | nindent 4 }}
+  ports:
+    {{- range include "muster.clientPorts" . | fromYamlArray }}
+    - {name: {{ .name }}, port: {{ .port }}, targetPort: {{ .name }}}
+    {{- end }}
+---
+# Routes to every member, so local reads and the dashboard keep working without a quorum.
+apiVersion: v1
+kind: Service
+{{ include "muster.metadata" (list . "-any") }}
+spec:
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "muster.selector" . | nindent 4 }}
+  ports:
+    - {name: http, port: 8080, targetPort: http}
+---
+# Gives each member a name. Members must find each other before any can be ready.
+apiVersion: v1
+kind: Service
+{{ include "muster.metadata" (list . "-members") }}
+    app.kubernetes.io/component: members
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "muster.selector" . | nindent 4 }}
+  ports:
+    - {name: http, port: 8080, targetPort: http}
+    - {name: raft, port: 7800, targetPort: raft}
+{{- if .Values.dns.enabled }}
+---
+# Members answer from local data, which needs no quorum.
+apiVersion: v1
+kind: Service
+{{ include "muster.metadata" (list . "-dns") }}
+spec:
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "muster.selector" . | nindent 4 }}
+  ports:
+    - {name: dns, port: 8600, targetPort: dns, protocol: UDP}
+    - {name: dns-tcp, port: 8600, targetPort: dns-tcp, protocol: TCP}
+{{- end }}

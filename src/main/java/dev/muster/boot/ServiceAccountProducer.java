@@ -1,0 +1,96 @@
+package dev.muster.boot;
+
+import dev.muster.access.identity.KubernetesIssuer;
+import dev.muster.access.identity.ServiceAccountTokens;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.Startup;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+import org.jose4j.lang.JoseException;
+
+/**
+ * Keeps the Kubernetes cluster's signing keys current, if service account tokens are enabled. The
+ * keys are polled, so that no client can make this node call the API server.
+ */
+@Singleton
+class ServiceAccountProducer {
+  private static final Logger LOG = Logger.getLogger("muster");
+  private static final long REFRESH_SECONDS = 10;
+
+  /** Starts its thread with the first task. */
+  private final ScheduledExecutorService refresher =
+      Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "kubernetes-keys"));
+
+  /** The last logged outcome. Only the refresher's thread uses it. */
+  private String reported = "";
+
+  @Produces
+  @Singleton
+  @Startup
+  Optional<ServiceAccountTokens> tokens(KubernetesConfig config) {
+    return config.audience().map(audience -> start(audience, issuer(config)));
+  }
+
+  void stop(@Observes ShutdownEvent event) {
+    refresher.shutdownNow();
+  }
+
+  private static KubernetesIssuer issuer(KubernetesConfig config) {
+    if (!"https".equals(config.apiServer().getScheme()) || config.apiServer().getHost() == null) {
+      throw StartFailures.invalidConfiguration(
+          "muster.kubernetes.api-server must be an https URL, but is " + config.apiServer());
+    }
+    return new KubernetesIssuer(
+        config.apiServer(),
+        readable("ca-file", config.caFile()),
+        readable("token-file", config.tokenFile()));
+  }
+
+  private static Path readable(String setting, Path file) {
+    if (!Files.isReadable(file)) {
+      throw StartFailures.invalidConfiguration(
+          "Cannot read %s (muster.kubernetes.%s). In a pod, set automountServiceAccountToken: true."
+              .formatted(file, setting));
+    }
+    return file;
+  }
+
+  private ServiceAccountTokens start(String audience, KubernetesIssuer issuer) {
+    ServiceAccountTokens tokens = new ServiceAccountTokens(audience, System::currentTimeMillis);
+    var unused =
+        refresher.scheduleWithFixedDelay(
+            () -> refresh(tokens, issuer), 0, REFRESH_SECONDS, TimeUnit.SECONDS);
+    return tokens;
+  }
+
+  /** Keeps the previous keys on failure, so that pods can sign in while the API server is down. */
+  private void refresh(ServiceAccountTokens tokens, KubernetesIssuer issuer) {
+    try {
+      KubernetesIssuer.Keys keys = issuer.fetch();
+      tokens.trust(keys);
+      report(Logger.Level.INFO, "Accepting service account tokens from " + keys.issuer());
+    } catch (IOException | GeneralSecurityException | JoseException | RuntimeException failure) {
+      report(
+          Logger.Level.WARN,
+          "Cannot read the service account signing keys from %s; retrying: %s"
+              .formatted(issuer.apiServer(), failure));
+    }
+  }
+
+  private void report(Logger.Level level, String outcome) {
+    if (!outcome.equals(reported)) {
+      reported = outcome;
+      LOG.log(level, outcome);
+    }
+  }
+}
