@@ -1,6 +1,8 @@
 package dev.muster.boot;
 
+import dev.muster.boot.nativeimage.Launcher;
 import dev.muster.cli.Cli;
+import io.quarkus.runtime.ImageMode;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.security.Security;
@@ -12,10 +14,11 @@ public final class Main {
 
   /** Runs a command or, without arguments, a node. */
   public static void main(String... arguments) {
-    if (arguments.length == 0) {
+    String[] command = ImageMode.current().isNativeImage() ? Launcher.launch(arguments) : arguments;
+    if (command.length == 0) {
       serve();
     } else {
-      System.exit(Cli.run(Main::serve, arguments));
+      System.exit(Cli.run(Main::serve, command));
     }
   }
 

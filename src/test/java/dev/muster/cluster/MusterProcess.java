@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A server process that runs the packaged jar. It can be killed, paused, resumed, and restarted
- * with the same ports and data. Not thread-safe.
+ * A server process that runs the packaged jar, or the native executable in {@code
+ * -Dmuster.executable}. It can be killed, paused, resumed, and restarted with the same ports and
+ * data. Not thread-safe.
  */
 public final class MusterProcess implements AutoCloseable {
   /** The startup timeout, which allows for a busy machine. */
@@ -138,6 +139,13 @@ public final class MusterProcess implements AutoCloseable {
 
   private List<String> command() {
     List<String> command = new ArrayList<>();
+    String executable = System.getProperty("muster.executable");
+    if (executable != null) {
+      command.add(Path.of(executable).toAbsolutePath().toString());
+      jvmOptions.stream().filter(option -> !option.startsWith("-XX:")).forEach(command::add);
+      properties.forEach((property, value) -> command.add("-D" + property + "=" + value));
+      return command;
+    }
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     Path build = jar == null ? jar() : jar;
     command.addAll(launcherOptions(build));

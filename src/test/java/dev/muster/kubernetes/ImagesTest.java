@@ -76,7 +76,8 @@ class ImagesTest {
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
   void ciRunsTheSameBuildCommand(String file) throws IOException {
-    List<String> ciLines = Files.readAllLines(Path.of(".ci", "extended"));
+    String script = file.endsWith("native") ? ".ci/native-build" : "verify";
+    List<String> ciLines = Files.readAllLines(Path.of(script));
     List<String> builds =
         Dockerfile.of(file).stage("build").all("RUN").stream()
             .filter(command -> command.startsWith("./mvnw "))
@@ -84,8 +85,8 @@ class ImagesTest {
     assertEquals(1, builds.size(), builds::toString);
     List<String> words = List.of(builds.get(0).split(" "));
     assertTrue(
-        ciLines.stream().anyMatch(line -> List.of(line.split(" ")).containsAll(words)),
-        () -> "not in .ci/extended: " + words);
+        ciLines.stream().anyMatch(line -> List.of(line.strip().split(" ")).containsAll(words)),
+        () -> "not in " + script + ": " + words);
   }
 
   @ParameterizedTest

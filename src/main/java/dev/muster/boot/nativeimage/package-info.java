@@ -1,0 +1,5 @@
+/** Configures the native executable at build time and starts it (docs/native.md). */
+@NullMarked
+package dev.muster.boot.nativeimage;
+
+import org.jspecify.annotations.NullMarked;
