@@ -1,23 +1,7 @@
 # Configuration items, their history, schemas, imports and effective configuration.
 # ApiDescriptions explains the format.
 
-Item, ChangedItem, PolledItem, ItemWritten, ItemProperty, Metadata, Diff, HistorySummary, RecentChange, ReleasePage, Transfer, RequestDetail:
-  applications: The applications whose effective values change, as far as the caller may read them
-  applicationsTruncated: Whether a limit or a missing permission left an application out
-
-TransferBlocker:
-  code: The kind of blocker, as an error code such as `frozen` or `review-needed`
-  detail: What blocks the change, and how to resolve it
-  item: The blocked item; absent if the blocker concerns the whole change
-
-MetadataDiff:
-  field: "`contentType`, `description`, `owner`, `secret`, or `labels.` and a label's name"
-  before: The current value; absent if it is not set
-  after: The new value; absent if it is removed
-
-TransferStep:
-  metadata: The metadata fields that change; absent if none does
-  canary: True if the new content starts as a canary; otherwise absent
+Item, ChangedItem, PolledItem, ItemWritten, ItemProperty, Metadata, Diff, HistorySummary, RecentChange, ReleasePage, TransferStep:
   name: The item's hierarchical name, such as `checkout/application.yaml`
 
 Item, Metadata, ItemProperty:
@@ -187,7 +171,23 @@ Transfer:
   skipped: The files that were ignored
   warnings: Problems that did not prevent the transfer but should be reviewed
 
+Transfer, RequestDetail:
+  applications: The applications whose effective values change, as far as the caller may read them
+  applicationsTruncated: Whether a limit or a missing permission left an application out
+
+TransferBlocker:
+  code: The kind of blocker, as an error code such as `frozen` or `review-needed`
+  detail: What blocks the change, and how to resolve it
+  item: The blocked item; absent if the blocker concerns the whole change
+
+MetadataDiff:
+  field: "`contentType`, `description`, `owner`, `secret`, or `labels.` and a label's name"
+  before: The current value; absent if it is not set
+  after: The new value; absent if it is removed
+
 TransferStep:
+  metadata: The metadata fields that change; absent if none does
+  canary: True if the new content starts as a canary; otherwise absent
   action: "The planned action: `create`, `replace`, `delete` or `unchanged`"
   result: The outcome of the action; absent in a dry run, for a change request and for an unchanged item
   revision: The revision that wrote the item; absent if it was not written

@@ -17,8 +17,6 @@ ProposedChange:
   description: The item's new description; keeps its value if omitted
   labels: Replaces all labels of the item; they are kept if omitted
   secret: Makes the item a secret; an existing secret stays one
-  metadata: The metadata fields that differ from the current item, with their values
-  rollback: The number of the release that the change rolls back to; absent if it is not a rollback
   base: The item's revision that the change is based on; the current one if omitted
   property: Edits one property of an existing item and preserves the rest of its text
 
@@ -44,6 +42,8 @@ RequestedItem:
   description: The proposed description; absent for a deletion and after the request is closed
   labels: The proposed labels; absent for a deletion and after the request is closed
   differs: The names of the metadata fields that differ from the current item
+  metadata: The metadata fields that differ from the current item, with their values
+  rollback: The number of the release that the change rolls back to; absent if it is not a rollback
   base: The item's revision that the change is based on; 0 for a new item
   moved: Whether the item has changed since `base`, so that the open request needs a rebase
   unified: The unified diff against the current item; absent for secret or binary content and after the request is closed

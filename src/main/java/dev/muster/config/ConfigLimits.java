@@ -113,8 +113,11 @@ public final class ConfigLimits {
   /** The closed requests that are evicted when a new one is created. */
   public static final int REQUEST_EVICTION_BATCH_MAX = 16;
 
-  /** Beyond this many items in all requests of a namespace, closed requests are evicted. */
-  public static final int RETAINED_REQUEST_ITEMS_MAX = 50_000;
+  /**
+   * The items of a namespace's closed requests that exceed {@link #BASELINE_REQUEST_ITEMS_MAX}.
+   * Each is a node, and a namespace must stay small enough to be deleted.
+   */
+  public static final int RETAINED_LARGE_REQUEST_ITEMS_MAX = 4_000;
 
   public static final int REQUEST_ITEMS_MAX = 1_000;
 

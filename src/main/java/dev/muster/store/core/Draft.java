@@ -150,6 +150,9 @@ public final class Draft {
   }
 
   Reply.@Nullable Rejected move(Change.Move move) {
+    if (!settings.has(Feature.CHANGE_PIPELINE)) {
+      return Reply.Rejected.of(RejectionReason.NOT_PERMITTED, "moves are not enabled");
+    }
     Node source = find(move.source());
     Reply.@Nullable Rejected rejected = delete(move.source());
     if (source == null || rejected != null) {

@@ -41,7 +41,8 @@ public final class RandomCommands {
       case 3 ->
           random.nextInt(8) == 0
               ? new Command.SetDataBudget(1L << (20 + random.nextInt(12)))
-              : new Command.EnableFeature(Feature.BASELINE);
+              : new Command.EnableFeature(
+                  random.nextBoolean() ? Feature.BASELINE : Feature.CHANGE_PIPELINE);
       default -> transact(state);
     };
   }
@@ -90,7 +91,7 @@ public final class RandomCommands {
 
   public Change change(State state) {
     Path path = path(state);
-    return switch (random.nextInt(17)) {
+    return switch (random.nextInt(18)) {
       case 0, 1, 2, 3 ->
           new Change.Create(path, bytes(), attributes(), lifetime(state), random.nextInt(4) == 0);
       case 4 ->
@@ -112,6 +113,7 @@ public final class RandomCommands {
       case 13 -> new Change.SetDataBudget(1L << (24 + random.nextInt(8)));
       case 14 -> new Change.Add(path, random.nextInt(5) - 2L);
       case 15 -> new Change.Put(path, Bytes.utf8("" + random.nextLong()), attributes());
+      case 16 -> new Change.Move(path, path(state), random.nextInt(4) == 0);
       default -> path.isRoot() ? new Change.Delete(path) : new Change.DeleteSubtree(path);
     };
   }

@@ -171,24 +171,34 @@ final class RequestContents {
     long cutoffMillis =
         state.timeMillis() - TimeUnit.DAYS.toMillis(ConfigLimits.REQUEST_RETENTION_DAYS);
     int surplus = requestsNode.children().size() + 1 - ConfigLimits.RETAINED_REQUESTS_MAX;
-    long surplusNodes = requestsNode.subtreeNodes() - ConfigLimits.RETAINED_REQUEST_ITEMS_MAX;
-    int open = 1;
+    List<Map.Entry<String, Node>> closed =
+        requestsNode.children().entrySet().stream()
+            .filter(
+                entry -> ChangeRequest.read(entry.getKey(), entry.getValue()).resolution() != null)
+            .toList();
+    int surplusItems =
+        closed.stream().mapToInt(entry -> itemsIfLarge(entry.getValue())).sum()
+            - ConfigLimits.RETAINED_LARGE_REQUEST_ITEMS_MAX;
     int evicted = 0;
-    long evictedNodes = 0;
-    for (Map.Entry<String, Node> entry : requestsNode.children().entrySet()) {
+    int evictedItems = 0;
+    for (Map.Entry<String, Node> entry : closed) {
       Node node = entry.getValue();
-      if (ChangeRequest.read(entry.getKey(), node).resolution() == null) {
-        open++;
-      } else if (evicted < ConfigLimits.REQUEST_EVICTION_BATCH_MAX
-          && evictedNodes + node.subtreeNodes() <= Limits.SUBTREE_DELETE_NODES_MAX / 2
+      if (evicted < ConfigLimits.REQUEST_EVICTION_BATCH_MAX
+          && evictedItems < Limits.SUBTREE_DELETE_NODES_MAX / 2
           && (evicted < surplus
-              || evictedNodes < surplusNodes
+              || (itemsIfLarge(node) > 0 && evictedItems < surplusItems)
               || node.stat().modifiedMillis() < cutoffMillis)) {
         changes.add(new Change.DeleteSubtree(requestsPath.child(entry.getKey())));
         evicted++;
-        evictedNodes += node.subtreeNodes();
+        evictedItems += itemsIfLarge(node);
       }
     }
+    int open = requestsNode.children().size() - closed.size() + 1;
     Limits.requireAtMost("requests.open", open, ConfigLimits.REQUESTS_OPEN_MAX, "in a namespace");
+  }
+
+  private static int itemsIfLarge(Node request) {
+    int items = request.children().size();
+    return items > ConfigLimits.BASELINE_REQUEST_ITEMS_MAX ? items : 0;
   }
 }

@@ -2,6 +2,7 @@ package dev.muster.service.config.transfer;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
+import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.Submission;
@@ -144,6 +145,7 @@ public class TransferService {
     BundleChanges.check(bundle, plan, plan.problems());
     if (!options.dryRun()) {
       BundleChanges.check(bundle, plan, submission.blockers());
+      Blocker.throwFirst(submission.blockers());
       prepare.run();
     }
     var described = new Transfer.Source(bundle.origin(), bundle.skipped(), bundle.warnings());

@@ -3,6 +3,7 @@ package dev.muster.protocol.rest.config.transfer;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.notNullValue;
+import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.config.transfer.Zips;
@@ -44,7 +45,7 @@ class TransferRacesTest {
     }
     files[files.length - 2] = "contested";
     byte[] archive = Zips.of(files);
-    Http.put(namespace, "contested", "begun");
+    importArchive(namespace, archive).then().statusCode(200);
     AtomicBoolean stopped = new AtomicBoolean();
     CompletableFuture<Long> writer =
         CompletableFuture.supplyAsync(
@@ -69,7 +70,7 @@ class TransferRacesTest {
     rejected[0]
         .then()
         .body("code", equalTo("incomplete-transfer"))
-        .body("detail", equalTo(expectedDetail(rejected[0])))
+        .body("detail", startsWith("1 of 1 items were not written."))
         .body("transfer.steps.find { it.name == 'contested' }.result", equalTo("refused"))
         .body("transfer.steps.find { it.name == 'contested' }.problem", notNullValue());
     long last = writer.join();
@@ -83,12 +84,6 @@ class TransferRacesTest {
         .body("replaced", equalTo(1))
         .body("unchanged", equalTo(files.length / 2 - 1));
     given().get(Http.itemPath(namespace, "contested")).then().body(equalTo("imported"));
-  }
-
-  /** Returns the expected error detail: in any attempt, only the contested item is rejected. */
-  private static String expectedDetail(Response rejected) {
-    int written = rejected.path("transfer.steps.findAll { it.action != 'unchanged' }.size()");
-    return "1 of " + written + " items were not written. Repeat the request to write the rest.";
   }
 
   @Test
