@@ -44,6 +44,7 @@
     <picocli.version>4.7.7</picocli.version>
     <bucket4j.version>8.21.0</bucket4j.version>
     <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <sshd.version>2.19.0</sshd.version>
     <jspecify.version>1.0.0</jspecify.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <archunit.version>1.4.1</archunit.version>
@@ -238,9 +239,9 @@
       <version>${jgit.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.eclipse.jgit</groupId>
-      <artifactId>org.eclipse.jgit.ssh.apache</artifactId>
-      <version>${jgit.version}</version>
+      <groupId>org.apache.sshd</groupId>
+      <artifactId>sshd-osgi</artifactId>
+      <version>${sshd.version}</version>
     </dependency>
     <!-- @Min and @Max on query parameters. -->
     <dependency>

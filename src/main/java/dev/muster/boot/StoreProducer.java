@@ -11,6 +11,8 @@ import dev.muster.config.history.HistoryReaper;
 import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.config.source.SourceScheduler;
+import dev.muster.config.source.git.GitClient;
 import dev.muster.coordination.sync.HandoverTask;
 import dev.muster.discovery.health.CriticalReaper;
 import dev.muster.discovery.health.InstanceStatusWriter;
@@ -75,6 +77,7 @@ class StoreProducer {
         RaftStore raft,
         MusterConfig.ZooKeeper zookeeper,
         MasterKeys masterKeys,
+        Supplier<GitClient> git,
         Supplier<AuditLog> auditLog) {
       this.raftStore = raft;
       this.store = new EvictingStore(raft, ForkJoinPool.commonPool());
@@ -114,6 +117,7 @@ class StoreProducer {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(entry);
                       }),
+                  new SourceScheduler(taskStore, new Secrets(masterKeys), git),
                   new MasterKeyRotation(taskStore, masterKeys),
                   new ScheduledRequests(
                       taskStore,
@@ -135,6 +139,7 @@ class StoreProducer {
       StoreListener listener,
       MeterRegistry registry,
       MasterKeys masterKeys,
+      Instance<GitClient> git,
       Instance<AuditLog> auditLog) { // Lazy: it depends on this bean.
     RaftConfig raft;
     try {
@@ -177,6 +182,7 @@ class StoreProducer {
                   capacityBytes),
               config.zookeeper(),
               masterKeys,
+              git::get,
               auditLog::get);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
       CapacityMetrics.register(registry, node.store, node.taskStore);

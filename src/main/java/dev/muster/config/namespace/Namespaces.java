@@ -6,6 +6,7 @@ import static dev.muster.store.namespace.NamespaceNodes.configs;
 import static dev.muster.store.namespace.NamespaceNodes.coordination;
 import static dev.muster.store.namespace.NamespaceNodes.path;
 import static dev.muster.store.namespace.NamespaceNodes.services;
+import static dev.muster.store.namespace.NamespaceNodes.source;
 import static dev.muster.store.namespace.NamespaceNodes.webhooks;
 
 import dev.muster.config.ListPage;
@@ -276,6 +277,7 @@ public class Namespaces {
                 Schemas.path(name),
                 Rollouts.path(name),
                 DataKeys.of(name),
+                source(name),
                 webhooks(name),
                 ChangeRequest.path(name)));
     long nodes =

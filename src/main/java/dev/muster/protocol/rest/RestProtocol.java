@@ -2,6 +2,7 @@ package dev.muster.protocol.rest;
 
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
+import dev.muster.config.source.PushSignature;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -26,6 +27,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Defines how {@code RequestGate} authenticates, dispatches and rejects REST API requests. */
 @Singleton
@@ -35,6 +37,10 @@ public class RestProtocol implements HttpProtocol {
 
   private static final Set<String> SIGN_IN_PATHS =
       Set.of("/api/v1/access/session", SingleSignOn.PATH);
+
+  /** Its signature authorizes a push notification. */
+  private static final Pattern PUSH_WEBHOOK =
+      Pattern.compile("/api/v1/namespaces/[^/]+/source/webhook");
 
   private final Endpoints endpoints;
   private final Authenticator authenticator;
@@ -71,7 +77,10 @@ public class RestProtocol implements HttpProtocol {
   @Override
   public Uni<Supplier<Identity>> credentials(RoutingContext context) {
     HttpServerRequest request = context.request();
-    return request.method() == HttpMethod.OPTIONS || SIGN_IN_PATHS.contains(request.path())
+    return request.method() == HttpMethod.OPTIONS
+            || SIGN_IN_PATHS.contains(request.path())
+            || (PUSH_WEBHOOK.matcher(request.path()).matches()
+                && PushSignature.isPresent(request::getHeader))
         ? authenticator.unauthenticated(context)
         : authenticator.credentials(context);
   }

@@ -23,14 +23,16 @@ import org.jspecify.annotations.Nullable;
  * layer.
  *
  * @param withOrigins whether values have a line and column, as in the v2 media type
+ * @param commit the current commit of the namespace's Git source, if any
  */
-record EnvironmentEncoder(ConfigRequest request, String namespace, boolean withOrigins) {
+record EnvironmentEncoder(
+    ConfigRequest request, String namespace, boolean withOrigins, @Nullable String commit) {
   byte[] encode(Layers layers, SpringEnvironment merged) {
     Map<String, @Nullable Object> environment = new LinkedHashMap<>();
     environment.put("name", request.name());
     environment.put("profiles", List.of(request.profiles()));
     environment.put("label", request.label());
-    environment.put("version", Long.toString(layers.revision()));
+    environment.put("version", commit != null ? commit : Long.toString(layers.revision()));
     environment.put("state", null);
     environment.put("propertySources", sources(merged.layers(), layers.profiles()));
     return Json.encode(environment);

@@ -1,5 +1,6 @@
 package dev.muster.protocol.spring;
 
+import dev.muster.access.identity.Identity;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.config.effective.merge.SpringEnvironment;
@@ -7,6 +8,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.secret.TextCipher;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
@@ -22,6 +24,7 @@ import dev.muster.service.config.effective.AppQuery;
 import dev.muster.service.config.effective.EffectiveService;
 import dev.muster.service.config.fallback.Fallback;
 import dev.muster.service.config.fallback.FallbackService;
+import dev.muster.service.config.source.SourceService;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
@@ -33,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +51,8 @@ public class SpringAdapter extends HttpAdapter {
   private final FallbackService files;
   private final ResponseCache cache;
   private final TextCipher cipher;
+  private final SourceService sources;
+  private final Authenticator authenticator;
 
   SpringAdapter(
       SpringConfig config,
@@ -55,14 +61,19 @@ public class SpringAdapter extends HttpAdapter {
       FallbackService files,
       ResponseCache cache,
       TextCipher cipher,
-      CipherEndpoints cipherEndpoints) {
+      CipherEndpoints cipherEndpoints,
+      SourceService sources,
+      MonitorEndpoint monitor) {
     super("spring", "/spring/", config, support);
     this.config = config;
     this.configurations = configurations;
     this.files = files;
     this.cache = cache;
     this.cipher = cipher;
+    this.sources = sources;
+    this.authenticator = support.authenticator();
     cipherEndpoints.addTo(routes);
+    routes.post(MonitorEndpoint.PATH, Action.SOURCE_SYNC, monitor::handle);
     for (String extension : List.of("properties", "yml", "yaml", "json")) {
       routes.get("{view}." + extension, Action.READ, exchange -> view(exchange, null, extension));
       routes.get(
@@ -94,30 +105,65 @@ public class SpringAdapter extends HttpAdapter {
     return exchange.header("X-Config-Token");
   }
 
+  @Override
+  protected Uni<Supplier<Identity>> credentials(Exchange exchange) {
+    return MonitorEndpoint.isSigned(exchange)
+        ? authenticator.unauthenticated(exchange.context())
+        : super.credentials(exchange);
+  }
+
   private Uni<HttpResult> environment(Exchange exchange, @Nullable String label) {
     ConfigRequest request = ConfigRequest.of(exchange, label);
     ClientSpec client = select(exchange, request);
     boolean v2 = exchange.header("Accept").contains(V2_MEDIA_TYPE);
-    var encoder = new EnvironmentEncoder(request, client.namespace(), v2);
+    Supplier<Renderer<EffectiveConfig, byte[]>> renderer =
+        () -> {
+          String commit = currentCommit(exchange, request, client);
+          var encoder = new EnvironmentEncoder(request, client.namespace(), v2, commit);
+          return new CachingRenderer<>(
+              cache,
+              encoder.toString(),
+              effective -> encoder.encode(effective.layers(), withOverrides(effective)));
+        };
     return resolve(
-        exchange,
-        client,
-        v2 ? V2_MEDIA_TYPE : HttpResult.JSON,
-        new CachingRenderer<>(
-            cache,
-            encoder.toString(),
-            effective -> encoder.encode(effective.layers(), withOverrides(effective))));
+        exchange, client, v2 ? V2_MEDIA_TYPE : HttpResult.JSON, new LateRenderer<>(renderer));
+  }
+
+  /** Chooses its renderer only once the state has been read. */
+  private record LateRenderer<T>(Supplier<Renderer<T, byte[]>> renderer)
+      implements Renderer<T, byte[]> {
+    @Override
+    public byte[] render(@Nullable CacheKey key, Supplier<T> result) {
+      return renderer.get().render(key, result);
+    }
+
+    @Override
+    public boolean isCached(CacheKey key) {
+      return renderer.get().isCached(key);
+    }
+
+    @Override
+    public int size(byte[] rendered) {
+      return rendered.length;
+    }
+  }
+
+  private @Nullable String currentCommit(
+      Exchange exchange, ConfigRequest request, ClientSpec client) {
+    return request.requireCurrentCommit(exchange, client.namespace(), config, sources);
   }
 
   private Uni<HttpResult> view(Exchange exchange, @Nullable String label, String extension) {
-    ClientSpec client = select(exchange, ConfigRequest.ofFileName(exchange, label));
+    ConfigRequest request = ConfigRequest.ofFileName(exchange, label);
+    ClientSpec client = select(exchange, request);
     var view = new MergedView(extension, resolvesPlaceholders(exchange));
     return resolve(
-        exchange,
-        client,
-        extension.equals("json") ? HttpResult.JSON : TEXT,
-        new CachingRenderer<>(
-            cache, view.toString(), effective -> view.encode(withOverrides(effective))));
+            exchange,
+            client,
+            extension.equals("json") ? HttpResult.JSON : TEXT,
+            new CachingRenderer<>(
+                cache, view.toString(), effective -> view.encode(withOverrides(effective))))
+        .invoke(() -> currentCommit(exchange, request, client));
   }
 
   private SpringEnvironment withOverrides(EffectiveConfig effective) {
@@ -138,7 +184,8 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   private Uni<HttpResult> file(Exchange exchange, @Nullable String label, String path) {
-    ClientSpec client = select(exchange, ConfigRequest.of(exchange, label));
+    ConfigRequest request = ConfigRequest.of(exchange, label);
+    ClientSpec client = select(exchange, request);
     boolean binary = exchange.header("Accept").startsWith(Content.TYPE_DEFAULT);
     boolean resolve = resolvesPlaceholders(exchange);
     List<String> searchPaths = Objects.requireNonNull(client.configServer()).searchPaths();
@@ -154,6 +201,7 @@ public class SpringAdapter extends HttpAdapter {
                     List.of(candidates(folders, client.profiles(), path)),
                     ReadOptions.LOCAL,
                     !exchange.isHead()))
+        .invoke(() -> currentCommit(exchange, request, client))
         .flatMap(
             result -> {
               Content content =
@@ -199,7 +247,7 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   private ClientSpec select(Exchange exchange, ConfigRequest request) {
-    ClientSpec client = request.select(exchange, config, cipher);
+    ClientSpec client = request.select(exchange, config, cipher, sources);
     exchange.identify(
         String.join(".", client.apps()), exchange.call().caller().address(), Map.of());
     return client;

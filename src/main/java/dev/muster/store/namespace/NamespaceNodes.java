@@ -14,6 +14,7 @@ public final class NamespaceNodes {
   public static final Path ALL = Path.of("/muster/namespaces");
   public static final Path CONFIG = Path.of("/config");
   public static final Path COORDINATION = Path.of("/muster/coordination");
+  public static final Path SOURCES = Path.of("/muster/sources");
   public static final Path WEBHOOKS = Path.of("/muster/webhooks");
   public static final String NAME_RULE =
       "1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit";
@@ -52,6 +53,10 @@ public final class NamespaceNodes {
 
   public static Path coordination(String name) {
     return COORDINATION.child(name);
+  }
+
+  public static Path source(String name) {
+    return SOURCES.child(name);
   }
 
   public static Path webhooks(String name) {

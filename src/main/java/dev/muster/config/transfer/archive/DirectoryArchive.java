@@ -1,10 +1,17 @@
 package dev.muster.config.transfer.archive;
 
 import dev.muster.config.transfer.Bundle;
+import java.util.List;
+import java.util.Map;
 
 /** Reads a zip of plain files. Each file becomes the item named by its path. */
-final class DirectoryArchive {
+public final class DirectoryArchive {
   private DirectoryArchive() {}
+
+  /** Reads files that are already in memory, by path. Symbolic links are listed as skipped. */
+  public static Bundle read(Map<String, byte[]> files, List<String> links) {
+    return read(new Archive(files, links, ""));
+  }
 
   static Bundle read(Archive archive) {
     Bundle.Builder bundle = new Bundle.Builder();

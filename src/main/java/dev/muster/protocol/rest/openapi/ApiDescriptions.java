@@ -45,6 +45,7 @@ public class ApiDescriptions implements OASFilter {
           "delivery",
           "discovery",
           "impact",
+          "sources",
           "search");
 
   @Override

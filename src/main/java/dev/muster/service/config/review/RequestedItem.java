@@ -50,7 +50,7 @@ public record RequestedItem(
       @Nullable String where,
       @Nullable Integer failures,
       @Nullable String service) {
-    static PlannedRollout of(RolloutPlan plan) {
+    public static PlannedRollout of(RolloutPlan plan) {
       String where = plan.audience().where().toString();
       return new PlannedRollout(
           plan.steps().toString(),

@@ -1,0 +1,370 @@
+package dev.muster.config.source;
+
+import dev.muster.audit.AuditOutbox;
+import dev.muster.audit.AuditedOperation;
+import dev.muster.config.DisplayText;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.change.request.ChangePipeline;
+import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.change.request.Submission;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.secret.Credentials;
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.source.GuardedStore.ObsoleteSyncException;
+import dev.muster.config.source.SourceProgress.Phase;
+import dev.muster.config.source.SourceStatus.Failure;
+import dev.muster.config.source.SourceStatus.Proposal;
+import dev.muster.config.source.git.Checkout;
+import dev.muster.config.source.git.Commit;
+import dev.muster.config.source.git.GitClient;
+import dev.muster.config.source.git.Remote;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.notification.EventType;
+import dev.muster.notification.Notification;
+import dev.muster.notification.Outbox;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.write.Precondition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One sync of a source: fetches the ref, applies a new commit and records the result. A commit and
+ * its status are written in the same transaction, so the next leader neither skips nor repeats it.
+ * Blocks throughout.
+ */
+final class SourceSync {
+  /** The reason why a fetch fails can vary with each attempt. It is updated at most this often. */
+  static final long REASON_UPDATE_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
+  private static final int MESSAGE_CHARS_MAX = 600;
+  private static final Logger LOG = Logger.getLogger(SourceSync.class);
+
+  private final ReplicatedStore store;
+  private final Secrets secrets;
+  private final GitClient git;
+  private final Semaphore checkouts;
+  private final LongSupplier clockMillis;
+  private final Source atStart;
+  private final String namespace;
+  private @Nullable Commit fetched;
+
+  /**
+   * Prepares a sync.
+   *
+   * @param store must reject writes once the leader is deposed or the source has changed
+   * @param checkouts a permit is held while a commit is unpacked
+   */
+  SourceSync(
+      ReplicatedStore store,
+      Secrets secrets,
+      GitClient git,
+      Semaphore checkouts,
+      LongSupplier clockMillis,
+      Source source) {
+    this.store = store;
+    this.secrets = secrets;
+    this.git = git;
+    this.checkouts = checkouts;
+    this.clockMillis = clockMillis;
+    this.atStart = source;
+    this.namespace = source.namespace();
+  }
+
+  /** Throws only if the result could not be recorded. */
+  void run() {
+    SourceProgress progress = progress(store.local());
+    record(progress.source(), progress.status(), List.of());
+    try {
+      fetchAndApply(progress);
+    } catch (IOException | RuntimeException thrown) {
+      if (thrown instanceof RuntimeException unchecked && isInterruption(unchecked)) {
+        throw unchecked;
+      }
+      recordFailure(unwrap(thrown));
+    }
+  }
+
+  /** Returns whether a failure says nothing about the repository or the commit. */
+  static boolean isInterruption(RuntimeException failure) {
+    Throwable cause = unwrap(failure);
+    return cause instanceof ObsoleteSyncException
+        || cause instanceof UnavailableException
+        || (cause instanceof MusterException error
+            && (error.code() == ErrorCode.CONTENTION
+                || error.code() == ErrorCode.REVISION_CONFLICT
+                || error.code() == ErrorCode.ALREADY_EXISTS));
+  }
+
+  private static Throwable unwrap(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+
+  private SourceProgress progress(State state) {
+    Source source = Source.find(state, namespace);
+    if (source == null || source.revision() != atStart.revision()) {
+      throw new ObsoleteSyncException();
+    }
+    return SourceProgress.of(state, source);
+  }
+
+  private void fetchAndApply(SourceProgress before) throws IOException {
+    Commit latest = before.status().latest();
+    // A trigger may come from new settings, under which the same commit has other files.
+    boolean isRoutine =
+        !atStart.isTriggered()
+            && before.status().failure() == null
+            && !mustReapply(store.local(), before);
+    String known = isRoutine && latest != null ? latest.id() : "";
+    try (var download = git.fetch(remote(), atStart.settings().ref(), known)) {
+      if (download != null) {
+        checkouts.acquireUninterruptibly();
+        try {
+          apply(download.checkout(atStart.settings().folder()));
+        } finally {
+          checkouts.release();
+        }
+      }
+    }
+  }
+
+  private Remote remote() {
+    SourceSettings settings = atStart.settings();
+    String encrypted = atStart.definition().credential();
+    String credential =
+        encrypted.isEmpty()
+            ? ""
+            : new Credentials(secrets)
+                .decrypt(store.local(), namespace, Source.CREDENTIAL, encrypted);
+    return new Remote(
+        settings.gitUrl(),
+        settings.username(),
+        credential,
+        settings.hostKeys(),
+        settings.caCertificate());
+  }
+
+  /** Returns whether the commit must be planned even if its files have been seen before. */
+  private boolean mustReapply(State state, SourceProgress progress) {
+    SourceStatus status = progress.status();
+    Failure failure = status.failure();
+    return atStart.wantsReapply()
+        || (failure != null && failure.blocked())
+        || (status.deletionsPostponed() && status.proposal() == null)
+        || (progress.stage() == Phase.IN_REVIEW
+            && ChangeRule.of(state, namespace).approvals() == 0);
+  }
+
+  private void apply(Checkout checkout) {
+    Commit commit = checkout.commit();
+    fetched = commit;
+    State state = store.confirmed().join();
+    SourceProgress progress = progress(state);
+    SourceStatus status = progress.status().withResult(null, atStart.trigger());
+    Commit latest = status.latest();
+    Proposal proposal = status.proposal();
+    if (latest == null || !latest.tree().equals(commit.tree()) || mustReapply(state, progress)) {
+      submit(state, progress, checkout);
+    } else if (proposal == null) {
+      // The same files keep their drift, their approvals and their rejection.
+      record(progress.source(), status.withCommits(commit, null), List.of());
+    } else {
+      var same = new Proposal(commit, proposal.request());
+      record(progress.source(), status.withCommits(status.current(), same), List.of());
+    }
+  }
+
+  private void submit(State state, SourceProgress progress, Checkout checkout) {
+    Proposal earlier = progress.status().proposal();
+    ChangeRequest open =
+        earlier != null && progress.stage() == Phase.IN_REVIEW
+            ? ChangeRequest.find(state, namespace, earlier.request())
+            : null;
+    // If the earlier request is published meanwhile, the commit must be planned again.
+    ReplicatedStore guarded = open == null ? store : new GuardedStore(store, unchanged(open));
+    var pipeline = new ChangePipeline(new ChangeRequests(guarded, secrets));
+    var plan =
+        new CommitPlan(
+            pipeline, state, progress.source(), checkout, open == null ? 0 : open.number());
+    plan.checkFiles();
+    if (!progress.rollouts().isEmpty()) {
+      endRollouts(progress);
+      apply(checkout);
+      return;
+    }
+    plan.checkBlockers();
+    Submission.Outcome outcome =
+        plan.submission()
+            .run(request -> alongside(progress, plan, checkout.commit(), open, request))
+            .join();
+    WriteResult.Rejected.throwIfPresent(outcome.rejection());
+    if (plan.publishesOwnRequest()) {
+      var actor = new ChangeRequests.Actor(CommitPlan.EDITOR, any -> {});
+      var requests = new ChangeRequests(store, secrets);
+      requireDone(requests.publish(namespace, outcome.request(), actor, null).join());
+    }
+  }
+
+  private static void requireDone(WriteResult result) {
+    if (result instanceof WriteResult.Rejected rejected) {
+      throw rejected.toException();
+    }
+  }
+
+  private Guard unchanged(ChangeRequest request) {
+    return new Guard.Unchanged(
+        ChangeRequest.path(namespace, request.number()), request.node().stat().subtreeRevision());
+  }
+
+  /** Waits for the previous commit's rollouts, unless one has halted: then it aborts them all. */
+  private void endRollouts(SourceProgress progress) {
+    if (progress.stage() == Phase.ROLLING_OUT) {
+      throw new SyncException(
+          "The previous commit is still being rolled out. Wait, or promote or abort its rollouts.",
+          List.of(),
+          true);
+    }
+    var writer = new RolloutWriter(store, secrets);
+    for (var rollout : progress.rollouts()) {
+      requireDone(writer.abort(namespace, rollout.item(), new Precondition.None()).join());
+    }
+  }
+
+  /** Returns the changes that record a commit as published or, given a request, as proposed. */
+  private List<Change> alongside(
+      SourceProgress progress,
+      CommitPlan plan,
+      Commit commit,
+      @Nullable ChangeRequest superseded,
+      long request) {
+    Source source = progress.source();
+    var status =
+        new SourceStatus(
+            request == 0 ? commit : progress.current(),
+            request == 0 ? null : new Proposal(commit, request),
+            plan.warnings(),
+            !plan.submission().postponedDeletions().isEmpty(),
+            null,
+            atStart.trigger());
+    List<Change> changes = new ArrayList<>();
+    if (superseded != null && request == 0) {
+      changes.addAll(superseded.close(namespace, ChangeRequest.Resolution.WITHDRAWN));
+    }
+    if (plan.submission().hasChanges()) {
+      Map<String, String> facts = new HashMap<>(Map.of("commit", commit.id()));
+      if (request != 0) {
+        facts.put("request", Long.toString(request));
+      }
+      String subject = "namespaces/" + namespace + "/source";
+      changes.addAll(
+          AuditOutbox.recordSuccess(
+              new AuditedOperation(
+                  "source.apply", subject, commit.author(), commit.subject(), "", facts)));
+    }
+    changes.add(source.putFingerprints(commit, plan.fingerprints()));
+    changes.addAll(source.putStatus(status));
+    return changes;
+  }
+
+  /** Records a failure. Only its first occurrence is logged and sent to webhooks. */
+  private void recordFailure(Throwable cause) {
+    State state = store.local();
+    SourceProgress progress = progress(state);
+    Failure before = progress.status().failure();
+    Failure failure = describe(cause, before);
+    boolean isNew = before == null || !isSameKind(before, failure.blocked());
+    if (isNew) {
+      boolean expected =
+          cause instanceof IOException
+              || cause instanceof SyncException
+              || cause instanceof MusterException
+              || cause instanceof IllegalArgumentException;
+      LOG.warnf(expected ? null : cause, "Namespace '%s': %s", namespace, summary(failure));
+    } else if (fetched == null
+        && !atStart.isTriggered()
+        && clockMillis.getAsLong() - progress.source().statusMillis() < REASON_UPDATE_MILLIS) {
+      return;
+    }
+    record(
+        progress.source(),
+        progress.status().withResult(failure, atStart.trigger()),
+        isNew ? Outbox.emit(state, notification(failure)) : List.of());
+  }
+
+  private Failure describe(Throwable cause, @Nullable Failure before) {
+    boolean blocked =
+        cause instanceof SyncException sync
+            ? sync.blocked
+            : cause instanceof MusterException error
+                && (error.code() == ErrorCode.FROZEN
+                    || error.code() == ErrorCode.ROLLOUT_UNDER_WAY);
+    return new Failure(
+        fetched,
+        DisplayText.oneLine(
+            Objects.requireNonNullElse(cause.getMessage(), cause.toString()), MESSAGE_CHARS_MAX),
+        cause instanceof SyncException sync ? sync.problems : List.of(),
+        blocked,
+        before != null && isSameKind(before, blocked)
+            ? before.sinceMillis()
+            : clockMillis.getAsLong());
+  }
+
+  private boolean isSameKind(Failure before, boolean blocked) {
+    return Objects.equals(before.commit(), fetched) && before.blocked() == blocked;
+  }
+
+  private String summary(Failure failure) {
+    Commit commit = failure.commit();
+    return "Git sync of %s %s: %s"
+        .formatted(
+            commit == null ? atStart.settings().ref() : "commit " + commit.id(),
+            failure.blocked() ? "is blocked" : "failed",
+            failure.message());
+  }
+
+  private Notification notification(Failure failure) {
+    Map<String, Object> data = new HashMap<>();
+    data.put("ref", atStart.settings().ref());
+    data.put("error", failure.message());
+    data.put("blocked", failure.blocked());
+    if (fetched != null) {
+      data.put("commit", fetched.id());
+      data.put("author", fetched.author());
+    }
+    return new Notification(EventType.SOURCE_FAILED, namespace, summary(failure), data);
+  }
+
+  /** Writes a status, unless it is the one that is stored. */
+  private void record(Source source, SourceStatus status, List<Change> more) {
+    if (status.equals(source.status())) {
+      return;
+    }
+    List<Change> changes = new ArrayList<>(more);
+    changes.addAll(source.putStatus(status));
+    if (store.submit(new Command.Transact(List.of(), changes)).join()
+        instanceof Reply.Rejected rejected) {
+      throw new RejectedException(rejected);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dev.muster.protocol.rest.config.source;
+
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+
+import dev.muster.config.source.PushSignature;
+import dev.muster.protocol.http.Bodies;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.openapi.Statuses;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Deleted;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.source.SourceService;
+import dev.muster.service.config.source.SourceService.SyncTriggered;
+import dev.muster.service.config.source.SourceView;
+import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
+
+@Path("/api/v1/namespaces/{namespace}/source")
+@Tag(name = "Configuration")
+public class SourceResource {
+  private final SourceService sources;
+
+  SourceResource(SourceService sources) {
+    this.sources = sources;
+  }
+
+  @GET
+  @Operation(operationId = "getSource", summary = "Get a Git source, its status and its drift")
+  public Uni<Versioned<SourceView>> get(@RestPath String namespace, @BeanParam ReadParams read) {
+    return sources.get(call(), namespace, read.options());
+  }
+
+  @PUT
+  @Operation(
+      operationId = "putSource",
+      summary = "Make a namespace follow a Git branch",
+      description = "The first sync runs in the background. It deletes items that have no file.")
+  @Performs(Action.SOURCE_PUT)
+  @Statuses(201)
+  public Uni<Versioned<SourceView>> put(@RestPath String namespace, SourceBody body) {
+    return sources.put(call(), namespace, body.toSettings(), body.toCredentials());
+  }
+
+  @DELETE
+  @Operation(operationId = "deleteSource", summary = "Stop following Git and keep the items")
+  @Performs(Action.SOURCE_DELETE)
+  public Uni<Versioned<Deleted>> delete(@RestPath String namespace) {
+    return sources.delete(call(), namespace);
+  }
+
+  @POST
+  @Path("/sync")
+  @Operation(
+      operationId = "syncSource",
+      summary = "Sync a Git source now",
+      description =
+          "Responds when the sync has ended, with its result in `state` and `error`, or with 202"
+              + " after "
+              + SourceService.SYNC_WAIT_SECONDS
+              + " seconds.")
+  @Performs(Action.SOURCE_SYNC)
+  @Statuses(202)
+  public Uni<Versioned<SourceView>> sync(
+      @RestPath String namespace,
+      @Parameter(description = "Applies the commit even if it is not new, which reverts drift")
+          @RestQuery
+          boolean reapply) {
+    return sources.sync(call(), namespace, reapply);
+  }
+
+  @POST
+  @Path("/webhook")
+  @Operation(
+      operationId = "notifySource",
+      summary = "Receive a Git host's push webhook",
+      description =
+          "Starts a sync. If the source has a `webhookSecret`, the request needs no token but that in"
+              + " `X-Gitlab-Token`, or the body's HMAC-SHA256 in `X-Hub-Signature-256`,"
+              + " `X-Gitea-Signature` or `X-Hub-Signature`.")
+  @Performs(Action.SOURCE_SYNC)
+  @Statuses(202)
+  public Uni<Versioned<SyncTriggered>> webhook(@RestPath String namespace) {
+    Call call = call();
+    RoutingContext context = context();
+    return Bodies.bytes(context, RequestLimits.BODY_BYTES_MAX)
+        .flatMap(
+            body ->
+                sources.notifyPush(
+                    call, namespace, PushSignature.find(context.request()::getHeader, body)));
+  }
+}

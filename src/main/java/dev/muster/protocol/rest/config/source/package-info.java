@@ -1,0 +1,5 @@
+/** The REST resources of Git sources. */
+@NullMarked
+package dev.muster.protocol.rest.config.source;
+
+import org.jspecify.annotations.NullMarked;

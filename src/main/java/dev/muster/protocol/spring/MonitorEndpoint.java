@@ -1,0 +1,96 @@
+package dev.muster.protocol.spring;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.config.source.PushSignature;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.Query;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Workers;
+import dev.muster.service.config.source.SourceService;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Config Server's {@code /monitor}, which Git hosts and scripts call after a push. It syncs the Git
+ * source, and responds with the applications that the changed files may belong to.
+ */
+@Singleton
+class MonitorEndpoint {
+  static final String PATH = "monitor";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int NAME_CHARS_MAX = 255;
+
+  private final SourceService sources;
+
+  MonitorEndpoint(SourceService sources) {
+    this.sources = sources;
+  }
+
+  /** Returns whether a request is a notification that relies on its signature, not on a token. */
+  static boolean isSigned(Exchange exchange) {
+    return exchange.context().request().path().matches("(/ns/[^/]+)?/spring/+monitor/?")
+        && PushSignature.isPresent(exchange::header);
+  }
+
+  Uni<HttpResult> handle(Exchange exchange) {
+    return exchange
+        .body(RequestLimits.BODY_BYTES_MAX)
+        .call(
+            body ->
+                sources.monitor(
+                    exchange.call(),
+                    exchange.namespace(),
+                    PushSignature.find(exchange::header, body)))
+        .flatMap(body -> Workers.offload(() -> applications(paths(exchange, body))))
+        .map(names -> HttpResult.of(200).withJson(names));
+  }
+
+  /** Returns the files that a form, a JSON {@code path} or a push event's commits name. */
+  private static List<String> paths(Exchange exchange, byte[] body) {
+    List<String> paths = new ArrayList<>(exchange.parameters("path"));
+    try {
+      JsonNode event = JSON.readTree(body);
+      JsonNode path = event.path("path");
+      (path.isTextual() ? List.of(path) : path).forEach(file -> paths.add(file.asText()));
+      for (JsonNode commit : event.path("commits")) {
+        for (String change : List.of("added", "removed", "modified")) {
+          commit.path(change).forEach(file -> paths.add(file.asText()));
+        }
+      }
+    } catch (IOException notJson) {
+      for (String field : new String(body, StandardCharsets.ISO_8859_1).split("&", -1)) {
+        if (field.startsWith("path=")) {
+          paths.add(Query.decode(field.substring("path=".length()), "path"));
+        }
+      }
+    }
+    return paths;
+  }
+
+  /** Any hyphen in a file's name may start the profile. {@code *} means every application. */
+  static Set<String> applications(List<String> paths) {
+    Set<String> names = new LinkedHashSet<>();
+    for (String path : paths) {
+      String file = path.substring(path.lastIndexOf('/') + 1);
+      int end = file.contains(".") ? file.lastIndexOf('.') : file.length();
+      for (; end > 0 && end <= NAME_CHARS_MAX; end = file.lastIndexOf('-', end - 1)) {
+        String name = file.substring(0, end);
+        if (name.equals("application")) {
+          names.add("*");
+        } else if (!name.startsWith("application")) {
+          names.add(name);
+        }
+      }
+    }
+    return names;
+  }
+}

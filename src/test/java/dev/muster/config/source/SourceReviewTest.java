@@ -1,0 +1,153 @@
+package dev.muster.config.source;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.source.SourceProgress.Phase;
+import dev.muster.store.core.Change;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Commits that go through change requests and canaries. */
+class SourceReviewTest extends SourceFixture {
+  private static final ChangeRequests.Actor ANN = new ChangeRequests.Actor("ann", any -> {});
+
+  private final ChangeRequests requests = new ChangeRequests(store, secrets);
+  private final RolloutWriter rollouts = new RolloutWriter(store, secrets);
+
+  private ChangeRequest request(long number) {
+    return ChangeRequest.find(store.local(), NS, number);
+  }
+
+  private void approve(long number) {
+    write(
+        new Change.SetAttributes(
+            ChangeRequest.path(NS, number), request(number).approved("ann", clock())));
+  }
+
+  private void followWithCanary(String... files) {
+    follow(files);
+    follow("", "", new SourceSettings.Canary("10:1h,100", "", 0, ""));
+  }
+
+  private void promote(String item) {
+    done(rollouts.promote(NS, item, Publication.ANONYMOUS, NONE));
+  }
+
+  @Test
+  void commitIsCurrentOnceItsRequestIsPublished() {
+    String first = follow("a.txt", "1");
+    setRule(1);
+    String second = push("a.txt", "2");
+    poll();
+    assertEquals(Phase.IN_REVIEW, progress().phase());
+    assertEquals(first, progress().current().id());
+    assertTrue(request(1).publication().message().contains(second));
+    assertNull(request(2));
+    approve(1);
+    done(requests.publish(NS, 1, ANN, null));
+    assertEquals(second, progress().current().id());
+    assertEquals(Map.of(), progress().drift(store.local()));
+    tick();
+    assertEquals(second, progress().source().status().current().id());
+  }
+
+  @Test
+  void newerCommitResetsApprovalsOnlyIfItChangesFiles() {
+    follow("a.txt", "1", "b.yaml", "b: 1");
+    setRule(1);
+    push("a.txt", "2");
+    approve(1);
+    push();
+    push("b.yaml", "b: [");
+    assertEquals(Phase.FAILED, progress().phase());
+    assertEquals(1, request(1).approvals().size());
+    push("b.yaml", "b: 2");
+    assertEquals(Map.of(), request(1).approvals());
+    assertEquals(
+        List.of("a.txt", "b.yaml"),
+        request(1).items().stream().map(ChangeRequest.Item::name).toList());
+    String revert = push("a.txt", "1", "b.yaml", "b: 1");
+    assertEquals("withdrawn", request(1).state());
+    assertEquals(revert, progress().current().id());
+    assertNull(request(2));
+  }
+
+  @Test
+  void rejectedCommitIsProposedAgainOnlyOnRequest() {
+    follow("a.txt", "1");
+    setRule(1);
+    push("a.txt", "2");
+    write(request(1).close(NS, ChangeRequest.Resolution.REJECTED).toArray(Change[]::new));
+    sources.trigger(NS, false).join();
+    push();
+    assertEquals(Phase.REJECTED, progress().phase());
+    assertNull(request(2));
+    sources.trigger(NS, true).join();
+    tick();
+    assertEquals(2, progress().status().proposal().request());
+  }
+
+  @Test
+  void openRequestIsAppliedWhenApprovalsAreNoLongerNeeded() {
+    follow("a.txt", "1");
+    setRule(1);
+    push("a.txt", "2");
+    setRule(0);
+    poll();
+    assertEquals("2", content("a.txt"));
+    assertEquals("withdrawn", request(1).state());
+  }
+
+  @Test
+  void canaryRunsBeforeDeletionsAndBeforeTheNextCommit() {
+    followWithCanary("a.txt", "1", "old.txt", "1");
+    String second = push("a.txt", "2", "old.txt", null, "new.txt", "1");
+    assertEquals(Phase.ROLLING_OUT, progress().phase());
+    assertEquals("1", content("a.txt"));
+    assertEquals("1", content("old.txt"));
+    assertEquals(Map.of(), progress().drift(store.local()));
+    promote("a.txt");
+    assertEquals(second, progress().current().id());
+    tick();
+    assertNull(content("old.txt"));
+    assertEquals(Phase.SYNCED, progress().phase());
+
+    push("a.txt", "3");
+    String fourth = push("a.txt", "4");
+    assertEquals(Phase.BLOCKED, progress().phase());
+    promote("a.txt");
+    tick();
+    assertEquals(Phase.ROLLING_OUT, progress().phase());
+    assertEquals(fourth, progress().status().proposal().commit().id());
+  }
+
+  @Test
+  void abortedCanaryStaysAborted() {
+    followWithCanary("a.txt", "1");
+    push("a.txt", "2");
+    done(rollouts.abort(NS, "a.txt", NONE));
+    poll();
+    assertEquals(Phase.REJECTED, progress().phase());
+    assertNull(Rollouts.find(store.local(), NS, "a.txt"));
+  }
+
+  @Test
+  void revertEndsAllRolloutsOfHaltedCommit() {
+    followWithCanary("a.txt", "1", "b.txt", "1");
+    push("a.txt", "2", "b.txt", "2");
+    done(rollouts.updatePlan(NS, "a.txt", plan -> plan.withStatus(RolloutStatus.HALTED, ""), NONE));
+    assertEquals(Phase.HALTED, progress().phase());
+    String revert = push("a.txt", "1", "b.txt", "1");
+    assertEquals(revert, progress().current().id());
+    assertEquals(List.of(), Rollouts.page(store.local(), NS, "", 10).entries());
+  }
+}

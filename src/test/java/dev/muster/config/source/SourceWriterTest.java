@@ -1,0 +1,94 @@
+package dev.muster.config.source;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.secret.Credentials;
+import dev.muster.config.source.SourceWriter.CredentialUpdate;
+import dev.muster.config.source.git.GitHttpServer;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.replicated.LocalStore;
+import io.vertx.core.http.HttpServerOptions;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SourceWriterTest extends SourceFixture {
+  private static MusterException failure(CompletableFuture<?> write) {
+    return assertInstanceOf(
+        MusterException.class, assertThrows(CompletionException.class, write::join).getCause());
+  }
+
+  @Test
+  void encryptsCredentialsAndKeepsTheTokenOnlyForTheSameServer() {
+    repository.commit("First", "a.txt", "1");
+    try (var server = new GitHttpServer(vertx, root, new HttpServerOptions())) {
+      String url = server.requiring("git", "hunter2").url(repository.name());
+      sources
+          .put(NS, settings(url, "", "", null), new CredentialUpdate("hunter2", null, "hunter3"))
+          .join();
+      assertFalse(progress().source().node().data().utf8().contains("hunter"));
+      sources.put(NS, settings(url, "", "git", null), CredentialUpdate.NONE).join();
+      tick();
+      assertEquals("1", content("git/a.txt"));
+    }
+    sources.put(NS, settings(daemon.url("a"), "", "", null), CredentialUpdate.NONE).join();
+    assertEquals("", progress().source().definition().credential());
+    assertFalse(progress().source().definition().webhookSecret().isEmpty());
+    done(new Namespaces(store).delete(NS, true, NONE));
+    assertNull(Source.find(store.local(), NS));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "url, file:///srv/a, main, '', '',,",
+    "url, git://127.0.0.2/a, main, '', '',,",
+    "ref, git://127.0.0.1/a, a..b, '', '',,",
+    "ref, git://127.0.0.1/a, *, '', '',,",
+    "ref, git://127.0.0.1/a, '', '', '',,",
+    "folder, git://127.0.0.1/a, main, ../a, '',,",
+    "token, git://127.0.0.1/a, main, '', '', hunter2,",
+    "sshKey, http://127.0.0.1/a, main, '', '',, hunter2",
+    "hostKeys, git@127.0.0.1:a, main, '', '',,",
+    "hostKeys, git@127.0.0.1:a, main, '', ssh-ed25519 AAAA,,",
+    "hostKeys, git@127.0.0.1:a, main, '', @revoked * @KEY@,,",
+    "sshKey, git@127.0.0.1:a, main, '', @KEY@,,",
+    "sshKey, git@127.0.0.1:a, main, '', @KEY@,, hunter2"
+  })
+  void namesTheInvalidField(
+      String field,
+      String url,
+      String ref,
+      String folder,
+      String hostKeys,
+      String token,
+      String key) {
+    String hostKey =
+        "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ1mJYljeKjPBYNPVcXhuf+SdFLpea/1GeWFO1HBkF1w";
+    var settings =
+        new SourceSettings(
+            url, ref, folder, "", 30, "", hostKeys.replace("@KEY@", hostKey), "", null);
+    MusterException error =
+        failure(sources.put(NS, settings, new CredentialUpdate(token, key, null)));
+    assertEquals(field, error.member("field"), error::getMessage);
+    assertFalse(error.getMessage().contains("hunter2"));
+    assertNull(Source.find(store.local(), NS));
+  }
+
+  @Test
+  void waitsForAllMembersToBeUpgraded() {
+    try (var old = new LocalStore()) {
+      done(new Namespaces(old).put(NS, "", NONE));
+      var writer = new SourceWriter(old, new Credentials(secrets), LOOPBACK);
+      var put = writer.put(NS, settings(daemon.url("a"), "", "", null), CredentialUpdate.NONE);
+      assertEquals(ErrorCode.INAPPLICABLE_CHANGE, failure(put).code());
+    }
+  }
+}
