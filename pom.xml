@@ -561,7 +561,8 @@
             <descriptor>src/main/dist/assembly.xml</descriptor>
           </descriptors>
           <appendAssemblyId>false</appendAssemblyId>
-          <attach>false</attach>
+          <!-- Dev Services of muster-quarkus resolve the archive from a Maven repository. -->
+          <attach>true</attach>
           <tarLongFileMode>posix</tarLongFileMode>
         </configuration>
         <executions>

@@ -13,6 +13,7 @@
   <modules>
     <!-- Built in the same reactor, so muster-quarkus does not have to be installed first. -->
     <module>../clients</module>
+    <module>hello</module>
     <module>cart</module>
     <module>catalog</module>
     <module>storefront</module>
@@ -22,6 +23,8 @@
   <properties>
     <quarkus.version>3.33.2</quarkus.version>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- Test JVMs exit before the optimizing compiler pays off. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -41,6 +44,20 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <!-- Only orders this build. An application outside this repository does not need it. -->
+    <dependency>
+      <groupId>dev.muster</groupId>
+      <artifactId>muster-quarkus-deployment</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -71,6 +88,14 @@
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
+          <configuration>
+            <systemPropertyVariables>
+              <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+              <quarkus.http.test-port>0</quarkus.http.test-port>
+              <!-- Tests this checkout's server instead of one from a Maven repository. -->
+              <muster.devservices.server>${project.basedir}/../../target/muster-${project.version}.tar.gz</muster.devservices.server>
+            </systemPropertyVariables>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>

@@ -7,14 +7,19 @@ import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.HttpTransport;
 import dev.muster.client.internal.transport.ServerSelector;
+import dev.muster.client.internal.transport.TlsFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,6 +35,7 @@ public final class MusterBuilder {
   /** The default namespace. */
   public static final String NAMESPACE_DEFAULT = "default";
 
+  private static final int TOKEN_BYTES_MAX = 16 << 10;
   private static final Pattern LABEL_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]{0,62}");
   private static final Pattern LABEL_VALUE = Pattern.compile("[A-Za-z0-9._/:@-]{0,128}");
 
@@ -40,6 +46,7 @@ public final class MusterBuilder {
   private @Nullable String clientName;
   private final SortedMap<String, String> labels = new TreeMap<>();
   private @Nullable Supplier<String> token;
+  private TlsFiles tls = new TlsFiles(null, null, null);
   private long connectTimeoutMillis = Limits.CONNECT_TIMEOUT_MILLIS_DEFAULT;
   private long requestTimeoutMillis = Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT;
   private long operationTimeoutMillis = Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT;
@@ -130,6 +137,48 @@ public final class MusterBuilder {
   }
 
   /**
+   * Reads the bearer token from a file for each request, so that it can be rotated, as Kubernetes
+   * does with a service account token. Requests fail with {@code invalid-token} while the file is
+   * unreadable.
+   */
+  public MusterBuilder tokenFile(Path file) {
+    return token(() -> readToken(file));
+  }
+
+  private static String readToken(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] content = in.readNBytes(TOKEN_BYTES_MAX + 1);
+      if (content.length == 0 || content.length > TOKEN_BYTES_MAX) {
+        throw new IOException("it must have 1 to " + TOKEN_BYTES_MAX + " bytes");
+      }
+      return new String(content, StandardCharsets.US_ASCII);
+    } catch (IOException e) {
+      throw new MusterException(
+          MusterException.INVALID_TOKEN, "cannot read the token file " + file + ": " + e);
+    }
+  }
+
+  /**
+   * Trusts the CA certificates in a PEM file instead of the JVM's trust store. The client reloads
+   * the file when it changes.
+   */
+  public MusterBuilder caCertificates(Path pemFile) {
+    tls = new TlsFiles(pemFile, tls.certificate(), tls.key());
+    return this;
+  }
+
+  /**
+   * Authenticates with a client certificate. The client reloads the files when they change.
+   *
+   * @param certificate a PEM file with the certificate, followed by any intermediate certificates
+   * @param key a PEM file with the unencrypted private key, in PKCS #8, PKCS #1 or SEC 1 format
+   */
+  public MusterBuilder clientCertificate(Path certificate, Path key) {
+    tls = new TlsFiles(tls.ca(), Objects.requireNonNull(certificate), Objects.requireNonNull(key));
+    return this;
+  }
+
+  /**
    * Enables a disk cache of last known values, which the client uses during outages, including
    * after a restart. Without it, only watched values survive an outage, in memory.
    *
@@ -212,11 +261,19 @@ public final class MusterBuilder {
    * Creates the client. Sends no request, so it succeeds even if the servers are down.
    *
    * @throws UncheckedIOException if the cache directory cannot be created or read
+   * @throws IllegalArgumentException if a TLS file is unreadable or invalid, or a server's URL is
+   *     not HTTPS although TLS files are set
    */
   public Muster build() {
     if (servers.isEmpty()) {
       throw new IllegalArgumentException(
           "at least one server is required, for example http://10.0.0.1:8080");
+    }
+    for (URI server : servers) {
+      if (!tls.isEmpty() && !server.getScheme().equals("https")) {
+        throw new IllegalArgumentException(
+            "a CA or client certificate requires https:// URLs, not " + server);
+      }
     }
     ApiPaths.namespace(namespace);
     SystemTimer ownTimer = timer == null ? new SystemTimer() : null;
@@ -236,7 +293,7 @@ public final class MusterBuilder {
     Executor io = Threads.pool("muster-client-io", Limits.IO_THREADS);
     String usedName = clientName == null ? ClientName.unique() : clientName;
     HttpTransport http =
-        new HttpTransport(io, usedTimer, connectTimeoutMillis, usedName, labels(), token);
+        new HttpTransport(io, usedTimer, connectTimeoutMillis, usedName, labels(), token, tls);
     CallExecutor calls =
         new CallExecutor(
             http,

@@ -1,5 +1,6 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.transport.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,8 +32,8 @@ public final class MusterNode {
 
   private static final long EXIT_SECONDS = 60;
 
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private String scheme = "http";
   private final Path directory;
   private final int port;
   private Process process;
@@ -57,7 +58,47 @@ public final class MusterNode {
   }
 
   public URI uri() {
-    return URI.create("http://127.0.0.1:" + port);
+    return URI.create(scheme + "://127.0.0.1:" + port);
+  }
+
+  /** Serves only HTTPS, and requires a client certificate from this CA and authentication. */
+  public MusterNode withMutualTls(TestCa ca) throws Exception {
+    TestCa.Issued server = ca.issue("server");
+    Files.writeString(
+        Files.createDirectories(directory.resolve("config")).resolve("application.properties"),
+        """
+        quarkus.http.insecure-requests=disabled
+        quarkus.http.ssl-port=%d
+        quarkus.tls.key-store.pem.muster.cert=%s
+        quarkus.tls.key-store.pem.muster.key=%s
+        quarkus.tls.trust-store.pem.certs=%s
+        muster.access.client-certificates=required
+        muster.access.tokens-on-loopback=true
+        """
+            .formatted(port, server.certificate(), server.key(), ca.certificate()));
+    scheme = "https";
+    TestCa.Issued admin = ca.issue("admin");
+    http =
+        HttpClient.newBuilder()
+            .sslContext(new TlsFiles(ca.certificate(), admin.certificate(), admin.key()).load())
+            .build();
+    return this;
+  }
+
+  /** Sends a JSON body to a path below /api/v1/ with the initial admin token. */
+  public void putAsAdmin(String path, String json) throws Exception {
+    Path token = directory.resolve("data/admin-token");
+    Await.until("the node has written " + token, () -> Files.exists(token));
+    HttpRequest request =
+        HttpRequest.newBuilder(uri().resolve("/api/v1/" + path))
+            .header("Authorization", "Bearer " + Files.readString(token).strip())
+            .header("Content-Type", "application/json")
+            .PUT(HttpRequest.BodyPublishers.ofString(json))
+            .build();
+    var response = http.send(request, BodyHandlers.ofString());
+    if (response.statusCode() / 100 != 2) {
+      throw new AssertionError(response.body());
+    }
   }
 
   /** Starts the node and waits until it is ready. */

@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class TokenTest {
@@ -33,6 +36,35 @@ class TokenTest {
       client.instances("cart");
       assertEquals("Bearer muster_cart_1", server.awaitRequest(0).header("Authorization"));
       assertEquals("Bearer muster_cart_2", server.awaitRequest(1).header("Authorization"));
+    }
+  }
+
+  @Test
+  void watchRecoversWithRotatedTokenFile(@TempDir Path directory) throws Exception {
+    Path file = Files.writeString(directory.resolve("token"), "expired\n");
+    try (FakeServer server = new FakeServer();
+        Muster client = Muster.builder().server(server.uri()).tokenFile(file).build()) {
+      server.always(FakeServer.problem(401, "invalid-token", ""));
+      EffectiveWatch watch = client.watchEffective(EffectiveQuery.ofApp("cart"), config -> {});
+      assertEquals("Bearer expired", server.awaitRequest(0).header("Authorization"));
+      Await.until("the watch fails", () -> watch.failure().isPresent());
+
+      Files.writeString(file, "rotated");
+      int next = 1;
+      while (!server.awaitRequest(next).header("Authorization").equals("Bearer rotated")) {
+        next++;
+      }
+    }
+  }
+
+  @Test
+  void reportsUnreadableTokenFile(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("token");
+    try (FakeServer server = new FakeServer();
+        Muster client = Muster.builder().server(server.uri()).tokenFile(file).build()) {
+      MusterException failure = assertThrows(MusterException.class, () -> client.instances("cart"));
+      assertEquals(MusterException.INVALID_TOKEN, failure.code());
+      assertTrue(failure.getMessage().contains(file.toString()));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.muster.quarkus;
 
 import dev.muster.client.Muster;
 import dev.muster.client.MusterBuilder;
+import dev.muster.quarkus.internal.DevServicesSettings;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.URI;
@@ -25,6 +26,8 @@ import org.eclipse.microprofile.config.Config;
  * @param token empty if the cluster does not require authentication
  * @param clientName a unique name that is stable across restarts
  * @param labels select rollouts and variants
+ * @param tokenFile a file with a token that is rotated, instead of {@code token}
+ * @param tls the files for HTTPS with a private CA or a client certificate
  */
 public record Connection(
     List<URI> servers,
@@ -32,15 +35,21 @@ public record Connection(
     Path cacheDirectory,
     Optional<String> token,
     Optional<String> clientName,
-    Map<String, String> labels) {
+    Map<String, String> labels,
+    Optional<Path> tokenFile,
+    Tls tls) {
   /** The comma-separated server URLs. The library is inactive without this setting. */
   public static final String URL = "muster.url";
 
   public static final String NAMESPACE = "muster.namespace";
   public static final String TOKEN = "muster.token";
+  public static final String TOKEN_FILE = "muster.token-file";
   public static final String CACHE_DIRECTORY = "muster.cache-directory";
   public static final String CLIENT_NAME = "muster.client-name";
   public static final String LABELS = "muster.labels";
+  public static final String TLS_CA = "muster.tls.ca";
+  public static final String TLS_CERTIFICATE = "muster.tls.certificate";
+  public static final String TLS_KEY = "muster.tls.key";
 
   private static final Logger LOG = System.getLogger(Connection.class.getName());
   private static final Map<Connection, Muster> CLIENTS = new ConcurrentHashMap<>();
@@ -59,18 +68,52 @@ public record Connection(
                 "muster-client-close"));
   }
 
+  /** The PEM files with the trusted CAs and the client's certificate and key. */
+  public record Tls(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key) {
+    public static final Tls NONE = new Tls(Optional.empty(), Optional.empty(), Optional.empty());
+
+    public Tls {
+      if (certificate.isPresent() != key.isPresent()) {
+        throw new IllegalArgumentException(
+            TLS_CERTIFICATE + " and " + TLS_KEY + " must be set together");
+      }
+    }
+
+    private void configure(MusterBuilder builder) {
+      ca.ifPresent(builder::caCertificates);
+      if (certificate.isPresent() && key.isPresent()) {
+        builder.clientCertificate(certificate.get(), key.get());
+      }
+    }
+  }
+
   public Connection {
+    if (token.isPresent() && tokenFile.isPresent()) {
+      throw new IllegalArgumentException("Set only one of " + TOKEN + " and " + TOKEN_FILE);
+    }
     servers = List.copyOf(servers);
     labels = Map.copyOf(labels);
+  }
+
+  /** Creates a connection without a token file or TLS files. */
+  public Connection(
+      List<URI> servers,
+      String namespace,
+      Path cacheDirectory,
+      Optional<String> token,
+      Optional<String> clientName,
+      Map<String, String> labels) {
+    this(servers, namespace, cacheDirectory, token, clientName, labels, Optional.empty(), Tls.NONE);
   }
 
   /**
    * Reads the settings, or returns empty if no URL is set.
    *
-   * @param setting returns the value of a key, or empty if it is not set
+   * @param configured returns the value of a key, or empty if it is not set
    * @throws IllegalArgumentException if a URL is invalid
    */
-  public static Optional<Connection> of(Function<String, Optional<String>> setting) {
+  public static Optional<Connection> of(Function<String, Optional<String>> configured) {
+    Function<String, Optional<String>> setting = DevServicesSettings.over(configured);
     List<URI> servers = setting.apply(URL).map(Connection::servers).orElse(List.of());
     if (servers.isEmpty()) {
       return Optional.empty();
@@ -85,7 +128,12 @@ public record Connection(
             cache,
             setting.apply(TOKEN),
             setting.apply(CLIENT_NAME),
-            labels(setting.apply(LABELS).orElse(""))));
+            labels(setting.apply(LABELS).orElse("")),
+            setting.apply(TOKEN_FILE).map(Path::of),
+            new Tls(
+                setting.apply(TLS_CA).map(Path::of),
+                setting.apply(TLS_CERTIFICATE).map(Path::of),
+                setting.apply(TLS_KEY).map(Path::of))));
   }
 
   /** Returns the application's connection, which the config source shares; empty without a URL. */
@@ -136,6 +184,7 @@ public record Connection(
    * Returns the shared client for this connection, without sending a request.
    *
    * @throws java.io.UncheckedIOException if the cache directory cannot be used
+   * @throws IllegalArgumentException if a TLS file is unreadable or invalid
    */
   public Muster client() {
     return CLIENTS.computeIfAbsent(
@@ -145,8 +194,10 @@ public record Connection(
               Muster.builder().namespace(namespace).cacheDirectory(cacheDirectory);
           servers.forEach(builder::server);
           token.ifPresent(builder::token);
+          tokenFile.ifPresent(builder::tokenFile);
           clientName.ifPresent(builder::clientName);
           labels.forEach(builder::label);
+          tls.configure(builder);
           LOG.log(Level.DEBUG, () -> "Creating a client for " + connection);
           return builder.build();
         });

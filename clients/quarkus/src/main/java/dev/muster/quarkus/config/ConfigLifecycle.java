@@ -1,5 +1,6 @@
 package dev.muster.quarkus.config;
 
+import dev.muster.quarkus.Connection;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.smallrye.config.SmallRyeConfig;
@@ -34,6 +35,13 @@ class ConfigLifecycle {
         sources.add(muster);
         muster.attach(config, this::fire);
       }
+    }
+    // Dev Services enable both features by default, so a first deployment may lack the settings.
+    if (sources.isEmpty() && config.getOptionalValue(Connection.URL, String.class).isPresent()) {
+      LOG.log(
+          Level.INFO,
+          "Not loading configuration from Muster. To load it, set muster.app. To register this"
+              + " application, set muster.registration.enabled=true.");
     }
   }
 

@@ -11,6 +11,8 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 public final class MusterConfigCustomizer implements SmallRyeConfigBuilderCustomizer {
   @Override
   public void configBuilder(SmallRyeConfigBuilder builder) {
+    // Applications may keep their own keys under the prefix of the extension's config mapping.
+    builder.withMappingIgnore("muster.**");
     if (builder.getSources().removeIf(MusterConfigCustomizer::isMusterFactory)) {
       builder.withSources(new MusterConfigSourceFactory(builder));
     }

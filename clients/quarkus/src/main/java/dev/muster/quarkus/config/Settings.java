@@ -2,6 +2,7 @@ package dev.muster.quarkus.config;
 
 import dev.muster.client.EffectiveQuery;
 import dev.muster.quarkus.Connection;
+import dev.muster.quarkus.internal.DevServicesSettings;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -41,14 +42,15 @@ record Settings(
    *
    * @throws IllegalArgumentException if a value is invalid
    */
-  static Optional<Settings> of(Function<String, Optional<String>> setting) {
+  static Optional<Settings> of(Function<String, Optional<String>> configured) {
+    Function<String, Optional<String>> setting = DevServicesSettings.over(configured);
     Optional<String> app = setting.apply(APP).map(Settings::trimmed);
     List<String> items = setting.apply(ITEMS).map(Settings::list).orElse(List.of());
     if (app.isEmpty() && items.isEmpty()) {
       return Optional.empty();
     }
     Connection connection =
-        Connection.of(setting)
+        Connection.of(configured)
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(

@@ -22,7 +22,8 @@ final class AutoRegistration {
 
   void onStartup(@Observes StartupEvent event) {
     Config config = ConfigProvider.getConfig();
-    if (!config.getOptionalValue(RegistrationSettings.ENABLED, Boolean.class).orElse(false)) {
+    RegistrationSettings settings = new RegistrationSettings(config);
+    if (!settings.isEnabled()) {
       return;
     }
     Connection connection =
@@ -31,7 +32,6 @@ final class AutoRegistration {
                 () ->
                     new IllegalArgumentException(
                         RegistrationSettings.ENABLED + " requires " + Connection.URL));
-    RegistrationSettings settings = new RegistrationSettings(config);
     settings.validate();
     Duration interval = settings.readinessInterval();
     Duration drainTimeout = settings.drainTimeout();

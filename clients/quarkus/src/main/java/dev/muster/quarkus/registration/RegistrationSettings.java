@@ -2,6 +2,7 @@ package dev.muster.quarkus.registration;
 
 import dev.muster.client.Instance;
 import dev.muster.client.Limits;
+import dev.muster.quarkus.internal.DevServicesSettings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,13 @@ final class RegistrationSettings extends InstanceSettings {
   RegistrationSettings(Config config) {
     super(PREFIX, name -> config.getOptionalValue(PREFIX + "." + name, String.class));
     this.config = config;
+  }
+
+  boolean isEnabled() {
+    return DevServicesSettings.over(key -> config.getOptionalValue(key, String.class))
+        .apply(ENABLED)
+        .map(text -> config.getConverter(Boolean.class).orElseThrow().convert(text))
+        .orElse(false);
   }
 
   /** Parses the instance settings early, so that a typo fails startup and not a later retry. */

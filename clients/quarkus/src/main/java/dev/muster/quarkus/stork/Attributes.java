@@ -45,7 +45,7 @@ final class Attributes extends InstanceSettings {
     Config application = ConfigProvider.getConfig();
     return Connection.of(
             key ->
-                get(key.substring("muster.".length()))
+                get(key.replaceFirst("^muster\\.", ""))
                     .or(() -> application.getOptionalValue(key, String.class)))
         .orElseThrow(() -> invalid("url", "is required unless " + Connection.URL + " is set"));
   }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import dev.muster.client.Await;
 import dev.muster.client.MusterNode;
-import dev.muster.quarkus.Operator;
+import dev.muster.client.Operator;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.ConfigurableConfigSource;
 import io.smallrye.config.PropertiesConfigSource;

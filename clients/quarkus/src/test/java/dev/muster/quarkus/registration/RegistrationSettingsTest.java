@@ -5,32 +5,39 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.Instance;
+import dev.muster.quarkus.DeclaredSettings;
+import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RegistrationSettingsTest {
+  private static final Map<String, String> QUARKUS =
+      Map.of(
+          "quarkus.application.name",
+          "cart",
+          "quarkus.application.version",
+          "1.10",
+          "quarkus.http.host",
+          "127.0.0.1",
+          "quarkus.http.port",
+          "8081",
+          "quarkus.http.ssl-port",
+          "8443");
+
   private static RegistrationSettings settings(Map<String, String> overrides) {
     return new RegistrationSettings(
         new SmallRyeConfigBuilder()
-            .withDefaultValues(
-                Map.of(
-                    "quarkus.application.name",
-                    "cart",
-                    "quarkus.application.version",
-                    "1.10",
-                    "quarkus.http.host",
-                    "127.0.0.1",
-                    "quarkus.http.port",
-                    "8081",
-                    "quarkus.http.ssl-port",
-                    "8443"))
+            .withDefaultValues(QUARKUS)
             .withDefaultValues(overrides)
             .build());
   }
@@ -41,6 +48,36 @@ class RegistrationSettingsTest {
     assertEquals("cart", settings.service());
     assertEquals(
         Instance.of("127.0.0.1-8081", "127.0.0.1", 8081).withVersion("1.10"),
+        settings.localInstance(List.of()));
+  }
+
+  @Test
+  void readsExactlyTheDeclaredSettings() {
+    Set<String> read = new TreeSet<>();
+    ConfigSourceInterceptor recorder =
+        (context, name) -> {
+          read.add(name);
+          return context.proceed(name);
+        };
+    Config config =
+        new SmallRyeConfigBuilder().withDefaultValues(QUARKUS).withInterceptors(recorder).build();
+    values(new RegistrationSettings(config));
+    read.removeIf(name -> !name.startsWith("muster.registration."));
+    assertEquals(DeclaredSettings.registration().keySet(), read);
+  }
+
+  @Test
+  void usesTheDeclaredDefaults() {
+    assertEquals(values(settings(Map.of())), values(settings(DeclaredSettings.registration())));
+  }
+
+  private static List<Object> values(RegistrationSettings settings) {
+    return List.of(
+        settings.isEnabled(),
+        settings.service(),
+        settings.usesReadiness(),
+        settings.readinessInterval(),
+        settings.drainTimeout(),
         settings.localInstance(List.of()));
   }
 

@@ -13,6 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -22,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** Sends one request to one server asynchronously. */
 public final class HttpTransport {
   public static final int RESPONSE_BYTES_MAX = 32 << 20;
-  private final HttpClient client;
+  private static final String USER_AGENT = "muster-java/0.2.0";
+
+  private final Supplier<HttpClient> client;
   private final Timer timer;
   private final String clientName;
   private final String labels;
@@ -33,6 +36,7 @@ public final class HttpTransport {
    *
    * @param labels the client's labels, such as {@code zone=a,version=2}, or an empty string
    * @param token supplies the bearer token, or null to send none
+   * @throws IllegalArgumentException if a TLS file is unreadable or invalid
    */
   public HttpTransport(
       Executor executor,
@@ -40,18 +44,24 @@ public final class HttpTransport {
       long connectTimeoutMillis,
       String clientName,
       String labels,
-      @Nullable Supplier<String> token) {
+      @Nullable Supplier<String> token,
+      TlsFiles tls) {
     this.labels = labels;
     this.token = token;
     this.timer = timer;
     this.clientName = clientName;
-    this.client =
+    HttpClient.Builder builder =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
             .connectTimeout(Duration.ofMillis(connectTimeoutMillis))
-            .executor(executor)
-            .build();
+            .executor(executor);
+    if (tls.isEmpty()) {
+      HttpClient fixed = builder.build();
+      this.client = () -> fixed;
+    } else {
+      this.client = new ReloadingClient(builder, tls, timer);
+    }
   }
 
   /**
@@ -76,6 +86,7 @@ public final class HttpTransport {
             .method(
                 call.method(),
                 body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
+    request.setHeader("User-Agent", USER_AGENT);
     call.headers().forEach(request::setHeader);
     if (token != null) {
       request.setHeader("Authorization", "Bearer " + token.get());
@@ -89,7 +100,7 @@ public final class HttpTransport {
       }
     }
     CompletableFuture<HttpResponse<byte[]>> exchange =
-        client.sendAsync(request.build(), LimitedBody.handler(RESPONSE_BYTES_MAX));
+        client.get().sendAsync(request.build(), LimitedBody.handler(RESPONSE_BYTES_MAX));
     CompletableFuture<ApiResponse> result = new CompletableFuture<>();
     // HttpRequest's own timeout covers only the response headers.
     Timer.Task timeout =
@@ -123,6 +134,7 @@ public final class HttpTransport {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException
           || cause instanceof HttpConnectTimeoutException
+          || cause instanceof CertificateException
           || cause instanceof UnresolvedAddressException
           || cause instanceof UnknownHostException) {
         return true;

@@ -1,4 +1,4 @@
-package dev.muster.quarkus;
+package dev.muster.quarkus.application;
 
 import dev.muster.quarkus.config.ConfigChangeEvent;
 import io.quarkus.arc.Unremovable;

@@ -1,6 +1,7 @@
-package dev.muster.quarkus;
+package dev.muster.quarkus.application;
 
 import dev.muster.client.MusterNode;
+import dev.muster.client.Operator;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,7 @@
-package dev.muster.quarkus;
+package dev.muster.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.client.Await;
-import dev.muster.client.Curl;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.muster.quarkus;
+package dev.muster.quarkus.application;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package dev.muster.quarkus;
+package dev.muster.quarkus.application;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

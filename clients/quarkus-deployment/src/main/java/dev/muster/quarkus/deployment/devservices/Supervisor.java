@@ -1,0 +1,51 @@
+package dev.muster.quarkus.deployment.devservices;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A program that runs a command until its own standard input closes, and then deletes the command's
+ * directory. The operating system closes that pipe even if the parent process is killed.
+ *
+ * <p>Runs from a copy of its class file, so it must not use other classes outside the JDK.
+ */
+final class Supervisor {
+  private Supervisor() {}
+
+  /** The arguments are the directory and the command. */
+  public static void main(String[] arguments) throws IOException {
+    Path directory = Path.of(arguments[0]);
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(directory)));
+    Process server =
+        new ProcessBuilder(List.of(arguments).subList(1, arguments.length))
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    var unused = server.onExit().thenRun(() -> System.exit(server.exitValue()));
+    System.in.transferTo(OutputStream.nullOutputStream());
+    System.exit(0);
+  }
+
+  private static void cleanUp(Path directory) {
+    List<ProcessHandle> children = ProcessHandle.current().children().toList();
+    ProcessHandle.current().descendants().toList().forEach(ProcessHandle::destroyForcibly);
+    children.forEach(child -> child.onExit().join());
+    delete(directory);
+  }
+
+  static void delete(Path directory) {
+    try (Stream<Path> files = Files.walk(directory)) {
+      files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

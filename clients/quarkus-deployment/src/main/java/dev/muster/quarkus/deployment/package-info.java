@@ -1,0 +1,5 @@
+/** The extension's build steps. */
+@NullMarked
+package dev.muster.quarkus.deployment;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,84 @@
+package dev.muster.quarkus.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.muster.quarkus.Connection;
+import dev.muster.quarkus.DeclaredSettings;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class SettingsTest {
+  private static final Map<String, String> MINIMAL =
+      Map.of("muster.url", "http://127.0.0.1:1", "muster.app", "cart");
+  private static final Map<String, String> DEV_SERVICES =
+      Map.of(
+          "devservices.muster.url", "http://127.0.0.1:2",
+          "devservices.muster.app", "hello",
+          "devservices.muster.cache-directory", "dev-cache");
+
+  private final Set<String> read = new TreeSet<>();
+
+  private Optional<Settings> parse(Map<String, String> base, Map<String, String> overrides) {
+    Map<String, String> values = new HashMap<>(base);
+    values.putAll(overrides);
+    return Settings.of(
+        key -> {
+          read.add(key);
+          return Optional.ofNullable(values.get(key)).filter(value -> !value.isEmpty());
+        });
+  }
+
+  @Test
+  void readsExactlyTheDeclaredSettings() {
+    parse(MINIMAL, Map.of());
+    read.removeIf(key -> !key.startsWith("muster."));
+    assertEquals(DeclaredSettings.others().keySet(), read);
+  }
+
+  @Test
+  void usesTheDeclaredDefaults() {
+    assertEquals(parse(Map.of(), MINIMAL), parse(DeclaredSettings.others(), MINIMAL));
+  }
+
+  @Test
+  void rejectsCertificateWithoutKey() {
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> parse(MINIMAL, Map.of("muster.tls.certificate", "tls.crt")));
+  }
+
+  @Test
+  void devServicesReplaceCredentialsAndCacheOfAnotherCluster() {
+    Map<String, String> production =
+        Map.of(
+            "muster.app", "cart",
+            "muster.token", "secret",
+            "muster.tls.ca", "/tls/ca.crt",
+            "muster.cache-directory", "/var/cache/cart");
+    Settings settings = parse(DEV_SERVICES, production).orElseThrow();
+    assertEquals(Optional.of("cart"), settings.app());
+    assertEquals(
+        new Connection(
+            List.of(URI.create("http://127.0.0.1:2")),
+            "default",
+            Path.of("dev-cache"),
+            Optional.empty(),
+            Optional.empty(),
+            Map.of()),
+        settings.connection());
+  }
+
+  @Test
+  void devServicesDefaultsApplyOnlyToTheirServer() {
+    assertEquals(Optional.of("hello"), parse(DEV_SERVICES, Map.of()).orElseThrow().app());
+    assertEquals(Optional.empty(), parse(DEV_SERVICES, Map.of("muster.url", "http://127.0.0.1:1")));
+  }
+}
