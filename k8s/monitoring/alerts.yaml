@@ -81,6 +81,24 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "A service or zone lost most of its heartbeats at once. Its instances are still served."
+        - alert: MusterRolloutHalted
+          expr: max by (namespace, job) (muster_rollouts_halted) > 0
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: "A canary rollout has halted. GET /api/v1/rollouts?state=halted shows which, and why."
+        - alert: MusterWebhookFailing
+          expr: max by (namespace, job) (muster_webhook_oldest_pending_seconds) > 900
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: "A webhook event has been waiting for over 15 minutes. The webhook's delivery log has the error."
+        - alert: MusterWebhookDropping
+          expr: max by (namespace, job) (delta(muster_webhook_dropped[1h])) > 0
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: "A webhook's queue was full in the last hour, so events were dropped."
         - alert: MusterClockBehind
           expr: muster_clock_behind_seconds > 30
           for: 5m

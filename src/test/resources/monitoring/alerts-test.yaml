@@ -27,6 +27,12 @@ tests:
         values: 0x10 1+5x60
       - series: 'muster_services_protected{job="muster"}'
         values: 0x10 1x60
+      - series: 'muster_rollouts_halted{job="muster"}'
+        values: 0x10 1x60
+      - series: 'muster_webhook_oldest_pending_seconds{job="muster"}'
+        values: 2x10 60+60x60
+      - series: 'muster_webhook_dropped{job="muster"}'
+        values: 3x10 4x60
       - series: 'muster_clock_behind_seconds{job="muster"}'
         values: 0x10 90x60
       - series: 'muster_backup_failures_total{job="muster"}'
@@ -56,6 +62,9 @@ tests:
           - {labels: '{alertname="MusterRateLimited"}', value: 1}
           - {labels: '{alertname="MusterClientsRejected"}', value: 1}
           - {labels: '{alertname="MusterMassFailure"}', value: 1}
+          - {labels: '{alertname="MusterRolloutHalted"}', value: 1}
+          - {labels: '{alertname="MusterWebhookFailing"}', value: 1}
+          - {labels: '{alertname="MusterWebhookDropping"}', value: 1}
           - {labels: '{alertname="MusterClockBehind"}', value: 1}
           - {labels: '{alertname="MusterBackupFailing"}', value: 1}
           - {labels: '{alertname="MusterBackupStale"}', value: 1}

@@ -78,8 +78,8 @@ class ArchitectureTest {
       service access audit backup config coordination discovery format notification outbound subscription \
       store.codec store.core store.leader store.memory store.namespace store.replicated store.session \
       store.tree store.watch store.hash
-      protocol access audit backup config coordination discovery format service subscription \
-      store.codec store.core store.memory store.namespace store.replicated store.session \
+      protocol access audit backup config coordination discovery format notification service \
+      subscription store.codec store.core store.memory store.namespace store.replicated store.session \
       store.tree store.watch
       migration backup service store.core
       cli backup migration store.core

@@ -1,16 +1,19 @@
 package dev.muster.boot;
 
 import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.config.secret.Credentials;
+import dev.muster.notification.HttpSender;
 import dev.muster.outbound.AllowList;
 import dev.muster.outbound.OutboundPolicy;
 import io.quarkus.runtime.Startup;
+import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
-/** Reads the settings that list the addresses that this node may connect to. */
+/** Creates the policy for outbound connections, and the client that sends webhooks. */
 class OutboundProducer {
   @Produces
   @Singleton
@@ -19,6 +22,17 @@ class OutboundProducer {
     return new OutboundPolicy(
         allowList(
             OutboundPolicy.SETTING, config.outbound().allow(), config, raw, authenticationMode));
+  }
+
+  @Produces
+  @Singleton
+  HttpSender webhookSender(OutboundPolicy policy, Credentials credentials) {
+    return new HttpSender(
+        policy, credentials::decrypt, System::currentTimeMillis, HttpSender.TIMEOUT);
+  }
+
+  void close(@Disposes HttpSender sender) {
+    sender.close();
   }
 
   /** Parses a setting. If it is unset, a node with only local clients allows its own machine. */

@@ -3,6 +3,7 @@ package dev.muster.boot;
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.boot.observe.CapacityMetrics;
+import dev.muster.boot.observe.NotificationMetrics;
 import dev.muster.boot.observe.ProtectionMetrics;
 import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.controller.RolloutProgress;
@@ -19,9 +20,13 @@ import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.protection.LeaseMonitor;
 import dev.muster.discovery.registration.OverrideReaper;
+import dev.muster.notification.Dispatcher;
+import dev.muster.notification.Sender;
 import dev.muster.service.agent.NodeCheckPropagation;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.kv.SessionReaper;
+import dev.muster.service.notification.NotifyingStore;
+import dev.muster.service.notification.ServiceMonitor;
 import dev.muster.service.znode.EnsembleConfig;
 import dev.muster.service.znode.ZnodeSessions;
 import dev.muster.store.core.Limits;
@@ -71,6 +76,7 @@ class StoreProducer {
     final ReportingStore taskStore;
     final HeartbeatRelay heartbeats;
     final LeaseMonitor leaseMonitor;
+    final Dispatcher webhooks;
     final LeaderTasks leaderTasks;
 
     ClusterNode(
@@ -78,9 +84,10 @@ class StoreProducer {
         MusterConfig.ZooKeeper zookeeper,
         MasterKeys masterKeys,
         Supplier<GitClient> git,
+        Sender webhookSender,
         Supplier<AuditLog> auditLog) {
       this.raftStore = raft;
-      this.store = new EvictingStore(raft, ForkJoinPool.commonPool());
+      this.store = new EvictingStore(new NotifyingStore(raft), ForkJoinPool.commonPool());
       this.taskStore = new ReportingStore(store, System::nanoTime);
       this.leaseMonitor =
           new LeaseMonitor(
@@ -91,6 +98,7 @@ class StoreProducer {
           new SessionExpiry(
               taskStore, leaseMonitor, ZnodeSessions.expiryGranularity(zookeeper.tick()));
       this.heartbeats = new HeartbeatRelay(raft, raft.peers(), expiry);
+      this.webhooks = new Dispatcher(taskStore, webhookSender);
       this.leaderTasks =
           new LeaderTasks(
               taskStore,
@@ -124,6 +132,8 @@ class StoreProducer {
                       new Secrets(masterKeys),
                       System::currentTimeMillis,
                       () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
+                  new ServiceMonitor(taskStore, System::currentTimeMillis),
+                  webhooks,
                   // Must come after the tasks that add audit events.
                   new AuditOutbox(
                       taskStore, operations -> auditLog.get().recordDurably(operations))));
@@ -140,6 +150,7 @@ class StoreProducer {
       MeterRegistry registry,
       MasterKeys masterKeys,
       Instance<GitClient> git,
+      Sender webhookSender,
       Instance<AuditLog> auditLog) { // Lazy: it depends on this bean.
     RaftConfig raft;
     try {
@@ -183,9 +194,11 @@ class StoreProducer {
               config.zookeeper(),
               masterKeys,
               git::get,
+              webhookSender,
               auditLog::get);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
       CapacityMetrics.register(registry, node.store, node.taskStore);
+      NotificationMetrics.register(registry, node.store, node.webhooks);
       var unused = node.raftStore.removed().thenRun(StoreProducer::exitAfterRemoval);
       return node;
     } catch (Exception failure) {

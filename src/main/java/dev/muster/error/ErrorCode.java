@@ -117,6 +117,7 @@ public enum ErrorCode {
   UNKNOWN_TOKEN(404, "Unknown token"),
   UNKNOWN_USER(404, "Unknown user"),
   UNKNOWN_ROLE(404, "Unknown role"),
+  UNKNOWN_WEBHOOK(404, "Unknown webhook"),
   QUEUE_EMPTY(404, "Queue empty"),
   METHOD_NOT_ALLOWED(405, "Method not allowed"),
   REVISION_GONE(410, "Revision compacted"),

@@ -50,7 +50,7 @@ public record Outbox(State state, Webhook webhook) {
   }
 
   /** Returns a new value for the {@code webhook-id} header. */
-  public static String newMessageId() {
+  private static String newMessageId() {
     return "msg_" + UUID.randomUUID().toString().replace("-", "");
   }
 
@@ -61,11 +61,12 @@ public record Outbox(State state, Webhook webhook) {
         : text.substring(0, text.offsetByCodePoints(0, TEXT_LENGTH_MAX - 1)) + "…";
   }
 
-  private List<Change> add(Notification event) {
+  /** Returns the changes that queue an event or, if the queue is full, count it as dropped. */
+  public List<Change> add(Notification event) {
     Path queue = path().child(PENDING);
     return List.of(
         new Change.Ensure(queue, NodeLifetime.persistent()),
-        pendingCount() >= PENDING_MAX
+        isFull()
             ? new Change.Add(path().child(DROPPED), 1)
             : new Change.Create(
                 queue.child("d"),
@@ -101,6 +102,19 @@ public record Outbox(State state, Webhook webhook) {
   public Stream<Delivery> newestFirst() {
     return Stream.concat(
         read(children(PENDING).descendingMap()), read(children(LOG).descendingMap()));
+  }
+
+  /** Returns the latest completed attempt, if any. */
+  public Delivery.@Nullable Attempt lastAttempt() {
+    return Stream.concat(Stream.ofNullable(next()), read(children(LOG).descendingMap()).limit(1))
+        .filter(delivery -> delivery.attempts() > 0)
+        .findFirst()
+        .map(Delivery::last)
+        .orElse(null);
+  }
+
+  public boolean isFull() {
+    return pendingCount() >= PENDING_MAX;
   }
 
   public int pendingCount() {

@@ -62,6 +62,11 @@ public record Webhook(String namespace, String name, long id, long revision, Set
     return NamespaceNodes.webhooks(namespace).child(name);
   }
 
+  /** Returns the name that an encrypted field is bound to, so that it cannot be moved. */
+  public static String credentialOwner(String name, String field) {
+    return "webhooks/" + name + "/" + field;
+  }
+
   public static @Nullable Webhook find(State state, String namespace, String name) {
     Node node = state.tree().find(path(namespace, name));
     return node == null ? null : read(namespace, name, node);

@@ -52,6 +52,11 @@ public enum Action {
   CHANGE_REQUEST_PUBLISH("change-request.publish", null, Audit.ALWAYS),
   CHANGE_REQUEST_FORCE_PUBLISH("change-request.force-publish", Verb.ADMIN, Audit.ALWAYS),
 
+  // Webhooks
+  WEBHOOK_PUT("webhook.put", Verb.ADMIN, Audit.ALWAYS),
+  WEBHOOK_DELETE("webhook.delete", Verb.ADMIN, Audit.ALWAYS),
+  WEBHOOK_TEST("webhook.test", Verb.ADMIN, Audit.ALWAYS),
+
   // Discovery
   SERVICE_PUT("service.put", Verb.WRITE, Audit.ALWAYS),
   SERVICE_DELETE("service.delete", Verb.WRITE, Audit.ALWAYS),

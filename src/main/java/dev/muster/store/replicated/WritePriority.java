@@ -36,6 +36,7 @@ public enum WritePriority {
   private static final Path STAGED = INTERNAL.child("staged");
   private static final Path COORDINATION = INTERNAL.child("coordination");
   private static final Path DELIVERIES = INTERNAL.child("deliveries");
+  private static final Path OUTBOXES = INTERNAL.child("outboxes");
   private static final Path INSTANCE_OVERRIDES = INTERNAL.child("instance-overrides");
   private static final List<Path> ADMINISTRATION =
       Stream.of("access", "sso-sessions", "audit", "settings", "namespaces", "hosts")
@@ -84,8 +85,10 @@ public enum WritePriority {
           path.isAtOrUnder(INSTANCE_OVERRIDES)
               || (exists && (path.isAtOrUnder(SERVICES) || path.isAtOrUnder(INTERNAL)));
       boolean small = growthBytes <= STATUS_BYTES_MAX;
-      // Delivery records have their own quota, and the failures among them halt rollouts.
+      // Delivery records have their own quota, and the failures among them halt rollouts. Webhook
+      // queues are bounded too, and report writes that were accepted.
       return path.isAtOrUnder(DELIVERIES)
+              || path.isAtOrUnder(OUTBOXES)
               || (small && (updates || releasesLock || claimsQueueItem(change)))
           ? STATUS
           : DATA;

@@ -93,6 +93,7 @@ class ApiDocumentTest {
             "advanceChangeRequest",
             "drainInstance",
             "raiseBarrier",
+            "testWebhook",
             "takeItem");
     for (Map<String, ?> operation : operations("put", "post", "patch")) {
       String id = (String) operation.get("operationId");
@@ -133,6 +134,7 @@ class ApiDocumentTest {
             "putSchema",
             "putService",
             "putCounter",
+            "putWebhook",
             "putRole",
             "createToken",
             "putUser",
@@ -219,6 +221,7 @@ class ApiDocumentTest {
                 Set.of(
                     "putNamespace",
                     "putRollout",
+                    "putWebhook",
                     "putRole",
                     "putUser",
                     "setClusterSettings",
@@ -237,6 +240,8 @@ class ApiDocumentTest {
                     "setClusterSettings",
                     "deleteNamespace",
                     "deleteRole",
+                    "putWebhook",
+                    "deleteWebhook",
                     "deleteUser",
                     "putConfig",
                     "deleteConfig",

@@ -18,6 +18,8 @@ public class TokensOnly implements QuarkusTestProfile {
         Integer.toString(Ports.free()),
         "muster.checks.allow",
         "127.0.0.1",
+        "muster.outbound.allow",
+        "127.0.0.1",
         "muster.access.tokens-on-loopback",
         "true",
         "muster.access.trusted-proxies",

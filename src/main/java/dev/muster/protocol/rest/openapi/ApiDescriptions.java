@@ -46,7 +46,8 @@ public class ApiDescriptions implements OASFilter {
           "discovery",
           "impact",
           "sources",
-          "search");
+          "search",
+          "webhooks");
 
   @Override
   public void filterOpenAPI(OpenAPI document) {

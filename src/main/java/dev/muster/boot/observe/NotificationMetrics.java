@@ -1,0 +1,76 @@
+package dev.muster.boot.observe;
+
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.notification.Delivery.Status;
+import dev.muster.notification.Dispatcher;
+import dev.muster.notification.Outbox;
+import dev.muster.notification.Webhook;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Exports the metrics of webhook deliveries and halted rollouts. */
+public final class NotificationMetrics {
+  private NotificationMetrics() {}
+
+  public static void register(
+      MeterRegistry registry, ReplicatedStore store, Dispatcher dispatcher) {
+    Gauge.builder("muster.rollouts.halted", () -> haltedRollouts(store.local()))
+        .description("Rollouts that are halted")
+        .register(registry);
+    Gauge.builder("muster.webhook.pending", () -> sum(store.local(), Outbox::pendingCount))
+        .description("Events in the queues of all webhooks")
+        .register(registry);
+    Gauge.builder("muster.webhook.dropped", () -> sum(store.local(), Outbox::droppedCount))
+        .description("Events that found a queue full, summed over the existing webhooks")
+        .register(registry);
+    Gauge.builder("muster.webhook.oldest.pending", () -> oldestPendingSeconds(store.local()))
+        .description("The age of the oldest event in any webhook's queue")
+        .baseUnit("seconds")
+        .register(registry);
+    for (Status result : Status.values()) {
+      FunctionCounter.builder("muster.webhook.attempts", dispatcher, d -> d.attempts(result))
+          .description("Webhook requests that this node made as the leader")
+          .tag("result", result == Status.PENDING ? "retry" : result.text())
+          .register(registry);
+    }
+  }
+
+  private static long haltedRollouts(State state) {
+    Node all = state.tree().find(Rollouts.ALL);
+    return all == null
+        ? 0
+        : all.children().values().stream()
+            .flatMap(namespace -> namespace.children().entrySet().stream())
+            .map(rollout -> Rollouts.read(rollout.getKey(), rollout.getValue()))
+            .filter(Objects::nonNull)
+            .map(Rollout::plan)
+            .filter(plan -> plan.status() == RolloutStatus.HALTED)
+            .count();
+  }
+
+  private static long oldestPendingSeconds(State state) {
+    long now = System.currentTimeMillis();
+    return outboxes(state)
+        .map(Outbox::next)
+        .filter(Objects::nonNull)
+        .mapToLong(delivery -> (now - delivery.eventMillis()) / 1_000)
+        .reduce(0, Math::max);
+  }
+
+  private static long sum(State state, ToLongFunction<Outbox> count) {
+    return outboxes(state).mapToLong(count).sum();
+  }
+
+  private static Stream<Outbox> outboxes(State state) {
+    return Webhook.listAll(state).stream().map(webhook -> new Outbox(state, webhook));
+  }
+}

@@ -1,0 +1,11 @@
+package dev.muster.notification;
+
+import dev.muster.store.core.State;
+import java.util.concurrent.CompletableFuture;
+
+/** Makes one attempt at a delivery. */
+@FunctionalInterface
+public interface Sender {
+  /** Does not block. The result arrives within a timeout, and reports any failure as a value. */
+  CompletableFuture<Delivery.Attempt> send(State state, Webhook webhook, Delivery delivery);
+}

@@ -1,0 +1,63 @@
+package dev.muster.notification;
+
+import static dev.muster.error.MusterException.invalidField;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+
+/** A validated HTTP or HTTPS URL. Its path and query may be a credential, so errors omit them. */
+public record WebhookUrl(URI uri) {
+  public static final int LENGTH_MAX = 2_048;
+
+  /** Parses the {@code url} field, or throws {@code invalid-field}. */
+  public static WebhookUrl parse(String text) {
+    URI uri;
+    try {
+      uri = new URI(new URI(text).toASCIIString());
+    } catch (URISyntaxException malformed) {
+      throw invalidField("url", "is not a URL: " + malformed.getReason());
+    }
+    if (uri.toString().length() > LENGTH_MAX) {
+      throw invalidField("url", "must have at most " + LENGTH_MAX + " characters");
+    }
+    WebhookUrl url = new WebhookUrl(uri);
+    if (!(url.isHttps() || "http".equalsIgnoreCase(uri.getScheme()))
+        || uri.getHost() == null
+        || url.port() < 1
+        || url.port() > 65_535) {
+      throw invalidField("url", "must be an http or https URL with a valid host and port");
+    }
+    if (uri.getRawUserInfo() != null) {
+      throw invalidField("url", "must not contain a user or password. Use 'secret' instead");
+    }
+    return url;
+  }
+
+  public boolean isHttps() {
+    return "https".equalsIgnoreCase(uri.getScheme());
+  }
+
+  /** Returns the host name, or an IP address without brackets. */
+  public String host() {
+    return uri.getHost().replaceAll("[\\[\\]]", "");
+  }
+
+  public int port() {
+    return uri.getPort() != -1 ? uri.getPort() : isHttps() ? 443 : 80;
+  }
+
+  /** Returns the scheme, host and port. */
+  public String origin() {
+    return uri.getScheme() + "://" + uri.getRawAuthority();
+  }
+
+  String pathAndQuery() {
+    return (uri.getRawPath().isEmpty() ? "/" : uri.getRawPath())
+        + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
+  }
+
+  @Override
+  public String toString() {
+    return origin();
+  }
+}
