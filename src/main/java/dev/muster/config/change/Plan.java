@@ -133,11 +133,18 @@ public final class Plan {
     List<Blocker> blockers = itemBlockers();
     blockers.addAll(new PlanTransaction(planner, this).blockers());
     if (steps.stream().anyMatch(step -> step.action != Action.UNCHANGED)) {
-      ChangeRule.of(state, namespace())
-          .rejections(namespace(), changeSet.reviewStatus())
-          .forEach(rejection -> blockers.add(Blocker.of(null, rejection)));
+      blockers.addAll(ruleBlockers());
     }
     return blockers;
+  }
+
+  /** Returns the required approvals and the freeze that block any change to the namespace. */
+  public List<Blocker> ruleBlockers() {
+    return ChangeRule.of(state, namespace())
+        .rejections(namespace(), changeSet.reviewStatus())
+        .stream()
+        .map(rejection -> Blocker.of(null, rejection))
+        .toList();
   }
 
   /** Returns the transaction that publishes all steps, or throws the first blocker. */

@@ -148,8 +148,7 @@ class ApiDocumentTest {
       String id = (String) operation.get("operationId");
       assertEquals(creating.contains(id), statuses(operation).contains("201"), id);
       assertEquals(
-          !Set.of("openSession", "addItem", "createToken", "createChangeRequest", "signOn")
-              .contains(id),
+          !Set.of("openSession", "addItem", "createToken", "signOn").contains(id),
           statuses(operation).contains("200"),
           id);
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A plan on its way to publication or review. Everything but {@link #run} is the dry run. All
- * methods may block.
+ * methods may block. Not thread-safe.
  */
 public final class Submission {
   private final ChangeRequests requests;
@@ -86,12 +86,25 @@ public final class Submission {
   /** Returns why {@link #run} would fail now. */
   public List<Blocker> blockers() {
     if (blockers == null) {
-      blockers =
-          opensRequest()
-              ? Blocker.from(null, () -> planRequest(changes, request -> List.of()))
-              : changes.blockers();
+      blockers = findBlockers();
     }
     return blockers;
+  }
+
+  private List<Blocker> findBlockers() {
+    if (!opensRequest()) {
+      return changes.blockers();
+    }
+    return changes.problems().isEmpty()
+        ? Blocker.from(null, () -> planRequest(changes, request -> List.of()))
+        : changes.problems();
+  }
+
+  /** Lets required approvals and freezes block this submission even if it changes nothing. */
+  public void enforceRulesIfUnchanged() {
+    if (!hasChanges()) {
+      blockers = Stream.concat(blockers().stream(), changes.ruleBlockers().stream()).toList();
+    }
   }
 
   /** Returns what would prevent publishing the change request now, apart from its approvals. */

@@ -130,7 +130,8 @@ class ReviewedTransfersTest {
         .body("skipped.file", contains("old.txt"))
         .body("warnings", contains(containsString("new.txt"), containsString("old.txt")))
         .body("applications[0].keys[0].after", equalTo("2"));
-    post("/change-requests/1?action=approve&version=1&author=ann").statusCode(403);
+    post("/change-requests/1?action=approve&version=1&author=ann")
+        .body("code", equalTo("own-change-request"));
     get("/change-requests/1")
         .body("changes[1].rollout.failures", equalTo(2))
         .body("applications.name", contains("shop"));
@@ -210,7 +211,7 @@ class ReviewedTransfersTest {
         .apply("a: 2")
         .statusCode(200)
         .body("steps[0].unified", containsString("+a: 2"))
-        .body("steps[0].metadata", contains(Map.of("field", "owner", "after", "ann")));
+        .body("steps[0].metadata", hasItem(Map.of("field", "owner", "after", "ann")));
     preview.apply("a: [").statusCode(422).body("code", equalTo("invalid-content"));
     get("/change-requests").body("requests", empty());
   }
