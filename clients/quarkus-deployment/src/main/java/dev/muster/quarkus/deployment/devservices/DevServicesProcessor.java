@@ -1,9 +1,10 @@
 package dev.muster.quarkus.deployment.devservices;
 
+import static dev.muster.quarkus.internal.DevServicesSettings.PREFIX;
+
 import dev.muster.client.MusterBuilder;
 import dev.muster.quarkus.Connection;
 import dev.muster.quarkus.deployment.MusterProcessor;
-import dev.muster.quarkus.internal.DevServicesSettings;
 import io.quarkus.bootstrap.model.ApplicationModel;
 import io.quarkus.bootstrap.resolver.maven.BootstrapMavenException;
 import io.quarkus.bootstrap.workspace.WorkspaceModule;
@@ -39,7 +40,6 @@ class DevServicesProcessor {
 
   private static volatile @Nullable DevServer running;
 
-  @SuppressWarnings("deprecation") // Older Quarkus versions lack the replacement of name().
   @BuildStep(onlyIf = {IsDevServicesSupportedByLaunchMode.class, DevServicesConfig.Enabled.class})
   void start(
       MusterDevServicesConfig config,
@@ -51,6 +51,10 @@ class DevServicesProcessor {
       BuildProducer<DevServicesResultBuildItem> results)
       throws IOException, InterruptedException {
     if (!config.enabled() || setting(Connection.URL).isPresent()) {
+      if (running != null) {
+        // After a live reload, Quarkus would keep the stopped server's URL.
+        results.produce(result("Stopped", Map.of(Connection.URL, "", PREFIX + Connection.URL, "")));
+      }
       stop();
       return;
     }
@@ -60,8 +64,8 @@ class DevServicesProcessor {
     } catch (BootstrapMavenException e) {
       // An application that does not need Muster in dev mode and tests must still start.
       LOG.warnf(
-          "Dev Services for Muster are off: %s. Set muster.devservices.server to an installed"
-              + " server, muster.url to a running one, or muster.devservices.enabled=false.",
+          "Dev Services for Muster are off. Set muster.devservices.server to an installed server,"
+              + " muster.url to a running one, or muster.devservices.enabled=false. Cause: %s",
           e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
       return;
     }
@@ -79,24 +83,30 @@ class DevServicesProcessor {
     boolean hasPort =
         capabilities.isPresent(Capability.VERTX_HTTP)
             || setting("muster.registration.port").isPresent();
-    String prefix = DevServicesSettings.PREFIX;
+    String url = server.url().toString();
     results.produce(
-        DevServicesResultBuildItem.discovered()
-            .name(MusterProcessor.FEATURE)
-            .description("A temporary Muster server, seeded from " + spec.seed())
-            .config(
-                Map.of(
-                    Connection.URL,
-                    server.url().toString(),
-                    prefix + Connection.URL,
-                    server.url().toString(),
-                    prefix + Connection.CACHE_DIRECTORY,
-                    server.clientCache().toString(),
-                    prefix + "muster.app",
-                    setting("muster.items").isPresent() ? "" : application.getName(),
-                    prefix + "muster.registration.enabled",
-                    Boolean.toString(hasPort)))
-            .build());
+        result(
+            "A temporary Muster server, seeded from " + spec.seed(),
+            Map.of(
+                Connection.URL,
+                url,
+                PREFIX + Connection.URL,
+                url,
+                PREFIX + Connection.CACHE_DIRECTORY,
+                server.clientCache().toString(),
+                PREFIX + "muster.app",
+                setting("muster.items").isPresent() ? "" : application.getName(),
+                PREFIX + "muster.registration.enabled",
+                Boolean.toString(hasPort))));
+  }
+
+  @SuppressWarnings("deprecation") // Older Quarkus versions lack the replacement of name().
+  private static DevServicesResultBuildItem result(String description, Map<String, String> config) {
+    return DevServicesResultBuildItem.discovered()
+        .name(MusterProcessor.FEATURE)
+        .description(description)
+        .config(config)
+        .build();
   }
 
   private static DevServer.Spec spec(MusterDevServicesConfig config, ApplicationModel model)

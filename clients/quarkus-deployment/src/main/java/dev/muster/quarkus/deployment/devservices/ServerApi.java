@@ -1,5 +1,6 @@
 package dev.muster.quarkus.deployment.devservices;
 
+import dev.muster.client.internal.codec.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -64,7 +65,16 @@ final class ServerApi {
 
   private static void requireSuccess(HttpResponse<String> response) throws IOException {
     if (response.statusCode() / 100 != 2) {
-      throw new IOException("Muster responded with " + response.body());
+      throw new IOException(detail(response.body()));
+    }
+  }
+
+  private static String detail(String problem) {
+    try {
+      Object detail = Json.object(problem.getBytes(StandardCharsets.UTF_8)).get("detail");
+      return detail instanceof String text ? text : problem;
+    } catch (Json.MalformedException e) {
+      return problem;
     }
   }
 
