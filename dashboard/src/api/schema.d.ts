@@ -657,7 +657,7 @@ export interface paths {
         put?: never;
         /**
          * Create a change request for one or more items
-         * @description Validates the contents as publishing would. Requires `publish` permission on each item. A `property` edit also requires `read`, and `reveal` if the item is secret.
+         * @description Validates the contents as publishing would. Requires `publish` permission on each item. A `property` edit also requires `read`, and `reveal` if the item is secret. A dry run requires `read`.
          */
         post: operations["createChangeRequest"];
         delete?: never;
@@ -1086,7 +1086,10 @@ export interface paths {
         /** List or long-poll releases, newest first */
         get: operations["listReleases"];
         put?: never;
-        /** Publish an earlier release again, or restore a deleted item */
+        /**
+         * Publish an earlier release again, or restore a deleted item
+         * @description With `dryRun`, `diff`, `review` or `steps`, it also requires `read` permission and returns a `Transfer`, as an import does.
+         */
         post: operations["rollBackConfig"];
         /** Permanently delete an item's earlier releases, or a deleted item's history */
         delete: operations["purgeHistory"];
@@ -1106,7 +1109,7 @@ export interface paths {
         put?: never;
         /**
          * Import items from an archive
-         * @description Validates all entries, then publishes each item unless it was changed concurrently. Send a dry run's `ETag` as `If-Match` to require an unchanged namespace.
+         * @description Validates all entries, then publishes the changed items or opens a change request. Send a dry run's `ETag` as `If-Match` to require an unchanged namespace.
          */
         post: operations["importConfigs"];
         delete?: never;
@@ -1268,6 +1271,26 @@ export interface paths {
          */
         put: operations["putMetadata"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/promote": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Promote selected items and keys from another namespace
+         * @description Leaves everything else as it is, and deletes a selected item or key that the source lacks. The `ETag` of a dry run covers both namespaces.
+         */
+        post: operations["promoteConfigs"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1744,6 +1767,68 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/source": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a Git source, its status and its drift */
+        get: operations["getSource"];
+        /**
+         * Make a namespace follow a Git branch
+         * @description The first sync runs in the background. It deletes items that have no file.
+         */
+        put: operations["putSource"];
+        post?: never;
+        /** Stop following Git and keep the items */
+        delete: operations["deleteSource"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/source/sync": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sync a Git source now
+         * @description Responds when the sync has ended, with its result in `state` and `error`, or with 202 after 8 seconds.
+         */
+        post: operations["syncSource"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/source/webhook": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Receive a Git host's push webhook
+         * @description Starts a sync. If the source has a `webhookSecret`, the request needs no token but that in `X-Gitlab-Token`, or the body's HMAC-SHA256 in `X-Hub-Signature-256`, `X-Gitea-Signature` or `X-Hub-Signature`.
+         */
+        post: operations["notifySource"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/ping": {
         parameters: {
             query?: never;
@@ -2002,6 +2087,19 @@ export interface components {
             /** @description The key's effective value; absent if it is not defined */
             value?: string;
         };
+        AffectedInstance: {
+            /** @description The instance's address */
+            address: string;
+            /** @description The instance's health */
+            health: components["schemas"]["Health"];
+            /** @description The instance's id */
+            id: string;
+            /**
+             * Format: int32
+             * @description The instance's main port
+             */
+            port: number;
+        };
         AllRequestsPage: {
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
@@ -2032,6 +2130,34 @@ export interface components {
             name: string;
             /** @description The profiles that its items or the namespace's defaults mention */
             profiles: string[];
+        };
+        ApplicationChange: {
+            /**
+             * Format: int32
+             * @description The number of registered instances of the service with this name that the labels select
+             */
+            instanceCount: number;
+            /** @description The first of these instances */
+            instances: components["schemas"]["AffectedInstance"][];
+            /**
+             * Format: int32
+             * @description The number of keys whose effective value changes
+             */
+            keyCount: number;
+            /** @description The changed keys; fewer than `keyCount` if a limit is reached */
+            keys: components["schemas"]["ValueChange"][];
+            /** @description The client labels that lead to this change; empty for clients that no variant treats differently */
+            labels: {
+                [key: string]: string;
+            };
+            /** @description The application's name; `application` stands for any application without items of its own */
+            name: string;
+            /** @description Why the application's configuration would fail to load; absent if it loads */
+            problem?: string;
+            /** @description The profiles with which the application sees this change; `default` is a client without one */
+            profiles: string[];
+            /** @description The changed secret items that the application reads. Their keys and values are never listed */
+            secrets: string[];
         };
         ApplicationList: {
             /** @description The applications that have items of their own */
@@ -3056,6 +3182,12 @@ export interface components {
              */
             unconfirmedTotal?: number;
         };
+        DriftedItem: {
+            /** @description One of `added`, `modified` and `deleted`, compared with the commit */
+            change: string;
+            /** @description The item's name */
+            item: string;
+        };
         EffectiveChange: {
             /** @description The property after the change; absent if it was removed */
             after?: components["schemas"]["EffectiveProperty"];
@@ -3161,6 +3293,12 @@ export interface components {
             /** @description The matching text */
             match: string;
         };
+        FileProblem: {
+            /** @description Why it cannot be published */
+            detail: string;
+            /** @description The name of the item or file */
+            item: string;
+        };
         FlatConfiguration: {
             [key: string]: string;
         };
@@ -3171,6 +3309,62 @@ export interface components {
             reason: string;
             /** @description The end of the freeze (RFC 3339), exclusive */
             until: string;
+        };
+        GitSource: {
+            /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
+            caCertificate?: string;
+            /** @description The last commit that reached all clients; absent before the first one */
+            commit?: components["schemas"]["SourceCommit"];
+            /** @description The first 200 of those items, by name */
+            drift?: components["schemas"]["DriftedItem"][];
+            /**
+             * Format: int32
+             * @description The number of items whose content differs from `commit`
+             */
+            driftCount?: number;
+            /** @description Why the last sync failed or is blocked; absent if it succeeded */
+            error?: components["schemas"]["SourceError"];
+            /** @description The folder of the repository to read; empty for all of it */
+            folder?: string;
+            /** @description Whether a token or an SSH key is stored */
+            hasCredential?: boolean;
+            /** @description Whether a secret for push webhooks is stored */
+            hasWebhookSecret?: boolean;
+            /** @description The SSH server's public keys, as `ssh-keyscan` prints them; required for SSH */
+            hostKeys?: string;
+            /**
+             * Format: int32
+             * @description How often the leader asks for a new commit; 30 by default
+             */
+            intervalSeconds?: number;
+            /** @description The folder of the namespace that mirrors the files; empty for the whole namespace */
+            into?: string;
+            /** @description The namespace's name */
+            namespace?: string;
+            /** @description A later commit that is in review, is being rolled out or was rejected */
+            proposed?: components["schemas"]["SourceCommit"];
+            /** @description The branch or tag to follow; the default `HEAD` is the repository's default branch */
+            ref?: string;
+            /**
+             * Format: int64
+             * @description The number of the change request of `proposed`
+             */
+            request?: number;
+            /**
+             * Format: int64
+             * @description The revision that last changed the settings
+             */
+            revision?: number;
+            /** @description The canary for the items that a commit changes; without it, all clients get a commit at once */
+            rollout?: components["schemas"]["PlannedRollout"];
+            /** @description One of `syncing`, `synced`, `in-review`, `rolling-out`, `halted`, `rejected`, `blocked` and `failed` */
+            state?: string;
+            /** @description The repository, as `https://`, `http://`, `ssh://`, `git://` or `user@host:path`, without a password */
+            url?: string;
+            /** @description The HTTP user for `token`; `git` is sent if it is empty */
+            username?: string;
+            /** @description The files of the last applied commit that were skipped or do not parse, at most 20 */
+            warnings?: string[];
         };
         GrantInfo: {
             /** @description The API path, without `/api/v1`, that the grant covers with everything below it; a segment ending in `*` matches by prefix */
@@ -4184,6 +4378,14 @@ export interface components {
             /** @description The item's owner; cleared if omitted */
             owner?: string;
         };
+        MetadataDiff: {
+            /** @description The new value; absent if it is removed */
+            after?: string;
+            /** @description The current value; absent if it is not set */
+            before?: string;
+            /** @description `contentType`, `description`, `owner`, `secret`, or `labels.` and a label's name */
+            field: string;
+        };
         Namespace: {
             /** @description Whether effective configurations include files named after the application, and those of profiles that the client did not request itself */
             appNamedLayers: boolean;
@@ -4686,7 +4888,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -4721,6 +4923,16 @@ export interface components {
             };
             /** @description The instance's `host:port`, with the requested port, else the one named `metrics`, else the default port */
             targets: string[];
+        };
+        PromotedItem: {
+            /** @description The dotted keys to promote, such as `pool.size`; absent for the whole content. A key without a value of its own selects all keys below it */
+            keys?: string[];
+            /** @description The item's name in both namespaces */
+            name: string;
+        };
+        PromotionBody: {
+            /** @description The items to promote, each listed once */
+            items: components["schemas"]["PromotedItem"][];
         };
         PropertyChange: {
             /** @description Deletes the property */
@@ -5049,14 +5261,20 @@ export interface components {
             version: number;
         };
         RequestDetail: {
+            /** @description The applications whose effective values change, as far as the caller may read them */
+            applications: components["schemas"]["ApplicationChange"][];
+            /** @description Whether a limit or a missing permission left an application out */
+            applicationsTruncated: boolean;
             /** @description The error code that publishing the request now would return; absent if nothing blocks it */
             blocked?: string;
-            /** @description The proposed state of each item */
+            /** @description The proposed state of each item on this page */
             changes: components["schemas"]["RequestedItem"][];
             /** @description The comments on all versions of the request */
             comments: components["schemas"]["RequestComment"][];
             /** @description The namespace's name */
             namespace: string;
+            /** @description The `after` parameter for the next page of `changes`; absent on the last page */
+            next?: string;
             /** @description The change request, without its contents */
             request: components["schemas"]["RequestSummary"];
             /** @description The effective configurations that would fail after publication */
@@ -5088,6 +5306,8 @@ export interface components {
             labels?: {
                 [key: string]: string;
             };
+            /** @description The metadata fields that differ from the current item, with their values */
+            metadata: components["schemas"]["MetadataDiff"][];
             /** @description Whether the item has changed since `base`, so that the open request needs a rebase */
             moved: boolean;
             /** @description The proposed owner; absent for a deletion and after the request is closed */
@@ -5096,6 +5316,11 @@ export interface components {
             problem?: string;
             /** @description The syntax and schema errors in the proposed content */
             problems: components["schemas"]["ValidationError"][];
+            /**
+             * Format: int64
+             * @description The number of the release that the change rolls back to; absent if it is not a rollback
+             */
+            rollback?: number;
             /** @description The rollout that publishing starts; without it, all clients get the change at once */
             rollout?: components["schemas"]["PlannedRollout"];
             /** @description Whether the content is hidden because it or the item is a secret */
@@ -5150,7 +5375,12 @@ export interface components {
             author: string;
             /** @description When the request was created (RFC 3339) */
             created: string;
-            /** @description The names of the items that the request changes */
+            /**
+             * Format: int32
+             * @description The number of items that the request changes
+             */
+            itemCount: number;
+            /** @description The names of the first 32 items that the request changes */
             items: string[];
             /** @description The identities that created or edited the request, which cannot review it */
             makers: string[];
@@ -5244,6 +5474,8 @@ export interface components {
              * @description The revision that last modified the role; 0 for a built-in role
              */
             revision: number;
+            /** @description The grants that can never match a resource, each with the reason */
+            warnings: string[];
         };
         RoleList: {
             /** @description All roles, including the built-in ones */
@@ -5807,6 +6039,55 @@ export interface components {
             /** @description Why the file was ignored */
             why: string;
         };
+        SourceBody: {
+            /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
+            caCertificate?: string;
+            /** @description The folder of the repository to read; empty for all of it */
+            folder?: string;
+            /** @description The SSH server's public keys, as `ssh-keyscan` prints them; required for SSH */
+            hostKeys?: string;
+            /**
+             * Format: int32
+             * @description How often the leader asks for a new commit; 30 by default
+             */
+            intervalSeconds?: number;
+            /** @description The folder of the namespace that mirrors the files; empty for the whole namespace */
+            into?: string;
+            /** @description The branch or tag to follow; the default `HEAD` is the repository's default branch */
+            ref?: string;
+            /** @description The canary for the items that a commit changes; without it, all clients get a commit at once */
+            rollout?: components["schemas"]["PlannedRollout"];
+            /** @description The SSH private key, without a passphrase; kept if omitted and the server is the same */
+            sshKey?: string;
+            /** @description The HTTP password or access token; kept if omitted and the server is the same, removed if empty */
+            token?: string;
+            /** @description The repository, as `https://`, `http://`, `ssh://`, `git://` or `user@host:path`, without a password */
+            url: string;
+            /** @description The HTTP user for `token`; `git` is sent if it is empty */
+            username?: string;
+            /** @description The secret that signs push webhooks; kept if omitted, removed if empty */
+            webhookSecret?: string;
+        };
+        SourceCommit: {
+            /** @description The author's name and email address */
+            author: string;
+            /** @description The commit's full id */
+            id: string;
+            /** @description The first paragraph of the commit message, shortened */
+            subject: string;
+            /** @description When it was committed */
+            time: string;
+        };
+        SourceError: {
+            /** @description The commit that could not be applied; absent if none could be read */
+            commit?: components["schemas"]["SourceCommit"];
+            /** @description What went wrong */
+            message: string;
+            /** @description The invalid files, at most 20 */
+            problems: components["schemas"]["FileProblem"][];
+            /** @description When this failure first occurred */
+            since: string;
+        };
         Subscriber: {
             /** @description The client's network address */
             address: string;
@@ -5905,6 +6186,15 @@ export interface components {
              */
             waiters: number;
         };
+        SyncTriggered: {
+            /** @description The namespace's name */
+            namespace: string;
+            /**
+             * Format: int64
+             * @description The revision that recorded the trigger
+             */
+            revision: number;
+        };
         TcpCheck: {
             /** @description Another host to probe, which requires a port number; the instance's address by default */
             address?: string;
@@ -5974,6 +6264,12 @@ export interface components {
             tokens: components["schemas"]["TokenInfo"][];
         };
         Transfer: {
+            /** @description The applications whose effective values change, as far as the caller may read them */
+            applications: components["schemas"]["ApplicationChange"][];
+            /** @description Whether a limit or a missing permission left an application out */
+            applicationsTruncated: boolean;
+            /** @description Why the real run would fail now; empty unless this is a dry run */
+            blockers: components["schemas"]["TransferBlocker"][];
             /**
              * Format: int32
              * @description The number of items created, or that a dry run would create
@@ -5988,6 +6284,8 @@ export interface components {
             dryRun: boolean;
             /** @description The destination namespace */
             namespace: string;
+            /** @description Whether the changes go into a change request instead of being published */
+            opensRequest: boolean;
             /** @description A description of the source of the items */
             origin: string;
             /**
@@ -5995,6 +6293,11 @@ export interface components {
              * @description The number of items replaced, or that a dry run would replace
              */
             replaced: number;
+            /**
+             * Format: int64
+             * @description The number of the change request that was opened; absent in a dry run and for a publication
+             */
+            request?: number;
             /** @description The files that were ignored */
             skipped: components["schemas"]["SkippedFile"][];
             /** @description The action for each item */
@@ -6007,14 +6310,26 @@ export interface components {
             /** @description Problems that did not prevent the transfer but should be reviewed */
             warnings: string[];
         };
+        TransferBlocker: {
+            /** @description The kind of blocker, as an error code such as `frozen` or `review-needed` */
+            code: string;
+            /** @description What blocks the change, and how to resolve it */
+            detail: string;
+            /** @description The blocked item; absent if the blocker concerns the whole change */
+            item?: string;
+        };
         TransferStep: {
             /** @description The planned action: `create`, `replace`, `delete` or `unchanged` */
             action: string;
+            /** @description True if the new content starts as a canary; otherwise absent */
+            canary?: boolean;
+            /** @description The metadata fields that change; absent if none does */
+            metadata?: components["schemas"]["MetadataDiff"][];
             /** @description The item's hierarchical name, such as `checkout/application.yaml` */
             name: string;
             /** @description Why the item was not written; absent if there was no error */
             problem?: string;
-            /** @description The outcome of the action; absent in a dry run and for an unchanged item */
+            /** @description The outcome of the action; absent in a dry run, for a change request and for an unchanged item */
             result?: string;
             /**
              * Format: int64
@@ -6104,6 +6419,14 @@ export interface components {
             pointer?: string;
             /** @description The target of the violated schema; absent for a syntax error */
             schema?: string;
+        };
+        ValueChange: {
+            /** @description The resolved value after the change; absent if the key is removed */
+            after?: string;
+            /** @description The resolved value before the change; absent if the key is added */
+            before?: string;
+            /** @description The property's key */
+            key: string;
         };
         WatchedItem: {
             /**
@@ -8403,6 +8726,10 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description Includes a diff of each text item in a dry run */
+                diff?: boolean;
+                /** @description Returns the plan without creating the request */
+                dryRun?: boolean;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
             };
@@ -8418,6 +8745,17 @@ export interface operations {
             };
         };
         responses: {
+            /** @description The plan of a dry run */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
             /** @description Created */
             201: {
                 headers: {
@@ -8447,6 +8785,8 @@ export interface operations {
     getChangeRequest: {
         parameters: {
             query?: {
+                /** @description The `next` of the previous page of a large request */
+                after?: string;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
             };
@@ -9028,8 +9368,10 @@ export interface operations {
                 author?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
-                /** @description Reports the changes without applying them */
+                /** @description Reports the changes and their `blockers` without applying them */
                 dryRun?: boolean;
+                /** @description How many clients may fail (default 0). One more halts the canary */
+                failures?: number;
                 /** @description The namespace to copy from */
                 from: string;
                 /** @description `keep` stores files that do not parse as opaque items and skips those that cannot be stored; `reject` (default) fails on them */
@@ -9040,6 +9382,14 @@ export interface operations {
                 mode?: "merge" | "mirror";
                 /** @description Includes only items whose names start with this prefix */
                 prefix?: string;
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
+                /** @description Halts the canary if its instances of this service turn unhealthy */
+                service?: string;
+                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                steps?: string;
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -9054,6 +9404,17 @@ export interface operations {
         responses: {
             /** @description OK */
             200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
                     "Muster-Revision": components["headers"]["Muster-Revision"];
@@ -10533,10 +10894,24 @@ export interface operations {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description Reports the changes and their `blockers` without applying them */
+                dryRun?: boolean;
+                /** @description How many clients may fail (default 0). One more halts the canary */
+                failures?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
                 /** @description The release number */
                 rollback: number;
+                /** @description Halts the canary if its instances of this service turn unhealthy */
+                service?: string;
+                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                steps?: string;
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -10555,7 +10930,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description OK */
+            /** @description The result */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10563,7 +10938,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ItemWritten"];
+                    "application/json": components["schemas"]["ItemWritten"] | components["schemas"]["Transfer"];
                 };
             };
             /** @description Created */
@@ -10574,7 +10949,18 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ItemWritten"];
+                    "application/json": components["schemas"]["ItemWritten"] | components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ItemWritten"] | components["schemas"]["Transfer"];
                 };
             };
             400: components["responses"]["Status400"];
@@ -10645,10 +11031,12 @@ export interface operations {
                 charset?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
-                /** @description Reports the changes without applying them */
+                /** @description Reports the changes and their `blockers` without applying them */
                 dryRun?: boolean;
                 /** @description The environment to import from an Apollo export */
                 environment?: string;
+                /** @description How many clients may fail (default 0). One more halts the canary */
+                failures?: number;
                 /** @description The archive format; detected by default */
                 format?: "auto" | "muster" | "directory" | "nacos" | "consul" | "apollo";
                 /** @description `keep` stores files that do not parse as opaque items and skips those that cannot be stored; `reject` (default) fails on them */
@@ -10657,10 +11045,18 @@ export interface operations {
                 message?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
                 mode?: "merge" | "mirror";
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
                 /** @description Import only this folder of the archive, with names relative to it */
                 root?: string;
+                /** @description Halts the canary if its instances of this service turn unhealthy */
+                service?: string;
+                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                steps?: string;
                 /** @description The destination folder */
                 under?: string;
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -10679,6 +11075,17 @@ export interface operations {
         responses: {
             /** @description OK */
             200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
                     "Muster-Revision": components["headers"]["Muster-Revision"];
@@ -11328,6 +11735,83 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    promoteConfigs: {
+        parameters: {
+            query: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description Reports the changes and their `blockers` without applying them */
+                dryRun?: boolean;
+                /** @description How many clients may fail (default 0). One more halts the canary */
+                failures?: number;
+                /** @description The namespace to promote from */
+                from: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
+                /** @description Halts the canary if its instances of this service turn unhealthy */
+                service?: string;
+                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                steps?: string;
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
+            };
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PromotionBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     getProperty: {
         parameters: {
             query: {
@@ -11808,8 +12292,10 @@ export interface operations {
                 author?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
-                /** @description Reports the changes without applying them */
+                /** @description Reports the changes and their `blockers` without applying them */
                 dryRun?: boolean;
+                /** @description How many clients may fail (default 0). One more halts the canary */
+                failures?: number;
                 /** @description `keep` stores files that do not parse as opaque items and skips those that cannot be stored; `reject` (default) fails on them */
                 invalid?: "reject" | "keep";
                 /** @description The reason for the change, recorded in the history */
@@ -11818,6 +12304,14 @@ export interface operations {
                 mode?: "merge" | "mirror";
                 /** @description Restores only the items with this prefix, and no schemas or settings */
                 prefix?: string;
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
+                /** @description Halts the canary if its instances of this service turn unhealthy */
+                service?: string;
+                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                steps?: string;
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -11836,6 +12330,17 @@ export interface operations {
         responses: {
             /** @description OK */
             200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
                     "Muster-Revision": components["headers"]["Muster-Revision"];
@@ -13496,6 +14001,218 @@ export interface operations {
             412: components["responses"]["Status412"];
             413: components["responses"]["Status413"];
             415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    getSource: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GitSource"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    putSource: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SourceBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GitSource"];
+                };
+            };
+            /** @description Created */
+            201: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GitSource"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    deleteSource: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Deleted"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    syncSource: {
+        parameters: {
+            query?: {
+                /** @description Applies the commit even if it is not new, which reverts drift */
+                reapply?: boolean;
+            };
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GitSource"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GitSource"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    notifySource: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SyncTriggered"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SyncTriggered"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];

@@ -1,6 +1,5 @@
 package dev.muster.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.store.core.Limits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -10,9 +9,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -26,11 +24,10 @@ import picocli.CommandLine.Parameters;
     name = "apply",
     description = "Publish a directory's files as items, after validating all of them.")
 final class ApplyCommand implements Callable<Integer> {
+  private static final Pattern METADATA_FILE = Pattern.compile("\\.muster\\.ya?ml");
+
   @Parameters(paramLabel = "DIR")
   Path directory = Path.of(".");
-
-  @Option(names = "--dry-run", description = "Show the changes without applying them.")
-  boolean dryRun;
 
   @Option(names = "--prune", description = "Delete items that have no file, except secrets.")
   boolean prune;
@@ -44,10 +41,12 @@ final class ApplyCommand implements Callable<Integer> {
       description = "With keep, store files that do not parse and skip oversized ones.")
   @Nullable String invalid;
 
+  @Mixin PlanOptions plan = new PlanOptions();
   @Mixin AttributionOptions attribution = new AttributionOptions();
 
   private final ConnectionOptions connection;
   private final Terminal terminal;
+  private boolean hasMetadata;
 
   ApplyCommand(ConnectionOptions connection, Terminal terminal) {
     this.connection = connection;
@@ -77,26 +76,26 @@ final class ApplyCommand implements Callable<Integer> {
             .param("mode", prune ? "mirror" : "merge")
             .param("under", under)
             .param("invalid", invalid)
-            .param("dryRun", dryRun)
-            .param("diff", dryRun)
             .header("Content-Type", "application/zip")
-            .timeout(Duration.ofMinutes(10))
             .body(BodyPublishers.fromPublisher(upload, bytes.length));
-    JsonNode result = connection.open().json(request);
-    terminal.result(result, summary(result));
-    terminal.problems(result);
-    return 0;
+    if (hasMetadata && !plan.mayOpenRequest()) {
+      // An older server would ignore the file's secret flags. It rejects this parameter.
+      request.param("review", "never");
+    }
+    return PlanText.print(terminal, plan.send(connection.open(), request));
   }
 
-  /** Adds the files in a folder, except hidden ones, and returns their number. */
+  /** Adds the files in a folder, of the hidden ones only metadata, and counts the items. */
   private int add(ZipOutputStream zip, Path folder, String prefix) throws IOException {
     int count = 0;
     try (Stream<Path> entries = Files.list(folder)) {
       for (Path entry : entries.sorted().toList()) {
         String name = entry.getFileName().toString();
-        if (name.startsWith(".")) {
+        boolean isMetadata = METADATA_FILE.matcher(name).matches();
+        if (name.startsWith(".") && !isMetadata) {
           continue;
         }
+        hasMetadata |= isMetadata;
         if (name.contains("\uFFFD")) {
           throw new CliException("Cannot decode the name of " + entry + ". Use a UTF-8 locale.");
         }
@@ -116,32 +115,10 @@ final class ApplyCommand implements Callable<Integer> {
             // One byte over the limit is enough for the server to skip the file.
             zip.write(content.readNBytes(Limits.NODE_DATA_BYTES_MAX + 1));
           }
-          count++;
+          count += isMetadata ? 0 : 1;
         }
       }
     }
     return count;
-  }
-
-  /** Describes the result or the plan of an import. */
-  static String summary(JsonNode result) {
-    StringBuilder text = new StringBuilder();
-    for (JsonNode step : result.path("steps")) {
-      String action = step.path("action").asText();
-      if (!action.equals("unchanged")) {
-        text.append(
-            "%s %s%n%s"
-                .formatted(action, step.path("name").asText(), step.path("unified").asText("")));
-      }
-    }
-    for (JsonNode skipped : result.path("skipped")) {
-      text.append(
-          "skip %s: %s%n".formatted(skipped.path("file").asText(), skipped.path("why").asText()));
-    }
-    return text
-        + (result.path("dryRun").asBoolean() ? "Plan, not yet applied: " : "Applied: ")
-        + Stream.of("created", "replaced", "deleted", "unchanged")
-            .map(count -> result.path(count) + " " + count)
-            .collect(Collectors.joining(", "));
   }
 }

@@ -57,6 +57,7 @@ public final class Cli {
             .addSubcommand(new NamespaceCommands(connection, terminal))
             .addSubcommand(new ConfigCommands(connection, terminal))
             .addSubcommand(new ApplyCommand(connection, terminal))
+            .addSubcommand(new PromoteCommand(connection, terminal))
             .addSubcommand(new RequestCommands(connection, terminal))
             .addSubcommand(new RolloutCommands(connection, terminal))
             .addSubcommand(new SyncCommand(connection, terminal))

@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,8 +56,21 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       @Option(names = "--secret", description = "Encrypt the item.") boolean secret,
       @Option(names = "--if-revision", description = "Require this revision, or 0 for a new item.")
           @Nullable Long revision,
+      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review,
       @Mixin AttributionOptions attribution)
       throws IOException {
+    if (review) {
+      propose(
+          ApiClient.JSON
+              .createObjectNode()
+              .put("item", item)
+              .put("contentBase64", bytes(file))
+              .put("contentType", type)
+              .put("secret", secret ? true : null)
+              .put("base", revision),
+          attribution);
+      return;
+    }
     write(
         attribution
             .applyTo(request("PUT", "configs", item))
@@ -66,9 +81,16 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   @Command(description = "Delete an item. Its history is kept.")
-  void delete(@Parameters(paramLabel = "ITEM") String item, @Mixin AttributionOptions attribution)
+  void delete(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review,
+      @Mixin AttributionOptions attribution)
       throws IOException {
-    write(attribution.applyTo(request("DELETE", "configs", item)));
+    if (review) {
+      propose(ApiClient.JSON.createObjectNode().put("item", item).put("delete", true), attribution);
+    } else {
+      write(attribution.applyTo(request("DELETE", "configs", item)));
+    }
   }
 
   @Command(
@@ -108,12 +130,21 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   @Command(description = "Publish an earlier release again.")
-  void rollback(
+  int rollback(
       @Parameters(paramLabel = "ITEM") String item,
       @Parameters(paramLabel = "RELEASE") long release,
+      @Mixin PlanOptions plan,
       @Mixin AttributionOptions attribution)
       throws IOException {
-    write(attribution.applyTo(request("POST", "history", item)).param("rollback", release));
+    JsonNode result =
+        plan.send(
+            connection.open(),
+            attribution.applyTo(request("POST", "history", item)).param("rollback", release));
+    if (result.has("steps")) {
+      return PlanText.print(terminal, result);
+    }
+    printWritten(result);
+    return 0;
   }
 
   @Command(description = "Print an item now and whenever it changes.")
@@ -156,18 +187,36 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   static BodyPublisher read(String file) throws IOException {
+    return BodyPublishers.ofByteArray(bytes(file));
+  }
+
+  private static byte[] bytes(String file) throws IOException {
     try (InputStream content = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
       byte[] bytes = content.readNBytes(Limits.NODE_DATA_BYTES_MAX + 1);
       if (bytes.length > Limits.NODE_DATA_BYTES_MAX) {
         throw new CliException(
             file + " exceeds the item limit of " + Limits.NODE_DATA_BYTES_MAX + " bytes.");
       }
-      return BodyPublishers.ofByteArray(bytes);
+      return bytes;
     }
   }
 
   private void write(ApiRequest request) throws IOException {
-    JsonNode written = connection.open().json(request);
+    printWritten(connection.open().json(request));
+  }
+
+  private void propose(ObjectNode change, AttributionOptions attribution) throws IOException {
+    JsonNode opened =
+        connection
+            .open()
+            .json(
+                attribution
+                    .applyTo(connection.request("POST", "change-requests"))
+                    .json(Map.of("changes", List.of(change))));
+    terminal.result(opened, PlanText.opened(opened.path("number").asLong()));
+  }
+
+  private void printWritten(JsonNode written) {
     terminal.result(
         written,
         "%s %s (revision %s)"

@@ -52,6 +52,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
         .path("approvals")
         .forEach(each -> lines.add("Approved by " + each.path("by").asText()));
     view.path("changes").forEach(change -> lines.add(describe(change)));
+    lines.addAll(PlanText.applications(view));
     if (!view.path("comments").isEmpty()) {
       lines.add(Terminal.table(view.path("comments"), "at", "by", "action", "message"));
     }

@@ -1,13 +1,11 @@
 package dev.muster.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.backup.BackupFormat;
 import dev.muster.backup.ClusterRestore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +39,7 @@ record RestoreCommands(ConnectionOptions connection, Terminal terminal) {
           String prefix,
       @Option(names = "--prune", description = "Delete items that the backup does not have.")
           boolean prune,
-      @Option(names = "--dry-run", description = "Only show the differences.") boolean dryRun,
+      @Mixin PlanOptions plan,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes,
       @Mixin AttributionOptions attribution)
       throws IOException {
@@ -53,26 +51,18 @@ record RestoreCommands(ConnectionOptions connection, Terminal terminal) {
                 .applyTo(new ApiRequest("POST", "namespaces", name, "restore"))
                 .param("prefix", prefix)
                 .param("mode", prune ? "mirror" : "merge")
-                .timeout(Duration.ofMinutes(10))
                 .body(BodyPublishers.ofByteArray(part.toByteArray()));
     ApiClient api = connection.open();
-    var preview = api.send(request.get().param("dryRun", true).param("diff", true));
-    print(ApiClient.json(preview));
-    if (dryRun) {
-      return 0;
+    var preview = api.send(plan.applyTo(request.get(), true));
+    int exitCode = PlanText.print(terminal, ApiClient.json(preview));
+    if (plan.dryRun || (exitCode != 0 && !yes)) {
+      return exitCode;
     }
     if (!yes && !terminal.confirm("Apply these changes?")) {
       terminal.note("Nothing was changed. Use --yes to apply without a prompt.");
       return Cli.EXIT_CHECK_FAILED;
     }
-    print(
-        api.json(
-            request.get().header("If-Match", preview.headers().firstValue("ETag").orElseThrow())));
-    return 0;
-  }
-
-  private void print(JsonNode result) {
-    terminal.result(result, ApplyCommand.summary(result));
-    terminal.problems(result);
+    return PlanText.print(
+        terminal, plan.send(api, request.get().header("If-Match", ApiClient.etag(preview))));
   }
 }

@@ -24,6 +24,7 @@ public enum Action {
   HISTORY_PURGE("history.purge", Verb.ADMIN, Audit.ALWAYS),
   CONFIG_IMPORT("config.import", Verb.PUBLISH, Audit.ALWAYS),
   CONFIG_COPY("config.copy", Verb.PUBLISH, Audit.ALWAYS),
+  CONFIG_PROMOTE("config.promote", Verb.PUBLISH, Audit.ALWAYS),
   IMPORT_OR_COPY_DRY_RUN("read", Verb.PUBLISH, Audit.DENIALS),
   METADATA_PUT("metadata.put", Verb.PUBLISH, Audit.ALWAYS),
   PROPERTY_PUT("property.put", Verb.PUBLISH, Audit.ALWAYS),

@@ -28,6 +28,7 @@ public final class ResourceAddresses {
           "locks",
           "queues",
           "semaphores",
+          "source",
           "consul-events",
           "consul-lock-delays",
           "consul-locks",

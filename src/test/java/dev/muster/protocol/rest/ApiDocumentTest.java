@@ -258,6 +258,7 @@ class ApiDocumentTest {
                     "importConfigs",
                     "restoreNamespace",
                     "copyConfigs",
+                    "promoteConfigs",
                     "deregisterInstance",
                     "putService",
                     "putWeights",

@@ -51,12 +51,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EndpointPolicyTest {
   private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
 
-  /** The query string or JSON body that each operation needs to pass validation. */
+  /** The query string, JSON body or both that each operation needs to pass validation. */
   private static final Map<String, String> SAMPLES =
       """
       addToCounter {"add":1}
       putCounter {"value":1}
       copyConfigs from={from}
+      promoteConfigs from={from} {"items":[{"name":"a"}]}
       rollBackConfig rollback=1
       getProperty key=a
       putProperty key=a
@@ -142,10 +143,12 @@ class EndpointPolicyTest {
   }
 
   private static Response send(String bearer, String method, String template, String sample) {
-    boolean isBody = sample.startsWith("{");
+    List<String> parts = List.of(sample.split(" ", 2));
+    String query = parts.get(0).startsWith("{") ? "" : parts.get(0);
+    String body = sample.substring(query.length()).strip();
     String target =
         template.replace("sessions/{id}", "sessions/{session}")
-            + (isBody || sample.isEmpty() ? "" : "?" + sample);
+            + (query.isEmpty() ? "" : "?" + query);
     var request =
         given()
             .config(Http.EXACT_CONTENT_TYPE)
@@ -166,7 +169,7 @@ class EndpointPolicyTest {
               method.equals("PATCH")
                   ? "application/merge-patch+json"
                   : template.contains("/properties/") ? "text/plain" : "application/json")
-          .body(isBody ? sample : "{}");
+          .body(body.isEmpty() ? "{}" : body);
     }
     return request.request(
         method,

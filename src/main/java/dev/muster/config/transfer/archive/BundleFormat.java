@@ -55,6 +55,9 @@ public enum BundleFormat {
   }
 
   static BundleFormat detect(Archive archive) {
+    if (archive.files().containsKey(MetadataFile.NAME)) {
+      return DIRECTORY;
+    }
     if (archive.files().containsKey(MusterArchive.MANIFEST)) {
       return MUSTER;
     }

@@ -1,21 +1,47 @@
 package dev.muster.config.transfer.archive;
 
+import dev.muster.config.item.Content;
 import dev.muster.config.transfer.Bundle;
+import dev.muster.store.core.Bytes;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Reads a zip of plain files. Each file becomes the item named by its path. */
+/** Reads plain files, and their {@link MetadataFile}. Each becomes the item named by its path. */
 public final class DirectoryArchive {
+  private static final Pattern METADATA_FILE = Pattern.compile("(^|/)\\.muster\\.ya?ml$");
+
   private DirectoryArchive() {}
 
-  /** Reads files that are already in memory, by path. Symbolic links are listed as skipped. */
+  /**
+   * Reads a directory in memory. Invalid entries are returned in {@link Bundle#problems}.
+   *
+   * @param files content by slash-separated path
+   * @param links the paths of symbolic links, which are skipped
+   */
   public static Bundle read(Map<String, byte[]> files, List<String> links) {
     return read(new Archive(files, links, ""));
   }
 
   static Bundle read(Archive archive) {
     Bundle.Builder bundle = new Bundle.Builder();
-    archive.forEachFile(bundle, (path, content) -> add(bundle, path, content));
+    Map<String, byte[]> files = new LinkedHashMap<>();
+    archive.forEachFile(
+        bundle,
+        (path, content) -> {
+          if (path.startsWith(".git") || path.contains("/.git")) {
+            bundle.skip(path, "belongs to git");
+          } else if (!METADATA_FILE.matcher(path).find()) {
+            files.put(path, content);
+          }
+        });
+    Map<String, MetadataFile.Entry> metadata = metadata(archive, files.keySet(), bundle);
+    files.forEach(
+        (path, content) ->
+            add(bundle, path, content, metadata.getOrDefault(path, MetadataFile.Entry.NONE)));
     archive
         .commonFolder()
         .filter(folder -> folder.endsWith("-main/") || folder.endsWith("-master/"))
@@ -27,16 +53,35 @@ public final class DirectoryArchive {
     return bundle.build(archive.commit().map(commit -> "git commit " + commit).orElse(""));
   }
 
-  private static void add(Bundle.Builder bundle, String path, byte[] content) {
-    if (path.startsWith(".git") || path.contains("/.git")) {
-      bundle.skip(path, "belongs to git");
-      return;
-    }
-    if (NacosItems.isEncrypted(path)) {
+  /**
+   * Rejects a metadata file that would be ignored, because its secrets would be stored as plain.
+   */
+  private static Map<String, MetadataFile.Entry> metadata(
+      Archive archive, Set<String> paths, Bundle.Builder bundle) {
+    Stream.concat(
+            archive.paths().filter(path -> !path.equals(MetadataFile.NAME)),
+            archive.links().stream())
+        .filter(path -> METADATA_FILE.matcher(path).find())
+        .forEach(
+            path ->
+                bundle.reject(
+                    path,
+                    "Metadata is read only from a regular file named %s at the root of the imported folder."
+                        .formatted(MetadataFile.NAME)));
+    byte[] content = archive.files().get(MetadataFile.NAME);
+    return content == null ? Map.of() : MetadataFile.read(content, paths, bundle);
+  }
+
+  private static void add(
+      Bundle.Builder bundle, String path, byte[] content, MetadataFile.Entry metadata) {
+    if (NacosItems.isEncrypted(path) && metadata.change().secret() == null) {
       bundle.warn(
           "'%s' is named like an encrypted Nacos item, but only the Nacos format imports it as a secret."
               .formatted(path));
     }
-    bundle.add(path, path, ContentTypes.of(path, content), content);
+    String type = metadata.contentType();
+    Content typed =
+        new Content(type == null ? ContentTypes.of(path, content) : type, Bytes.wrap(content));
+    bundle.add(path, new Bundle.Item(path, typed, metadata.change(), type == null));
   }
 }

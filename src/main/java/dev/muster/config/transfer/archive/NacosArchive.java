@@ -1,11 +1,9 @@
 package dev.muster.config.transfer.archive;
 
 import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.store.core.Bytes;
-import java.util.Collections;
-import java.util.SortedMap;
 import java.util.regex.Pattern;
 
 /**
@@ -16,7 +14,6 @@ import java.util.regex.Pattern;
 final class NacosArchive {
   private static final String DEFAULT_GROUP = NacosItems.DEFAULT_GROUP + "/";
   private static final Pattern ENCRYPTED_WITH_AES = Pattern.compile("/cipher-(?i:(kms-)?aes)-");
-  private static final SortedMap<String, String> NO_LABELS = Collections.emptySortedMap();
 
   private NacosArchive() {}
 
@@ -62,11 +59,12 @@ final class NacosArchive {
         new Bundle.Item(
             name,
             new Content(NacosItems.contentType(entry.type(), name, content), Bytes.wrap(content)),
-            new ItemMetadata(
-                entry.application(),
-                entry.description(),
-                NO_LABELS,
-                NacosItems.isEncrypted(path))));
+            new MetadataChange(
+                entry.application().isEmpty() ? null : entry.application(),
+                entry.description().isEmpty() ? null : entry.description(),
+                null,
+                NacosItems.isEncrypted(path) ? true : null),
+            entry.type().isEmpty()));
   }
 
   /** Removes the enclosing folder of an export that was extracted and zipped again. */

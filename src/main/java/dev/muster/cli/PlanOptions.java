@@ -1,0 +1,69 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that turn a write into a dry run, a change request or a canary. */
+final class PlanOptions {
+  static final String REVIEW = "Open a change request instead of publishing.";
+
+  @Option(
+      names = "--dry-run",
+      description = "Show the plan without applying it. Exits with 3 if the real run would fail.")
+  boolean dryRun;
+
+  @Option(names = "--review", description = REVIEW)
+  boolean review;
+
+  @Option(
+      names = "--review-if-required",
+      description = "Open a change request if the namespace requires approvals.")
+  boolean reviewIfRequired;
+
+  @Option(
+      names = "--steps",
+      description = "Open a change request with a canary, in steps such as 5:10m,25:1h,100.")
+  @Nullable String steps;
+
+  @Option(names = "--where", description = "Limit the canary to client labels, as in zone=a.")
+  @Nullable String where;
+
+  @Option(names = "--failures", description = "Tolerate this many failed canary clients.")
+  @Nullable Integer failures;
+
+  @Option(names = "--service", description = "Halt if this service's canaries turn unhealthy.")
+  @Nullable String service;
+
+  /** Returns whether any of the options can lead to a change request. */
+  boolean mayOpenRequest() {
+    return review || reviewIfRequired || steps != null;
+  }
+
+  /** Adds the options that are set, so that a plain write also works with an older server. */
+  ApiRequest applyTo(ApiRequest request, boolean preview) {
+    return request
+        .param("dryRun", preview ? true : null)
+        .param("diff", preview ? true : null)
+        .param("review", review ? "always" : reviewIfRequired ? "auto" : null)
+        .param("steps", steps)
+        .param("where", where)
+        .param("failures", failures)
+        .param("service", service)
+        .timeout(Duration.ofMinutes(10));
+  }
+
+  /** Sends a write with these options. */
+  JsonNode send(ApiClient api, ApiRequest request) {
+    try {
+      return api.json(applyTo(request, dryRun));
+    } catch (CliException failure) {
+      if (failure.hasCode("review-needed") && failure.problem() instanceof ObjectNode problem) {
+        throw new CliException(problem.put("detail", PlanText.detail(problem)));
+      }
+      throw failure;
+    }
+  }
+}

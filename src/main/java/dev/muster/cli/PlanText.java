@@ -1,0 +1,147 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints the plan or the result of an import, promotion, rollback or restore. */
+final class PlanText {
+  private PlanText() {}
+
+  /** Prints a {@code Transfer} and returns the exit code, which is 3 if it has blockers. */
+  static int print(Terminal terminal, JsonNode transfer) {
+    terminal.result(transfer, String.join("\n", lines(transfer)));
+    terminal.problems(transfer);
+    return transfer.path("blockers").isEmpty() ? 0 : Cli.EXIT_CHECK_FAILED;
+  }
+
+  private static List<String> lines(JsonNode transfer) {
+    List<String> lines = new ArrayList<>();
+    for (JsonNode step : transfer.path("steps")) {
+      if (!step.path("action").asText().equals("unchanged")) {
+        lines.addAll(step(step));
+      }
+    }
+    for (JsonNode skipped : transfer.path("skipped")) {
+      lines.add(
+          "skip %s: %s".formatted(skipped.path("file").asText(), skipped.path("why").asText()));
+    }
+    boolean isDryRun = transfer.path("dryRun").asBoolean();
+    if (isDryRun || transfer.hasNonNull("request")) {
+      lines.addAll(applications(transfer));
+    }
+    String counts =
+        Stream.of("created", "replaced", "deleted", "unchanged")
+            .map(count -> transfer.path(count) + " " + count)
+            .collect(Collectors.joining(", "));
+    if (transfer.hasNonNull("request")) {
+      lines.add("Proposed: " + counts);
+      lines.add(opened(transfer.path("request").asLong()));
+    } else {
+      lines.add((isDryRun ? "Plan, not yet applied: " : "Applied: ") + counts);
+    }
+    for (JsonNode blocker : transfer.path("blockers")) {
+      lines.add(
+          "The real run would fail (%s): %s"
+              .formatted(blocker.path("code").asText(), detail(blocker)));
+    }
+    if (isDryRun
+        && transfer.path("opensRequest").asBoolean()
+        && transfer.path("blockers").isEmpty()) {
+      lines.add("The real run would open a change request.");
+    }
+    return lines;
+  }
+
+  static String opened(long request) {
+    return "Opened change request " + request + ". Nothing is published yet.";
+  }
+
+  /** Returns the message of a blocker or an error, with the option that resolves it. */
+  static String detail(JsonNode problem) {
+    String detail = problem.path("detail").asText();
+    String item = problem.path("item").asText("");
+    return (detail.contains(item) ? "" : item + ": ")
+        + detail
+        + (problem.path("code").asText().equals("review-needed")
+            ? " On the command line, add --review."
+            : "");
+  }
+
+  private static List<String> step(JsonNode step) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        step.path("action").asText()
+            + " "
+            + step.path("name").asText()
+            + (step.path("canary").asBoolean() ? " (canary)" : ""));
+    for (JsonNode field : step.path("metadata")) {
+      lines.add(change(field.path("field").asText(), field.path("before"), field.path("after")));
+    }
+    if (!step.path("unified").asText("").isEmpty()) {
+      lines.add(step.path("unified").asText().replaceFirst("\n\\z", ""));
+    }
+    return lines;
+  }
+
+  /** Describes the {@code applications} of a plan or a change request. */
+  static List<String> applications(JsonNode plan) {
+    List<String> lines = new ArrayList<>();
+    for (JsonNode app : plan.path("applications")) {
+      lines.add(heading(app));
+      for (JsonNode key : app.path("keys")) {
+        lines.add(change(key.path("key").asText(), key.path("before"), key.path("after")));
+      }
+      int omittedKeys = app.path("keyCount").asInt() - app.path("keys").size();
+      if (omittedKeys > 0) {
+        lines.add("  changed keys that are not shown: " + omittedKeys);
+      }
+      app.path("secrets").forEach(item -> lines.add("  the secret " + item.asText() + " changes"));
+      if (app.hasNonNull("problem")) {
+        lines.add("  would fail to load: " + app.path("problem").asText());
+      }
+      lines.add("  " + instances(app));
+    }
+    if (plan.path("applicationsTruncated").asBoolean()) {
+      lines.add("More applications may be affected. A limit or a missing permission hides them.");
+    }
+    return lines;
+  }
+
+  private static String heading(JsonNode app) {
+    String name = app.path("name").asText();
+    Stream<String> profiles = app.path("profiles").valueStream().map(JsonNode::asText);
+    return "Affects %s (profiles %s%s)"
+        .formatted(
+            name.equals("application") ? "applications without items of their own" : name,
+            profiles.collect(Collectors.joining(", ")),
+            app.path("labels")
+                .propertyStream()
+                .map(label -> "; " + label.getKey() + "=" + label.getValue().asText())
+                .collect(Collectors.joining()));
+  }
+
+  private static String instances(JsonNode app) {
+    int count = app.path("instanceCount").asInt();
+    if (count == 0) {
+      return "no registered instances";
+    }
+    return app.path("instances")
+        .valueStream()
+        .map(each -> "%s (%s)".formatted(each.path("id").asText(), each.path("address").asText()))
+        .collect(
+            Collectors.joining(
+                ", ",
+                count + (count == 1 ? " instance: " : " instances: "),
+                count > app.path("instances").size() ? ", ..." : ""));
+  }
+
+  /** Formats two values as JSON strings, so that each change takes one line. */
+  static String change(String name, JsonNode before, JsonNode after) {
+    return "  %s: %s -> %s"
+        .formatted(
+            name, before.isTextual() ? before : "(none)", after.isTextual() ? after : "(none)");
+  }
+}

@@ -1,0 +1,167 @@
+package dev.muster.cli;
+
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.equalTo;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.muster.protocol.rest.Http;
+import io.quarkus.test.junit.QuarkusTest;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The commands that show a plan, and can publish it or submit it for review. */
+@QuarkusTest
+class PlanCommandsTest extends CliFixture {
+  private String files;
+
+  @BeforeEach
+  void publishFiles() throws IOException {
+    Http.put(namespace, "web.yaml?owner=team-web", "timeout: 5\n");
+    Http.put(namespace, "web+zone-a.yaml?labels=for.zone=a", "timeout: 1\n");
+    file("files/web.yaml", "timeout: 5\n");
+    file("files/web+zone-a.yaml", "timeout: 1\n");
+    files = directory.resolve("files").toString();
+  }
+
+  private void put(String path, String json) {
+    int status = given().contentType("application/json").body(json).put(api(path)).statusCode();
+    assertEquals(2, status / 100);
+  }
+
+  private String effectiveInZoneA() {
+    return given().get(api("/effective/web?labels=zone=a&as=properties")).asString().strip();
+  }
+
+  @Test
+  void applyOfIdenticalFilesKeepsMetadataFlagsAndTypes() throws IOException {
+    given().body("v").put("/ns/" + namespace + "/v1/kv/flagged?flags=42").then().statusCode(200);
+    ok("config", "put", "rules", file("files/rules", "{}"), "--type", "application/json");
+    file("files/flagged", "v");
+
+    assertEquals(
+        "Applied: 0 created, 0 replaced, 0 deleted, 4 unchanged\n", ok("apply", files).out());
+    assertEquals("timeout=1", effectiveInZoneA());
+
+    file("files/web.yaml", "timeout: 6\n");
+    file("files/web+zone-a.yaml", "timeout: 2\n");
+    file("files/rules", "[]");
+    file("files/flagged", "w");
+    assertContains("4 replaced", ok("apply", files).out());
+    assertEquals("timeout=2", effectiveInZoneA());
+    given().get(api("/metadata/web.yaml")).then().body("owner", equalTo("team-web"));
+    given().get("/ns/" + namespace + "/v1/kv/flagged").then().body("[0].Flags", equalTo(42));
+    assertContains("application/json", ok("--json", "config", "get", "rules").out());
+  }
+
+  @Test
+  void dryRunShowsContentMetadataAndApplications() throws IOException {
+    put("/services/web/instances/w1", "{\"address\": \"10.0.0.1\", \"port\": 80, \"zone\": \"a\"}");
+    put("/services/web/instances/w2", "{\"address\": \"10.0.0.2\", \"port\": 80, \"zone\": \"b\"}");
+    file("files/web.yaml", "timeout: 6\n");
+    file("files/.muster.yaml", "items: {web+zone-a.yaml: {labels: {}}}");
+    assertEquals(
+        """
+        replace web+zone-a.yaml
+          labels.for.zone: "a" -> (none)
+        replace web.yaml
+        --- web.yaml
+        +++ web.yaml
+        @@ -1 +1 @@
+        -timeout: 5
+        +timeout: 6
+        Affects web (profiles default)
+          timeout: "5" -> "6"
+          1 instance: w2 (10.0.0.2)
+        Affects web (profiles default; zone=a)
+          timeout: "1" -> "6"
+          1 instance: w1 (10.0.0.1)
+        Plan, not yet applied: 0 created, 2 replaced, 0 deleted, 0 unchanged
+        """,
+        ok("apply", files, "--dry-run").out());
+    assertEquals("timeout=1", effectiveInZoneA());
+  }
+
+  @Test
+  void neverStoresAFileThatIsMarkedSecretAsPlain() throws IOException {
+    file("files/web-prod.yaml", "password: hunter2\n");
+    file("files/.muster.yaml", "items: {web-prod.yaml: {secret: true}}");
+    String plan = exits(3, "apply", files, "--dry-run").out();
+    assertContains("the secret web-prod.yaml changes", plan);
+    assertContains("would fail (no-master-key)", plan);
+    assertFalse(plan.contains("hunter2"));
+    exits(1, "apply", files);
+
+    file("files/.muster.yaml", "items:\n  web.yaml:\n    ownr: x");
+    assertContains("Line 3", exits(1, "apply", files, "--invalid=keep").err());
+  }
+
+  @Test
+  void dryRunExitsWithThreeIfTheRealRunWouldFail() throws IOException {
+    put("", "{\"approvals\": 1}");
+    ok("apply", files, "--dry-run");
+    file("files/web.yaml", "timeout: 6\n");
+    assertContains("would fail (review-needed)", exits(3, "apply", files, "--dry-run").out());
+    assertContains("add --review", exits(1, "apply", files).err());
+    assertContains(
+        "would open a change request", ok("apply", "--review", files, "--dry-run").out());
+
+    put(
+        "",
+        """
+        {"approvals": 0, "freezes": [{"from": "2020-01-01T00:00:00Z", "until": "2099-01-01T00:00:00Z", "reason": "sale"}]}
+        """);
+    assertContains("would fail (frozen)", exits(3, "apply", files, "--dry-run").out());
+    exits(1, "apply", files);
+  }
+
+  @Test
+  void reviewOpensAChangeRequestAndPublishesNothing() throws IOException {
+    file("files/web.yaml", "timeout: 6\n");
+    assertContains("Applied", ok("apply", files, "--review-if-required").out());
+    put("", "{\"approvals\": 1}");
+    String changed = file("files/web.yaml", "timeout: 7\n");
+
+    String[][] commands = {
+      {"apply", files, "--review-if-required"},
+      {"apply", files, "--steps", "10:1h,100", "--where", "zone=b", "--failures", "1"},
+      {"config", "rollback", "web.yaml", "1", "--review"},
+      {"config", "put", "web.yaml", changed, "--review"},
+      {"config", "delete", "web.yaml", "--review"}
+    };
+    for (int i = 0; i < commands.length; i++) {
+      assertContains(
+          "Opened change request " + (i + 1) + ". Nothing is published yet.",
+          ok(commands[i]).out());
+    }
+    assertEquals("timeout: 6\n", ok("config", "get", "web.yaml").out());
+    assertContains("10:1h,100", ok("request", "show", "2").out());
+    assertContains("timeout: \"6\" -> \"5\"", ok("request", "show", "3").out());
+    assertContains("timeout: \"6\" -> \"7\"", ok("request", "show", "4").out());
+    exits(3, "config", "rollback", "web.yaml", "1", "--dry-run");
+  }
+
+  @Test
+  void promoteListsDifferencesAndMovesPicks() {
+    String staging = Http.createNamespace();
+    Http.put(staging, "web.yaml", "timeout: 9\n'a:b': 1\n");
+    Http.put(staging, "new.txt", "x");
+    assertEquals(
+        """
+        create new.txt
+        delete web+zone-a.yaml
+        replace web.yaml
+          timeout: "5" -> "9"
+          a:b: (none) -> "1"
+        """,
+        exits(3, "promote", "--from", staging).out());
+
+    exits(1, "promote", "--from", staging, "web.yaml", "--key", "web.yaml", "a:b");
+    exits(2, "promote", "--from", staging, "--key", "web.yaml");
+    ok("promote", "--from", staging, "--key", "web.yaml", "a:b", "new.txt");
+    assertEquals("timeout: 5\na:b: 1\n", ok("config", "get", "web.yaml").out());
+    ok("promote", "--from", staging, "web.yaml", "web+zone-a.yaml");
+    assertEquals("", ok("promote", "--from", staging).out());
+  }
+}

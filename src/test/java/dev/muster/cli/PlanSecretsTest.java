@@ -1,0 +1,79 @@
+package dev.muster.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.muster.protocol.rest.Http;
+import dev.muster.protocol.rest.TokensOnly;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.Test;
+
+/** Applies and promotes on a server that has a master key and checks permissions. */
+@QuarkusTest
+@TestProfile(TokensOnly.class)
+class PlanSecretsTest extends CliFixture {
+  @ConfigProperty(name = "muster.data.dir")
+  Path data;
+
+  private String tokenFile;
+
+  @Override
+  Run run(ByteArrayOutputStream out, String... arguments) {
+    if (tokenFile == null) {
+      tokenFile = data.resolve("admin-token").toString();
+      Http.await(
+          "the admin token is valid",
+          () -> run(new ByteArrayOutputStream(), "role", "list").exit() == 0);
+    }
+    return super.run(
+        out,
+        Stream.concat(Stream.of(arguments), Stream.of("--token-file", tokenFile))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void metadataFileMakesASecretThatNoPlanShows() throws IOException {
+    file("web.yaml", "url: db://${password}\n");
+    file("web-prod.yaml", "password: hunter2\n");
+    file(".muster.yaml", "items: {web-prod.yaml: {secret: true}}");
+    String files = directory.toString();
+    String output =
+        ok("apply", files, "--dry-run", "--json").out() + ok("apply", files, "--json").out();
+    assertContains("\"secret\":true", ok("config", "list", "web-prod", "--json").out());
+    assertContains("2 unchanged", ok("apply", files).out());
+
+    Files.delete(directory.resolve(".muster.yaml"));
+    file("web.yaml", "url: db2://${password}\n");
+    file("web-prod.yaml", "password: hunter3\n");
+    output +=
+        ok("apply", files, "--review", "--json").out() + ok("request", "show", "1", "--json").out();
+    assertContains("db2://${password}", output);
+    assertFalse(output.contains("hunter"), output);
+  }
+
+  @Test
+  void promotesNoSecretAndNothingFromAnUnreadableNamespace() throws IOException {
+    String staging = namespace + "-staging";
+    String content = file("content", "a: 1\n");
+    ok("namespace", "create", staging);
+    ok("config", "put", "source.yaml", content, "--secret", "-n", staging);
+    ok("config", "put", "target.yaml", content, "-n", staging);
+    ok("config", "put", "target.yaml", content, "--secret");
+    assertEquals("", ok("promote", "--from", staging).out());
+    assertContains("is a secret", exits(1, "promote", "--from", staging, "source.yaml").err());
+    assertContains("is a secret", exits(1, "promote", "--from", staging, "target.yaml").err());
+
+    ok("config", "put", "plain.yaml", content, "-n", staging);
+    ok("role", "put", namespace, "--grant", "read,publish:/namespaces/" + namespace);
+    tokenFile = file("token", ok("token", "create", namespace, "--role", namespace).out());
+    assertContains(
+        "not-allowed", exits(1, "promote", "--from", staging, "plain.yaml", "--json").err());
+  }
+}
