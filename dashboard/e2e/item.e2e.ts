@@ -162,16 +162,14 @@ test("a rollback shows its diff and publishes the old release", async () => {
   await browser.checkAccessibility("item-history");
   await page.getByRole("button", { name: /^1 published/ }).click();
   await page.getByRole("button", { name: "Roll back to release 1" }).click();
-  await page
-    .getByRole("dialog")
-    .getByRole("row", { name: /server\.threads/ })
-    .waitFor();
+  await page.getByRole("dialog").getByText("-  threads: 600").waitFor();
   // A concurrent release must be acknowledged before it is replaced.
   await publish(name, APPLICATION.replace("threads: 64", "threads: 60"), "bob", "fixed");
   await page.getByRole("button", { name: "Compare with latest" }).waitFor();
   const rollBack = page.getByRole("dialog").getByRole("button", { name: "Roll back" });
   expect(await rollBack.isDisabled()).toBe(true);
   await page.getByRole("button", { name: "Compare with latest" }).click();
+  await page.getByRole("dialog").getByText("-  threads: 60", { exact: true }).waitFor();
   await confirmDialog(page, "Roll back", "too many");
   await page.getByRole("button", { name: /5 rolled back to 1/ }).waitFor();
   expect(await published(name)).toBe(APPLICATION);

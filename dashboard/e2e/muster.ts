@@ -10,6 +10,7 @@ import { setTimeout as pause } from "node:timers/promises";
 const JAR =
   process.env.MUSTER_JAR ??
   resolve(import.meta.dirname, "../../target/quarkus-app/quarkus-run.jar");
+export const JAVA = process.env.JAVA_HOME ? join(process.env.JAVA_HOME, "bin/java") : "java";
 /** The startup cache that `./verify build` creates. */
 const CACHE = resolve(JAR, "../../cache/server.jsa");
 /** JVM options that favor fast startup, since test servers are short-lived. */
@@ -49,9 +50,8 @@ export class Node {
   }
 
   start(): void {
-    const java = process.env.JAVA_HOME ? join(process.env.JAVA_HOME, "bin/java") : "java";
     const output = createWriteStream(this.log, { flags: "a" });
-    this.process = spawn(java, [...JVM, ...this.settings, "-jar", JAR], {
+    this.process = spawn(JAVA, [...JVM, ...this.settings, "-jar", JAR], {
       stdio: ["ignore", "pipe", "pipe"],
     });
     this.process.stdout?.pipe(output);

@@ -33,3 +33,8 @@ export function useIsUnknownNamespace(): (name: string) => boolean {
     data.length < NAMESPACES_MAX &&
     !data.some((namespace) => namespace.name === name);
 }
+
+/** The number of approvals that a namespace requires. */
+export function useApprovals(namespace: string): number {
+  return useNamespaces().data?.find(({ name }) => name === namespace)?.approvals ?? 0;
+}

@@ -1,4 +1,4 @@
-import { Button, Switch } from "@patternfly/react-core";
+import { Button, Checkbox, Switch } from "@patternfly/react-core";
 import PencilAltIcon from "@patternfly/react-icons/dist/esm/icons/pencil-alt-icon";
 import { useState } from "react";
 import { resourceIn, usePermissions } from "../api/permissions";
@@ -12,6 +12,7 @@ import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { AddProperty } from "./AddProperty";
 import type { Scope } from "./api";
 import { matrixOf, type Row } from "./matrix";
+import { PromoteDialog } from "./PromoteDialog";
 import { PropertyDialog } from "./PropertyDialog";
 import { PropertyValue } from "./PropertyValue";
 
@@ -28,10 +29,12 @@ export function PropertyMatrix({
   /** Names what the highlighted cells differ from. */
   baseline: string;
 }) {
-  const { canWithin } = usePermissions();
+  const { can, canWithin } = usePermissions();
   const [search, setSearch] = useUrlState("search");
   const [only, setOnly] = useUrlState("only");
   const [editing, setEditing] = useState<{ key: string; title: string }>();
+  const [ticked, setTicked] = useState<readonly string[]>([]);
+  const [isPromoting, setPromoting] = useState(false);
   const edited = columns.find(({ title }) => title === editing?.title);
   const editable = columns
     .filter(({ namespace }) => canWithin("publish", resourceIn(namespace, "configs")))
@@ -41,6 +44,28 @@ export function PropertyMatrix({
   const shown = (only ? differing : rows).filter(({ cells }) =>
     cells.some(({ property }) => property && matches(property, search)),
   );
+  const differingKeys = new Set(differing.map(({ key }) => key));
+  // A key that no longer differs, for example because it was promoted, drops out of the selection.
+  const picked = new Set(ticked.filter((key) => differingKeys.has(key)));
+  const namespaces = [...new Set(columns.map(({ namespace }) => namespace))];
+  const promotionTargets = namespaces.filter(
+    (name) => namespaces.length > 1 && can("publish", resourceIn(name, "configs")),
+  );
+  const pickColumn: Column<Row> = {
+    name: "Pick",
+    width: "3.5rem",
+    cell: ({ key }) =>
+      differingKeys.has(key) && (
+        <Checkbox
+          id={`pick-${encodeURIComponent(key)}`}
+          aria-label={`Pick ${key}`}
+          isChecked={picked.has(key)}
+          onChange={(_, checked) =>
+            setTicked(checked ? [...picked, key] : [...picked].filter((each) => each !== key))
+          }
+        />
+      ),
+  };
 
   const tableColumns: Column<Row>[] = [
     {
@@ -54,11 +79,12 @@ export function PropertyMatrix({
     ...columns.map(({ namespace, title }, index) => ({
       name: title,
       cell: ({ key, cells }: Row) => {
-        const { property, differs } = cells[index] ?? {};
-        const value = <PropertyValue property={property} />;
+        const { property, differs, other } = cells[index] ?? {};
         return (
           <div className="application-cell">
-            <div>{differs ? <mark>{value}</mark> : value}</div>
+            <div className={differs ? "application-differs" : undefined}>
+              <PropertyValue property={property} other={other} />
+            </div>
             {property && (
               <small>
                 <SourceLink namespace={namespace} item={property.item} line={property.line} />
@@ -89,6 +115,14 @@ export function PropertyMatrix({
           onChange={(_, checked) => setOnly(checked ? "differing" : "")}
         />
         <span className="muster-spacer" />
+        {promotionTargets.length > 0 && (
+          <Button
+            variant={picked.size > 0 ? "primary" : "secondary"}
+            onClick={() => setPromoting(true)}
+          >
+            Promote {picked.size > 0 ? formatCount(picked.size, "key") : "items"}
+          </Button>
+        )}
         {editable.length > 0 && (
           <AddProperty columns={editable} onAdd={(key, title) => setEditing({ key, title })} />
         )}
@@ -98,7 +132,7 @@ export function PropertyMatrix({
           <VirtualTable
             label="Properties"
             rows={shown}
-            columns={tableColumns}
+            columns={promotionTargets.length > 0 ? [pickColumn, ...tableColumns] : tableColumns}
             keyOf={({ key }) => key}
           />
         </div>
@@ -108,6 +142,14 @@ export function PropertyMatrix({
         {columns.length > 1 &&
           `${formatCount(differing.length, "key differs", "keys differ")} from ${baseline}.`}
       </p>
+      {isPromoting && (
+        <PromoteDialog
+          columns={columns}
+          picked={picked}
+          targets={promotionTargets}
+          onClose={() => setPromoting(false)}
+        />
+      )}
       {editing && edited && (
         <PropertyDialog
           latest={edited}

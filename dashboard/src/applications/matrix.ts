@@ -4,7 +4,15 @@ import type { Scope } from "./api";
 export interface Row {
   readonly key: string;
   /** One per column. */
-  readonly cells: readonly { readonly property?: Property; readonly differs: boolean }[];
+  readonly cells: readonly Cell[];
+}
+
+export interface Cell {
+  readonly property?: Property;
+  /** Whether the value differs from that of the column's baseline. */
+  readonly differs: boolean;
+  /** The baseline's property or, in a baseline, the first one that differs from it. */
+  readonly other?: Property;
 }
 
 /**
@@ -16,16 +24,22 @@ export function matrixOf(columns: readonly (Scope & { properties: readonly Prope
     ({ properties }) => new Map(properties.map((each) => [each.key, each])),
   );
   const spansNamespaces = columns.some(({ namespace }) => namespace !== columns[0]?.namespace);
-  const baselines = columns.map(
-    ({ profile }) =>
-      byKey[spansNamespaces ? columns.findIndex((each) => each.profile === profile) : 0],
+  const baselines = columns.map(({ profile }) =>
+    spansNamespaces ? columns.findIndex((each) => each.profile === profile) : 0,
   );
   const keys = new Set(byKey.flatMap((properties) => [...properties.keys()]));
-  return [...keys].sort().map((key) => ({
-    key,
-    cells: byKey.map((properties, index) => {
-      const property = properties.get(key);
-      return { property, differs: property?.value !== baselines[index]?.get(key)?.value };
-    }),
-  }));
+  return [...keys].sort().map((key) => {
+    const row = byKey.map((properties) => properties.get(key));
+    const cells = baselines.map((baseline, index) => {
+      const property = row[index];
+      const differs = property?.value !== row[baseline]?.value;
+      const other = differs
+        ? row[baseline]
+        : row.find(
+            (each, column) => baselines[column] === index && each?.value !== property?.value,
+          );
+      return { property, differs, other };
+    });
+    return { key, cells };
+  });
 }

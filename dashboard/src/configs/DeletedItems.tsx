@@ -9,7 +9,6 @@ import { RelativeTime } from "../ui/time";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { restore, useDeletedItems, type DeletedItem } from "./api";
 import { useCanPublish } from "./permissions";
-import { useApprovals } from "./requests/api";
 
 /** Lists the deleted items that are still retained, and restores them. */
 export function DeletedItems({ namespace }: { namespace: string }) {
@@ -74,14 +73,15 @@ export function DeletedItems({ namespace }: { namespace: string }) {
 
 function Restore({ namespace, item }: { namespace: string; item: DeletedItem }) {
   const canPublish = useCanPublish({ namespace, name: item.name });
-  // The item's own page can restore it through a change request.
-  const requiresReview = useApprovals(namespace) > 0;
   const restoring = useMutation({
     mutationFn: () => restore(namespace, item),
-    onSuccess: () => notify(`Restored ${item.name}`),
+    onSuccess: (request) =>
+      notify(
+        request ? `Opened change request ${request} for ${item.name}` : `Restored ${item.name}`,
+      ),
     onError: (problem) => notify(`Could not restore ${item.name}: ${problem.message}`, "danger"),
   });
-  if (restoring.isSuccess || !canPublish || requiresReview) {
+  if (restoring.isSuccess || !canPublish) {
     return <Link to={itemAddress(namespace, item.name)}>View</Link>;
   }
   return item.restorable === undefined ? (

@@ -201,11 +201,25 @@ export function useDeletedItems(namespace: string) {
   });
 }
 
-/** Republishes the last content of a deleted item. Fails if the item exists again. */
-export async function restore(namespace: string, item: DeletedItem): Promise<void> {
-  const { data } = await call("POST", pathIn(namespace, `history/${encodePath(item.name)}`), {
-    query: { rollback: item.restorable, author: AUTHOR.get(), message: "restored" },
-    headers: { "If-Match": '"0"' },
-  });
+/**
+ * Republishes the last content of a deleted item. Fails if the item exists again.
+ *
+ * @returns the number of the change request, if the namespace requires review
+ */
+export async function restore(namespace: string, item: DeletedItem): Promise<number | undefined> {
+  const { data } = await call<{ request?: number }>(
+    "POST",
+    pathIn(namespace, `history/${encodePath(item.name)}`),
+    {
+      query: {
+        rollback: item.restorable,
+        review: "auto",
+        author: AUTHOR.get(),
+        message: "restored",
+      },
+      headers: { "If-Match": '"0"' },
+    },
+  );
   showWarnings(data);
+  return data.request;
 }

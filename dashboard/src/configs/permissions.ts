@@ -1,7 +1,6 @@
 import { useNamespaces } from "../api/namespaces";
 import { resourceIn, useCan, usePermissions } from "../api/permissions";
 import type { ItemId } from "../api/items";
-import { useApprovals } from "./requests/api";
 
 /** Whether the user may change the item, directly or through a change request. */
 export function useCanPublish({ namespace, name }: ItemId): boolean {
@@ -12,7 +11,6 @@ export function useCanPublish({ namespace, name }: ItemId): boolean {
 export function useFolderActions(namespace: string, folder: string) {
   const { can, canWithin } = usePermissions();
   const namespaces = useNamespaces().data ?? [];
-  const requiresReview = useApprovals(namespace) > 0;
   // Import, export and copy need permission on the whole namespace, even for one folder.
   const canRead = (name: string) => can("read", resourceIn(name, "configs"));
   const canWrite = (name: string) => canRead(name) && can("publish", resourceIn(name, "configs"));
@@ -20,7 +18,7 @@ export function useFolderActions(namespace: string, folder: string) {
   return {
     canCreate: canWithin("publish", resourceIn(namespace, "configs", folder)),
     canExport: canRead(namespace),
-    canImport: canWrite(namespace) && !requiresReview,
+    canImport: canWrite(namespace),
     canCopy: canRead(namespace) && copyTargets.length > 0,
     copyTargets,
   };

@@ -160,6 +160,7 @@ function rolloutOf(name: string, state: string, why?: string) {
 
 test("links to stalled rollouts and missed change requests", () => {
   const request = {
+    itemCount: 1,
     ...{ number: 7, state: "open", version: 1, makers: [], approvals: [], items: ["a.yaml"] },
     ...{ author: "ann", message: "", revision: 3, missed: "it has 1 of 2 approvals" },
     ...{ created: "2026-01-01T00:00:00Z", modified: "2026-01-01T00:00:00Z" },

@@ -1,7 +1,7 @@
 import { Label } from "@patternfly/react-core";
 import { Link } from "react-router";
 import type { Schemas } from "../api/http";
-import { itemAddress, serviceAddress } from "../ui/addresses";
+import { instanceAddress, itemAddress } from "../ui/addresses";
 import { formatCount } from "../ui/numbers";
 
 function Excerpt({ before, match, after }: Schemas["Excerpt"]) {
@@ -52,7 +52,7 @@ export function InstanceMatches({ matches }: { matches: readonly Schemas["Instan
         <Link
           key={`${namespace}/${service}/${id}`}
           className="search-line"
-          to={`${serviceAddress(namespace, service)}?instance=${encodeURIComponent(id)}`}
+          to={instanceAddress(namespace, service, id)}
         >
           <span className="muster-mono">
             <Excerpt {...address} />

@@ -16,6 +16,11 @@ export function serviceAddress(namespace: string, name: string): string {
   return `/ns/${encodeURIComponent(namespace)}/services/${encodeURIComponent(name)}`;
 }
 
+/** Returns the URL of a service's page with one instance's panel open. */
+export function instanceAddress(namespace: string, service: string, id: string): string {
+  return `${serviceAddress(namespace, service)}?instance=${encodeURIComponent(id)}`;
+}
+
 /** Returns the page URL of a change request. */
 export function requestAddress(namespace: string, number: number | string): string {
   return `/ns/${encodeURIComponent(namespace)}/changes/${number}`;

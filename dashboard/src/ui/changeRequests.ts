@@ -19,6 +19,25 @@ export function requestsKey(namespace: string) {
   return ["configs", "requests", namespace] as const;
 }
 
+/** Reads a change request with all pages of its changes. Fails if it is edited meanwhile. */
+export async function getRequest(
+  namespace: string,
+  number: number | string,
+  signal?: AbortSignal,
+): Promise<RequestDetail> {
+  const path = pathIn(namespace, `change-requests/${encodeURIComponent(number)}`);
+  const detail = await get<RequestDetail>(path, { signal });
+  while (detail.next !== undefined) {
+    const page = await get<RequestDetail>(path, { signal, query: { after: detail.next } });
+    if (page.request.version !== detail.request.version) {
+      throw new ApiProblem(0, "", "The change request was edited while it loaded.");
+    }
+    detail.changes.push(...page.changes);
+    detail.next = page.next;
+  }
+  return detail;
+}
+
 /** Write operations on change requests. Each returns the request number. */
 export function useRequestWrites(namespace: string) {
   const client = useQueryClient();
@@ -44,8 +63,7 @@ export function useRequestWrites(namespace: string) {
 
     /** Adds an item to an open request and appends the message to the request's own. */
     add: async (number: number, change: ProposedChange, message: string) => {
-      const path = pathIn(namespace, `change-requests/${number}`);
-      const { request, changes } = await get<RequestDetail>(path);
+      const { request, changes } = await getRequest(namespace, number);
       if (changes.some(({ item }) => item === change.item)) {
         throw new ApiProblem(0, "", `This request already changes ${change.item}.`);
       }

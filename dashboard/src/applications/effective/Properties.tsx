@@ -133,7 +133,11 @@ function Side({ row, side }: { row: ComparisonRow; side: "left" | "right" }) {
   if (property === undefined) return <span className="muster-subtle">–</span>;
   return (
     <span className={row.kind === "same" ? "muster-subtle" : "effective-differs"}>
-      <Value name={`${row.key} (${side})`} property={property} />
+      <Value
+        name={`${row.key} (${side})`}
+        property={property}
+        other={side === "left" ? row.right : row.left}
+      />
     </span>
   );
 }

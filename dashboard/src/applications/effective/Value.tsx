@@ -1,3 +1,4 @@
+import { ComparedValue } from "../../ui/ComparedValue";
 import type { Property } from "./api";
 import { SecretValue } from "./SecretValue";
 
@@ -5,17 +6,17 @@ import { SecretValue } from "./SecretValue";
 export function Value({
   name,
   property: { value, kind, secret },
+  other,
 }: {
   name: string;
   property: Pick<Property, "value" | "secret"> & { kind?: string };
+  /** The property that this one is compared with. */
+  other?: Property | undefined;
 }) {
   if (secret) return <SecretValue name={name} value={value} />;
   if (value === "") {
     return <span className="muster-subtle">{kind === "null" ? "null" : "empty"}</span>;
   }
-  return (
-    <span className="muster-mono" title={value}>
-      {value}
-    </span>
-  );
+  // Marking the difference from a secret would reveal the rest of it.
+  return <ComparedValue value={value} other={other?.secret ? undefined : other?.value} />;
 }

@@ -15,7 +15,7 @@ import { formatBytes, formatNumber } from "../../ui/numbers";
 import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
-import { useApprovals } from "../requests/api";
+import { useApprovals } from "../../api/namespaces";
 import { useProposeChange } from "../../ui/changeRequests";
 import { useDifference, useItemWrites, type Release } from "./api";
 import type { ItemId } from "../../api/items";

@@ -12,7 +12,7 @@ import { useId, useState } from "react";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { useCanPublish } from "../permissions";
-import { useApprovals } from "../requests/api";
+import { useApprovals } from "../../api/namespaces";
 import { useProposeRelease } from "../requests/useProposeRelease";
 import { useItemWrites, type Release } from "./api";
 import type { ItemId } from "../../api/items";

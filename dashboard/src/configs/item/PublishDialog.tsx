@@ -3,26 +3,21 @@ import { useState } from "react";
 import { CodeDiff } from "../../ui/code/Code";
 import type { Language } from "../../ui/code/language";
 import { notify } from "../../ui/notices";
+import { fieldErrorOf, planOf, type CanaryTarget, type FieldError } from "../../ui/plan/canary";
+import { CanaryFields } from "../../ui/plan/CanaryFields";
 import { useUrlState } from "../../ui/useUrlState";
 import { keyOf, problemsOf, useDraftPreview, useItemWrites, type Problem } from "./api";
 import type { ItemId } from "../../api/items";
 import { ChangedKeys } from "./ChangedKeys";
-import { useApprovals } from "../requests/api";
+import { useApprovals } from "../../api/namespaces";
 import { RequestPicker } from "../requests/RequestPicker";
 import { NEW_REQUEST, useProposeChange } from "../../ui/changeRequests";
 import { encode, type Content } from "./content";
 import { DRAFTS, type Draft } from "./drafts";
-import { CanaryFields } from "./CanaryFields";
 import { ListenerCount } from "./ListenerCount";
 import { Problems } from "./Problems";
 import { ReviewDialog } from "./ReviewDialog";
-import {
-  planOf,
-  fieldErrorOf,
-  useRolloutWrites,
-  type CanaryTarget,
-  type FieldError,
-} from "./rollout";
+import { useRolloutWrites } from "./rollout";
 
 /** Previews a draft and publishes it directly, as a canary or through a change request. */
 export function PublishDialog({

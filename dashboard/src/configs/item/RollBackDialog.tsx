@@ -1,13 +1,9 @@
 import { useState } from "react";
-import { notify } from "../../ui/notices";
+import { itemPath, type ItemId } from "../../api/items";
 import { ConcurrentChange } from "../../ui/ConcurrentChange";
-import { useApprovals } from "../requests/api";
-import { useProposeRelease } from "../requests/useProposeRelease";
-import { hasContent, useItemWrites, type Release } from "./api";
-import type { ItemId } from "../../api/items";
-import { Comparison } from "./Comparison";
+import { PlanDialog } from "../../ui/plan/PlanDialog";
+import { hasContent, type Release } from "./api";
 import { ListenerCount } from "./ListenerCount";
-import { ReviewDialog } from "./ReviewDialog";
 import { ReleaseDescription } from "./ReleaseDescription";
 
 /** Previews and republishes an old release. If the item is deleted, this restores it. */
@@ -22,30 +18,21 @@ export function RollBackDialog({
   to: Release;
   onClose: () => void;
 }) {
-  const { rollBack } = useItemWrites(id);
-  const propose = useProposeRelease(id);
-  const requiresReview = useApprovals(id.namespace) > 0;
-  const [message, setMessage] = useState("");
   /** The release that the preview is based on. The user must acknowledge a newer one. */
   const [base, setBase] = useState(newest);
   const isStale = newest.release !== base.release;
-  const action = requiresReview ? "Request change" : hasContent(base) ? "Roll back" : "Restore";
   return (
-    <ReviewDialog
+    <PlanDialog
       title={hasContent(base) ? `Roll back to release ${to.release}` : `Restore ${id.name}`}
-      action={action}
-      isReady={!isStale}
-      message={message}
-      onMessage={setMessage}
-      onConfirm={async () => {
-        if (requiresReview) {
-          await propose(to, to, hasContent(base) ? base.revision : 0, message);
-          return;
-        }
-        await rollBack(to, base, message);
-        notify(`Restored ${id.name} to release ${to.release}`);
-        onClose();
+      action={hasContent(base) ? "Roll back" : "Restore"}
+      request={{
+        namespace: id.namespace,
+        path: itemPath("history", id),
+        query: { rollback: String(to.release) },
+        ifRevision: hasContent(base) ? base.revision : 0,
       }}
+      isReady={!isStale}
+      notes={() => <ListenerCount id={id} />}
       onClose={onClose}
     >
       {isStale && (
@@ -53,8 +40,6 @@ export function RollBackDialog({
           <ReleaseDescription release={newest} />
         </ConcurrentChange>
       )}
-      <Comparison id={id} from={base} to={to} />
-      <ListenerCount id={id} />
-    </ReviewDialog>
+    </PlanDialog>
   );
 }

@@ -7,7 +7,7 @@ import { formatCount, formatNumber } from "../../ui/numbers";
 import { RelativeTime } from "../../ui/time";
 import { languageOf } from "../formats";
 import { useCanPublish } from "../permissions";
-import { useApprovals } from "../requests/api";
+import { useApprovals } from "../../api/namespaces";
 import { explicitTargets, RolloutState } from "../RolloutState";
 import { useContent, type Release } from "./api";
 import type { ItemId } from "../../api/items";

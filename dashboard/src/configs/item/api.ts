@@ -199,13 +199,6 @@ export function useItemWrites(id: ItemId) {
       return undefined;
     },
 
-    /** Republishes a release, which restores the item if it is deleted. */
-    rollBack: (to: Release, newest: Release, message: string) =>
-      writeAndRead("POST", "history", {
-        ifRevision: hasContent(newest) ? newest.revision : 0,
-        query: { rollback: to.release, message },
-      }),
-
     saveMetadata: (metadata: Metadata, newest: Release) =>
       writeAndRead("PUT", "metadata", { ifRevision: newest.revision, body: metadata }),
 

@@ -1,6 +1,7 @@
 import { queryOptions, useQuery, useQueryClient } from "@tanstack/react-query";
 import { ApiProblem, call, get, type RequestOptions, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
+import type { CanaryTarget } from "../../ui/plan/canary";
 import { showWarnings } from "../../ui/warnings";
 import { itemPath, segmentOf, type ItemId } from "../../api/items";
 import { encode } from "./content";
@@ -10,42 +11,6 @@ export type Rollout = Schemas["RolloutDetail"];
 
 /** The maximum number of failed clients to list. */
 const FAILURES_MAX = 20;
-
-/** Selects the clients that receive a canary. `by` is the name of the API parameter. */
-export interface CanaryTarget {
-  readonly by: "steps" | "where" | "clients" | "addresses" | "count";
-  readonly value: string;
-  /** A label selector that restricts the steps to matching clients; "" for all clients. */
-  readonly where: string;
-  /** The service whose canary instances must stay healthy. */
-  readonly service?: string;
-}
-
-/** A validation error for one field of a canary target. */
-export interface FieldError {
-  readonly field: "value" | "where" | "service";
-  readonly why: string;
-}
-
-/** Maps an error response to a field of the canary target. Returns undefined for other errors. */
-export function fieldErrorOf(problem: unknown, { by }: CanaryTarget): FieldError | undefined {
-  if (!(problem instanceof ApiProblem)) return undefined;
-  const { parameter, field, limit } = problem.body;
-  // The path looks like `where`, `changes[0].rollout.where` or `rollout.where`.
-  const path = [parameter, field, limit].find((name) => typeof name === "string") ?? "";
-  const name = path.slice(path.lastIndexOf(".") + 1);
-  if (name === "service") return { field: name, why: problem.message };
-  if (name !== by && name !== "where" && !path.includes("rollout.")) return undefined;
-  return {
-    field: name === "where" && by !== "where" ? "where" : "value",
-    why: problem.message,
-  };
-}
-
-/** Converts a stepwise canary target to the rollout plan of a change request. */
-export function planOf({ value, where, service }: CanaryTarget): Schemas["PlannedRollout"] {
-  return { steps: value, ...(where.trim() !== "" && { where }), ...(service && { service }) };
-}
 
 /** The client in a targeting test. Unknown fields are empty. */
 export interface TestClient {

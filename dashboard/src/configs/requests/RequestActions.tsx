@@ -28,7 +28,7 @@ export function RequestActions({
   const name = useReviewerName() ?? "";
   const { can } = usePermissions();
   const may = (verb: Verb) =>
-    request.items.every((item) => can(verb, resourceIn(namespace, "configs", item)));
+    detail.changes.every(({ item }) => can(verb, resourceIn(namespace, "configs", item)));
   const isOwn = request.makers.includes(name);
   const hasApproved = request.approvals.some(({ by }) => by === name);
   const needsRebase = detail.changes.some(({ moved }) => moved);

@@ -3,12 +3,11 @@ import { useParams } from "react-router";
 import { Loaded } from "../../ui/Loaded";
 import { Screen } from "../../ui/Screen";
 import { RelativeTime } from "../../ui/time";
-import "../configs.css";
 import { displayName, useRequest, type Request } from "./api";
 import type { RequestDetail } from "../../ui/changeRequests";
-import { Change } from "./Change";
 import { Comments } from "./Comments";
 import { RequestActions } from "./RequestActions";
+import { RequestPlan } from "./RequestPlan";
 import { RequestState } from "./RequestState";
 import "./requests.css";
 
@@ -32,7 +31,7 @@ export function RequestPage() {
 }
 
 function RequestView({ namespace, detail }: { namespace: string; detail: RequestDetail }) {
-  const { request, changes, why } = detail;
+  const { request, why } = detail;
   const hasEnded = request.state !== "open" && request.state !== "scheduled";
   return (
     <div className="request-stack">
@@ -50,20 +49,7 @@ function RequestView({ namespace, detail }: { namespace: string; detail: Request
           {why}
         </Alert>
       )}
-      {detail.warnings.map((warning) => (
-        <Alert
-          key={warning}
-          isInline
-          component="p"
-          variant="warning"
-          title="Breaks a configuration"
-        >
-          {warning}
-        </Alert>
-      ))}
-      {changes.map((change) => (
-        <Change key={change.item} namespace={namespace} change={change} hasEnded={hasEnded} />
-      ))}
+      <RequestPlan detail={detail} hasEnded={hasEnded} />
       <Comments comments={detail.comments} />
     </div>
   );

@@ -33,7 +33,7 @@ export function RequestsPage() {
         name: "Items",
         width: "5rem",
         wideOnly: true,
-        cell: ({ items }) => formatNumber(items.length),
+        cell: ({ itemCount }) => formatNumber(itemCount),
       },
       {
         name: "State",

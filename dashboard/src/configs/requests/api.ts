@@ -1,9 +1,9 @@
 import { useQuery } from "@tanstack/react-query";
 import { get, type Schemas } from "../../api/http";
-import { pathIn, useNamespaces } from "../../api/namespaces";
+import { pathIn } from "../../api/namespaces";
 import { useMe } from "../../api/me";
 import { AUTHOR, useStored } from "../../ui/stored";
-import { requestsKey, type RequestDetail } from "../../ui/changeRequests";
+import { getRequest, requestsKey } from "../../ui/changeRequests";
 
 export type Request = Schemas["RequestSummary"];
 
@@ -36,10 +36,7 @@ export function useRequests(namespace: string, open: boolean) {
 export function useRequest(namespace: string, number: string) {
   return useQuery({
     queryKey: [...requestsKey(namespace), number],
-    queryFn: ({ signal }) =>
-      get<RequestDetail>(pathIn(namespace, `change-requests/${encodeURIComponent(number)}`), {
-        signal,
-      }),
+    queryFn: ({ signal }) => getRequest(namespace, number, signal),
     refetchInterval: ({ state }) =>
       state.status !== "error" && state.data?.blocked === FROZEN && FROZEN_POLL_MILLIS,
     meta: {
@@ -51,11 +48,6 @@ export function useRequest(namespace: string, number: string) {
       ],
     },
   });
-}
-
-/** The number of approvals that a namespace requires. */
-export function useApprovals(namespace: string): number {
-  return useNamespaces().data?.find(({ name }) => name === namespace)?.approvals ?? 0;
 }
 
 /** The name that the server records for the user's reviews; undefined if there is none yet. */

@@ -1,10 +1,10 @@
 import { FormGroup, FormSelect, FormSelectOption, Switch, TextInput } from "@patternfly/react-core";
 import { useState } from "react";
 import { pathIn } from "../../api/namespaces";
+import { PlanDialog } from "../../ui/plan/PlanDialog";
 import { useDebounced } from "../../ui/useDebounced";
 import { prefixOf } from "../names";
 import { useFolderActions } from "../permissions";
-import { TransferDialog } from "./TransferDialog";
 
 /** Copies items to another namespace. */
 export function CopyDialog({
@@ -25,11 +25,12 @@ export function CopyDialog({
     target === ""
       ? undefined
       : {
+          namespace: target,
           path: pathIn(target, "copy"),
           query: { from: namespace, prefix: debouncedPrefix, mode: mirror ? "mirror" : undefined },
         };
   return (
-    <TransferDialog title={`Copy from ${namespace}`} request={request} onClose={onClose}>
+    <PlanDialog title={`Copy from ${namespace}`} request={request} onClose={onClose}>
       <FormGroup label="Destination namespace" fieldId="copy-target">
         <FormSelect id="copy-target" value={target} onChange={(_, value) => setTarget(value)}>
           <FormSelectOption value="" label="Select a namespace" isPlaceholder />
@@ -52,6 +53,6 @@ export function CopyDialog({
         isChecked={mirror}
         onChange={(_, checked) => setMirror(checked)}
       />
-    </TransferDialog>
+    </PlanDialog>
   );
 }

@@ -8,8 +8,8 @@ import {
 } from "@patternfly/react-core";
 import { useState } from "react";
 import { pathIn } from "../../api/namespaces";
+import { PlanDialog } from "../../ui/plan/PlanDialog";
 import { useDebounced } from "../../ui/useDebounced";
-import { TransferDialog } from "./TransferDialog";
 
 const FORMATS = [
   ["auto", "Detect automatically"],
@@ -44,6 +44,7 @@ export function ImportDialog({
   const debounced = useDebounced(fields, 400);
   const mayBeApollo = format === "auto" || format === "apollo";
   const request = file && {
+    namespace,
     path: pathIn(namespace, "import"),
     query: {
       format: format === "auto" ? undefined : format,
@@ -54,8 +55,8 @@ export function ImportDialog({
     file,
   };
   return (
-    <TransferDialog title={`Import into ${namespace}`} request={request} onClose={onClose}>
-      <FormGroup label="Archive" fieldId="import-file" className="config-full-width">
+    <PlanDialog title={`Import into ${namespace}`} request={request} onClose={onClose}>
+      <FormGroup label="Archive" fieldId="import-file" className="plan-full-width">
         <FileUpload
           id="import-file"
           filename={file?.name ?? ""}
@@ -91,6 +92,6 @@ export function ImportDialog({
         isChecked={mirror}
         onChange={(_, checked) => setMirror(checked)}
       />
-    </TransferDialog>
+    </PlanDialog>
   );
 }

@@ -52,14 +52,14 @@ public class InboxService {
       int approvalsRequired,
       String modified) {
     static InboxEntry of(String namespace, ChangeRequest request, int approvalsRequired) {
-      List<ChangeRequest.Item> items = request.items();
+      List<String> items = request.itemNames().toList();
       return new InboxEntry(
           namespace,
           request.number(),
           request.state(),
           request.publication().author(),
           request.publication().message(),
-          items.get(0).name(),
+          items.get(0),
           items.size(),
           request.approvals().size(),
           approvalsRequired,
@@ -125,7 +125,8 @@ public class InboxService {
 
   private static boolean isAllowed(Call call, Verb verb, String namespace, ChangeRequest request) {
     return call.isAllowed(verb, Addresses.configs(namespace))
-        || request.items().stream()
-            .allMatch(item -> call.isAllowed(verb, Addresses.item(namespace, item.name())));
+        || request
+            .itemNames()
+            .allMatch(item -> call.isAllowed(verb, Addresses.item(namespace, item)));
   }
 }

@@ -1,8 +1,9 @@
 import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { cleanup, render, screen, within } from "@testing-library/react";
+import { MemoryRouter } from "react-router";
 import { afterEach, expect, test, vi } from "vitest";
 import type { Transfer } from "./api";
-import { TransferDialog } from "./TransferDialog";
+import { PlanDialog } from "./PlanDialog";
 
 afterEach(() => {
   cleanup();
@@ -10,17 +11,23 @@ afterEach(() => {
 });
 
 function preview(status: number, body: object) {
-  vi.stubGlobal("fetch", () => Promise.resolve(Response.json(body, { status })));
+  vi.stubGlobal("fetch", (url: URL) =>
+    Promise.resolve(
+      url.pathname.endsWith("/import")
+        ? Response.json(body, { status })
+        : Response.json({ namespaces: [] }),
+    ),
+  );
   const client = new QueryClient({ defaultOptions: { queries: { retry: false } } });
   render(
     <QueryClientProvider client={client}>
-      <TransferDialog
-        title="Import"
-        request={{ path: "namespaces/shop/import", query: {} }}
-        onClose={vi.fn()}
-      >
-        {null}
-      </TransferDialog>
+      <MemoryRouter>
+        <PlanDialog
+          title="Import"
+          request={{ namespace: "shop", path: "namespaces/shop/import", query: {} }}
+          onClose={vi.fn()}
+        />
+      </MemoryRouter>
     </QueryClientProvider>,
   );
 }
@@ -46,6 +53,10 @@ test("shows the warnings of a dry run", async () => {
     unchanged: 0,
     steps: [],
     skipped: [],
+    opensRequest: false,
+    blockers: [],
+    applications: [],
+    applicationsTruncated: false,
     warnings: ["Contains drafts."],
   } satisfies Transfer);
   expect(await screen.findAllByText("Contains drafts.")).toHaveLength(1);

@@ -12,7 +12,7 @@ export function UnifiedDiff({ itemName, text }: { itemName: string; text: string
   // Skips the two header lines with the file names.
   const lines = (text ?? "").replace(/\n$/, "").split("\n").slice(2);
   return (
-    <div className="config-diff" role="region" aria-label={`Changes of ${itemName}`} tabIndex={0}>
+    <div className="plan-diff" role="region" aria-label={`Changes of ${itemName}`} tabIndex={0}>
       {lines.length === 0 ? (
         <p className="muster-subtle">
           {text === undefined
@@ -22,7 +22,7 @@ export function UnifiedDiff({ itemName, text }: { itemName: string; text: string
       ) : (
         <pre>
           {lines.slice(0, LINES_MAX).map((line, index) => (
-            <span key={index} className={`config-${kindOf(line)}`}>
+            <span key={index} className={`plan-${kindOf(line)}`}>
               {line}
               {"\n"}
             </span>

@@ -1,7 +1,8 @@
 import { Checkbox, FormSelect, FormSelectOption, TextInput } from "@patternfly/react-core";
 import { useEffect, useId, useRef } from "react";
-import { Hint } from "../../ui/Hint";
-import type { CanaryTarget, FieldError } from "./rollout";
+import { Hint } from "../Hint";
+import type { CanaryTarget, FieldError } from "./canary";
+import "./plan.css";
 
 interface Strategy {
   readonly name: string;
@@ -63,9 +64,9 @@ export function CanaryFields({
   const errorOf = (part: FieldError["field"]) =>
     fieldError?.field === part ? fieldError.why : undefined;
   return (
-    <div className="item-bar item-canary">
+    <div className="plan-canary">
       <Checkbox
-        id="item-canary"
+        id="plan-canary"
         label="Roll out as a canary"
         isChecked={target !== undefined}
         onChange={(_, checked) => onChange(checked ? initialTarget("steps") : undefined)}
@@ -74,7 +75,7 @@ export function CanaryFields({
         <>
           {!isChangeRequest && (
             <FormSelect
-              className="item-pick"
+              className="plan-strategy"
               aria-label="Canary strategy"
               value={target.by}
               onChange={(_, by) =>
@@ -143,7 +144,7 @@ function TargetField({
     if (error !== undefined) field.current?.focus();
   }, [error]);
   return (
-    <div className="item-target">
+    <div className="plan-target">
       <TextInput
         ref={field}
         aria-label={label}

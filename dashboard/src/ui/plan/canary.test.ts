@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ApiProblem } from "../../api/http";
-import { fieldErrorOf, type CanaryTarget } from "./rollout";
+import { fieldErrorOf, type CanaryTarget } from "./canary";
 
 test.each<[CanaryTarget["by"], Record<string, string>, "value" | "where" | undefined]>([
   ["steps", { parameter: "steps" }, "value"],
