@@ -84,7 +84,7 @@ RequestDetail, NamespacedRequest:
 
 RequestDetail:
   changes: The proposed state of each item on this page
-  next: The `after` parameter for the next page of `changes`; absent on the last page
+  next: The `after` parameter for the next page of `changes`, which has no `applications` or `warnings`; absent on the last page
   comments: The comments on all versions of the request
   blocked: The error code that publishing the request now would return; absent if nothing blocks it
   why: The message of the error in `blocked`

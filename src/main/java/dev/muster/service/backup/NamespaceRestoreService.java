@@ -4,10 +4,12 @@ import dev.muster.access.permission.Address;
 import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFormat;
 import dev.muster.config.item.ConfigPages;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.schema.Schemas;
+import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.ErrorCode;
@@ -150,7 +152,7 @@ public class NamespaceRestoreService {
         ConfigPages.page(backup.state(), part.namespace(), part.prefix(), "", Integer.MAX_VALUE)
             .items()) {
       Bundle.Item item = decrypt(backup.state(), part.namespace(), saved.name(), saved.node());
-      items.put(item.name(), item);
+      items.put(item.name(), reuseStoredIfUnchanged(current, part.namespace(), item));
     }
     List<Bundle.SkippedFile> retainedSecrets =
         Bundle.of(current, part.namespace(), part.prefix()).skipped().stream()
@@ -162,6 +164,21 @@ public class NamespaceRestoreService {
             .toList();
     return new Bundle(
         items, retainedSecrets, notes, List.of(), "the backup of " + backup.createdAt());
+  }
+
+  /**
+   * Returns an unchanged secret as it is stored now, so that the import does not publish it again.
+   * The planner would compare it only for a caller with the reveal permission.
+   */
+  private Bundle.Item reuseStoredIfUnchanged(State current, String namespace, Bundle.Item item) {
+    Node node = Configs.find(current, namespace, item.name());
+    try {
+      return node != null && decrypt(current, namespace, item.name(), node).equals(item)
+          ? new Bundle.Item(item.name(), Content.of(node), item.metadata())
+          : item;
+    } catch (SecretException unreadable) {
+      return item; // The restore repairs it.
+    }
   }
 
   private Bundle.Item decrypt(State state, String namespace, String name, Node node) {

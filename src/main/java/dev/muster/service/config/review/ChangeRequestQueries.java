@@ -157,7 +157,8 @@ public class ChangeRequestQueries {
       }
     }
     ListPage<ChangeRequest.Item> page = page(state, namespace, request, after);
-    PlanEffects.Effects found = plan == null ? PlanEffects.Effects.NONE : effects.of(call, plan);
+    PlanEffects.Effects found =
+        plan == null || !after.isEmpty() ? PlanEffects.Effects.NONE : effects.of(call, plan);
     return new RequestDetail(
         namespace,
         RequestSummary.of(request),

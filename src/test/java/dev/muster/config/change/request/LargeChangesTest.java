@@ -88,9 +88,15 @@ class LargeChangesTest extends PipelineFixture {
   @Test
   void rejectsARequestThatCouldNeverBePublished() {
     upgrade();
-    Map<String, String> longNames = new TreeMap<>();
-    files(1_000, 1, "x").forEach((name, text) -> longNames.put(name + "x".repeat(600), text));
-    assertEquals("transaction.bytes", exceededLimit(longNames));
+    assertEquals("transaction.bytes", exceededLimit(withLongerNames(600)));
+    long number = prepare(withLongerNames(130), REVIEWED).run().join().request();
+    assertInstanceOf(WriteResult.RequestUpdated.class, publish(number));
+  }
+
+  private static Map<String, String> withLongerNames(int bytes) {
+    Map<String, String> renamed = new TreeMap<>();
+    files(1_000, 100, "x").forEach((name, text) -> renamed.put("x".repeat(bytes) + name, text));
+    return renamed;
   }
 
   @Test
