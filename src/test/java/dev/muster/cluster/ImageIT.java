@@ -49,7 +49,6 @@ class ImageIT {
       Map<String, String> environment = new TreeMap<>(image.environment());
       environment.put("PATH", path);
       environment.put("MUSTER_DATA_DIR", server.data().toString());
-      environment.put("QUARKUS_HTTP_HOST", "127.0.0.1"); // There is no network namespace here.
       environment.put("QUARKUS_HTTP_PORT", Integer.toString(server.httpPort()));
       // Makes the JVM exit if it cannot use the AOT cache.
       environment.put("JDK_JAVA_OPTIONS", "-XX:AOTMode=on");
