@@ -1,6 +1,7 @@
 package dev.muster.boot;
 
 import dev.muster.boot.nativeimage.Launcher;
+import dev.muster.boot.nativeimage.StartupPages;
 import dev.muster.cli.Cli;
 import io.quarkus.runtime.ImageMode;
 import io.quarkus.runtime.Quarkus;
@@ -32,6 +33,9 @@ public final class Main {
     // Members and checked instances move, so cache DNS results briefly and failures not at all.
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
     Security.setProperty("networkaddress.cache.ttl", "5");
+    if (ImageMode.current().isNativeImage()) {
+      StartupPages.releaseSoon();
+    }
     Quarkus.run(null, StartFailures::exit);
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,7 +41,10 @@ public final class Cli {
   @Option(names = "--version", versionHelp = true, description = "Show the version.")
   boolean version;
 
+  private final PrintStream out;
+  private final PrintStream err;
   private final CommandLine commands;
+  private final List<Object> subcommands;
 
   /** Creates the commands. {@code server} runs a node until it stops. */
   Cli(
@@ -51,37 +55,60 @@ public final class Cli {
       Runnable server) {
     connection = new ConnectionOptions(environment);
     terminal = new Terminal(out, err, interactive);
-    commands =
-        new CommandLine(this)
-            .addSubcommand(new ServerCommand(server))
-            .addSubcommand(new NamespaceCommands(connection, terminal))
-            .addSubcommand(new ConfigCommands(connection, terminal))
-            .addSubcommand(new ApplyCommand(connection, terminal))
-            .addSubcommand(new PromoteCommand(connection, terminal))
-            .addSubcommand(new RequestCommands(connection, terminal))
-            .addSubcommand(new RolloutCommands(connection, terminal))
-            .addSubcommand(new SyncCommand(connection, terminal))
-            .addSubcommand(new ServicesCommand(connection, terminal))
-            .addSubcommand(new DrainCommand(connection, terminal))
-            .addSubcommand(new LockCommand(connection, terminal))
-            .addSubcommand(new TokenCommands(connection, terminal))
-            .addSubcommand(new UserCommands(connection, terminal))
-            .addSubcommand(new RoleCommands(connection, terminal))
-            .addSubcommand(new ClusterCommand(connection, terminal))
-            .addSubcommand(new BackupCommands(connection, terminal))
-            .addSubcommand(new RestoreCommands(connection, terminal))
-            .addSubcommand(new CompareCommands(connection, terminal))
-            .addSubcommand(new ZooKeeperCommands(terminal))
-            .addSubcommand(new DoctorCommand(connection, terminal))
-            .setExpandAtFiles(false)
-            .setUsageHelpWidth(100)
-            .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
-            .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
-            .setExecutionExceptionHandler(
-                (failure, command, parsed) -> {
-                  terminal.error(describe(failure));
-                  return CommandLine.ExitCode.SOFTWARE;
-                });
+    this.out = out;
+    this.err = err;
+    commands = new CommandLine(this);
+    subcommands =
+        List.of(
+            new ServerCommand(server),
+            new NamespaceCommands(connection, terminal),
+            new ConfigCommands(connection, terminal),
+            new ApplyCommand(connection, terminal),
+            new PromoteCommand(connection, terminal),
+            new RequestCommands(connection, terminal),
+            new RolloutCommands(connection, terminal),
+            new SyncCommand(connection, terminal),
+            new ServicesCommand(connection, terminal),
+            new DrainCommand(connection, terminal),
+            new LockCommand(connection, terminal),
+            new TokenCommands(connection, terminal),
+            new UserCommands(connection, terminal),
+            new RoleCommands(connection, terminal),
+            new ClusterCommand(connection, terminal),
+            new BackupCommands(connection, terminal),
+            new RestoreCommands(connection, terminal),
+            new CompareCommands(connection, terminal),
+            new ZooKeeperCommands(terminal),
+            new DoctorCommand(connection, terminal));
+  }
+
+  /**
+   * Returns the commands that the arguments name, or all if they might be listed. Reading every
+   * command's annotations would take most of a run's time.
+   */
+  private List<Object> subcommandsFor(List<String> arguments) {
+    List<Object> named =
+        subcommands.stream()
+            .filter(each -> arguments.contains(each.getClass().getAnnotation(Command.class).name()))
+            .toList();
+    boolean listsCommands =
+        (named.isEmpty() && !arguments.contains("--version"))
+            || Stream.of("-h", "--help", "completion").anyMatch(arguments::contains);
+    return listsCommands ? subcommands : named;
+  }
+
+  private void configure(List<String> arguments) {
+    subcommandsFor(arguments).forEach(commands::addSubcommand);
+    commands
+        .setExpandAtFiles(false)
+        .setUsageHelpWidth(100)
+        .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
+        .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
+        .setExecutionExceptionHandler(
+            (failure, command, parsed) -> {
+              terminal.error(describe(failure));
+              return CommandLine.ExitCode.SOFTWARE;
+            });
     commands
         .getCommandSpec()
         .version(
@@ -104,8 +131,12 @@ public final class Cli {
   private void removeOptions(Object mixin, String... commandNames) {
     List<OptionSpec> options = CommandSpec.forAnnotatedObject(mixin).options();
     for (String name : commandNames) {
+      String[] words = name.split(" ", -1);
+      if (!commands.getSubcommands().containsKey(words[0])) {
+        continue;
+      }
       CommandSpec command = commands.getCommandSpec();
-      for (String word : name.split(" ", -1)) {
+      for (String word : words) {
         command = Objects.requireNonNull(command.subcommands().get(word)).getCommandSpec();
       }
       for (OptionSpec option : options) {
@@ -123,6 +154,7 @@ public final class Cli {
   }
 
   int execute(String... arguments) {
+    configure(List.of(arguments));
     int code = commands.execute(arguments);
     if (code == 0 && terminal.isClosed()) {
       terminal.note("Error: Cannot write to standard output.");

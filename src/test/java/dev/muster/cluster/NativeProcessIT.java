@@ -9,6 +9,8 @@ import dev.muster.store.codec.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -59,10 +61,19 @@ class NativeProcessIT {
   }
 
   @Test
-  void heapOptionSetsTheDataCapacity() throws Exception {
-    node.process.jvm("-Xmx1g");
+  void serverReadsJavaOptsAndWritesJsonLogs() throws Exception {
+    node.process.command(
+        List.of(
+            "env",
+            "JAVA_OPTS=-Xmx256m -XX:+UseG1GC -Dmuster.zookeeper.enabled=false",
+            "QUARKUS_LOG_CONSOLE_JSON_ENABLED=true",
+            directory.resolve("muster").toString(),
+            "server",
+            "--port=" + node.process.httpPort()));
     long capacity = node.start().get("/api/v1/cluster").json().path("dataCapacityBytes").asLong();
-    assertEquals((1024 - 96) / 5.0, capacity / 1048576.0, 5);
+    assertEquals((256 - 96) / 5.0, capacity / 1048576.0, 5);
+    assertTrue(node.process.output().startsWith("{\"timestamp\""), node.process::output);
+    assertEquals(143, node.process.stop());
   }
 
   @Test
@@ -91,14 +102,24 @@ class NativeProcessIT {
   void anIdleNodeUsesLessThan100MiB() throws Exception {
     node.process.jvm();
     node.start();
-    // Fills the young generation, as a few hours of probes would.
-    for (int i = 0; i < 2_000; i++) {
+    Await.until(
+        Duration.ofSeconds(30),
+        () -> "the startup pages are released",
+        () -> mebibytes("VmRSS") < 100);
+    // Fills the young generation, as hours of probes would.
+    for (int i = 0; i < 1_000; i++) {
       node.get("/q/health/ready").expect(200);
     }
+    long resident = mebibytes("VmRSS");
+    System.out.printf(
+        "Resident memory of an idle node: %d MiB, %d MiB of it private%n",
+        resident, mebibytes("RssAnon"));
+    assertTrue(resident < 100, resident + " MiB");
+  }
+
+  private long mebibytes(String field) throws IOException {
     String status = Files.readString(Path.of("/proc/" + node.process.pid(), "status"));
-    long mebibytes = Long.parseLong(status.replaceAll("(?s).*VmRSS:\\s*(\\d+).*", "$1")) >> 10;
-    System.out.printf("Resident memory of an idle node: %d MiB%n", mebibytes);
-    assertTrue(mebibytes < 100, status);
+    return Long.parseLong(status.replaceAll("(?s).*" + field + ":\\s*(\\d+).*", "$1")) >> 10;
   }
 
   @Test

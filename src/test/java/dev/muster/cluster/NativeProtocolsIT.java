@@ -167,7 +167,7 @@ class NativeProtocolsIT {
           json       | {"a": 1} | {"a":
           properties | a=1      | a=\\u12
           toml       | a = 1    | a = [1
-          conf       | a = 1    | a = {
+          hocon      | a = 1    | a = {
           xml        | <a>1</a> | <a>1</b>
           """)
   void validatesEachFormat(String extension, String valid, String malformed) throws IOException {

@@ -25,25 +25,35 @@ public final class Launcher {
 
   private Launcher() {}
 
-  /** Applies the options that precede the command, starts the runtime and returns the rest. */
+  /**
+   * Applies the options in {@code JAVA_OPTS} and those that precede the command, starts the runtime
+   * and returns the command.
+   */
   public static String[] launch(String... arguments) {
     System.setProperty("cli.interactive", Boolean.toString(isStandardErrorATerminal()));
     SshCryptography.configure();
+    // JAVA_OPTS may also hold options that only a JVM knows.
+    Arrays.stream(System.getenv().getOrDefault("JAVA_OPTS", "").split("\\s+"))
+        .filter(option -> option.matches("-(D|Xm[xsn]).+"))
+        .forEach(Launcher::applyOrExit);
     int count = 0;
     while (count < arguments.length && arguments[count].matches("(?s)-[DX].+")) {
-      String option = arguments[count++];
-      try {
-        apply(option);
-      } catch (RuntimeException e) {
-        System.err.printf(
-            "Error: Invalid option '%s'. Use -Dname=value, -Xmx, -Xms or -Xmn with a size such as"
-                + " 512m, or an -XX: option of GraalVM.%n",
-            option);
-        System.exit(EXIT_USAGE);
-      }
+      applyOrExit(arguments[count++]);
     }
     VMRuntime.initialize();
     return Arrays.copyOfRange(arguments, count, arguments.length);
+  }
+
+  private static void applyOrExit(String option) {
+    try {
+      apply(option);
+    } catch (RuntimeException e) {
+      System.err.printf(
+          "Error: Invalid option '%s'. Use -Dname=value, -Xmx, -Xms or -Xmn with a size such as"
+              + " 512m, or an -XX: option of GraalVM.%n",
+          option);
+      System.exit(EXIT_USAGE);
+    }
   }
 
   private static void apply(String option) {

@@ -2,9 +2,9 @@ package dev.muster.boot.nativeimage;
 
 import com.oracle.svm.core.annotate.Substitute;
 import com.oracle.svm.core.annotate.TargetClass;
-import java.security.GeneralSecurityException;
 import org.apache.sshd.common.kex.KeyEncapsulationMethod;
-import org.apache.sshd.common.util.security.bouncycastle.BouncyCastleEncryptedPrivateKeyInfoDecryptor;
+import org.apache.sshd.common.util.security.Decryptor;
+import org.apache.sshd.common.util.security.SecurityUtils;
 
 /** Removes the SSH client's optional code whose libraries are absent, so that the image links. */
 @SuppressWarnings("DoNotCallSuggester") // Only the library calls these methods.
@@ -12,11 +12,13 @@ final class SshSubstitutions {
   private SshSubstitutions() {}
 
   /** Needs bcpkix. */
-  @TargetClass(BouncyCastleEncryptedPrivateKeyInfoDecryptor.class)
-  static final class KeyDecryptor {
+  @TargetClass(SecurityUtils.class)
+  static final class KeyDecryption {
+    private KeyDecryption() {}
+
     @Substitute
-    public byte[] decrypt(byte[] encrypted, char[] password) throws GeneralSecurityException {
-      throw new GeneralSecurityException("SSH keys with a passphrase are not supported.");
+    public static Decryptor getBouncycastleEncryptedPrivateKeyInfoDecryptor() {
+      throw new UnsupportedOperationException("SSH keys with a passphrase");
     }
   }
 

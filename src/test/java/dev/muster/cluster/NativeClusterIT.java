@@ -1,0 +1,52 @@
+package dev.muster.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.cluster.Nemesis.Fault;
+import dev.muster.store.raft.tls.MemberTlsFiles;
+import dev.muster.store.raft.tls.TestAuthority;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs three native executables with mutual TLS under load, checked as in {@link ClusterIT}. */
+@Tag("native")
+class NativeClusterIT {
+  private final Path logs = Path.of("target", "cluster-logs", "NativeClusterIT");
+
+  @Test
+  void survivesALeaderKillAndInstallsASnapshot(@TempDir Path data) throws Exception {
+    MemberTlsFiles tls = new TestAuthority("members").issue(data.resolve("tls"));
+    try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
+      for (MusterProcess node : cluster.nodes()) {
+        node.set("muster.data.snapshot-log-bytes", "1000000")
+            .set("muster.cluster.tls.certificate", tls.certificate().toString())
+            .set("muster.cluster.tls.key", tls.key().toString())
+            .set("muster.cluster.tls.ca", tls.ca().toString());
+      }
+      cluster.start();
+      // Outgrows the retained log, so that an emptied member needs a snapshot.
+      MusterClient client = new MusterClient(MusterProcess.READY_WITHIN);
+      for (int i = 0; i < 48; i++) {
+        client
+            .put(cluster.uris().get(0), "/api/v1/tree/churn", "x".repeat(500_000) + i)
+            .expect(200, 201);
+      }
+      Workload workload = new Workload(cluster.uris(), Soak.SEED);
+      workload.start();
+      Nemesis nemesis = new Nemesis(cluster, workload, Soak.SEED);
+      nemesis.inject(Fault.KILL_LEADER);
+      nemesis.inject(Fault.EMPTY_DATA);
+      long last = workload.finish();
+
+      assertEquals(List.of(), new WorkloadChecker(workload).violations(cluster.uris(), last));
+      assertEquals(1, cluster.digests().size());
+      assertTrue(
+          cluster.nodes().stream()
+              .anyMatch(node -> node.output().contains("Installed the leader's snapshot")));
+    }
+  }
+}
