@@ -100,7 +100,7 @@ class PlanCommandsTest extends CliFixture {
   @Test
   void dryRunExitsWithThreeIfTheRealRunWouldFail() throws IOException {
     put("", "{\"approvals\": 1}");
-    ok("apply", files, "--dry-run");
+    assertContains("2 unchanged", ok("apply", files, "--review-if-required").out());
     file("files/web.yaml", "timeout: 6\n");
     assertContains("would fail (review-needed)", exits(3, "apply", files, "--dry-run").out());
     assertContains("add --review", exits(1, "apply", files).err());
