@@ -11,6 +11,7 @@ import { routes as overview } from "./overview/routes";
 import { routes as search } from "./search/routes";
 import { routes as services } from "./services/routes";
 import { routes as sessions } from "./sessions/routes";
+import { routes as sources } from "./sources/routes";
 import { routes as tree } from "./tree/routes";
 import { UnknownRoute } from "./shell/UnknownRoute";
 import { ErrorPage } from "./shell/ErrorPage";
@@ -34,6 +35,7 @@ export const router = createHashRouter([
           ...search,
           ...applications,
           ...configs,
+          ...sources,
           ...services,
           ...coordination,
           ...tree,

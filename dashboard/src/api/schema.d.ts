@@ -1829,6 +1829,82 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/webhooks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List a namespace's webhooks */
+        get: operations["listWebhooks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/webhooks/{webhook}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Read a webhook, without its credentials */
+        get: operations["getWebhook"];
+        /**
+         * Create or change a webhook
+         * @description Omitted fields keep their values.
+         */
+        put: operations["putWebhook"];
+        post?: never;
+        /** Delete a webhook and its pending deliveries */
+        delete: operations["deleteWebhook"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/webhooks/{webhook}/deliveries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List a webhook's pending and recent deliveries, newest first */
+        get: operations["listWebhookDeliveries"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/webhooks/{webhook}/test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Queue a test event
+         * @description The result appears in the webhook's deliveries, with the same `revision`.
+         */
+        post: operations["testWebhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/ping": {
         parameters: {
             query?: never;
@@ -3312,39 +3388,39 @@ export interface components {
         };
         GitSource: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
-            caCertificate?: string;
+            caCertificate: string;
             /** @description The last commit that reached all clients; absent before the first one */
             commit?: components["schemas"]["SourceCommit"];
             /** @description The first 200 of those items, by name */
-            drift?: components["schemas"]["DriftedItem"][];
+            drift: components["schemas"]["DriftedItem"][];
             /**
              * Format: int32
              * @description The number of items whose content differs from `commit`
              */
-            driftCount?: number;
+            driftCount: number;
             /** @description Why the last sync failed or is blocked; absent if it succeeded */
             error?: components["schemas"]["SourceError"];
             /** @description The folder of the repository to read; empty for all of it */
-            folder?: string;
+            folder: string;
             /** @description Whether a token or an SSH key is stored */
-            hasCredential?: boolean;
+            hasCredential: boolean;
             /** @description Whether a secret for push webhooks is stored */
-            hasWebhookSecret?: boolean;
+            hasWebhookSecret: boolean;
             /** @description The SSH server's public keys, as `ssh-keyscan` prints them; required for SSH */
-            hostKeys?: string;
+            hostKeys: string;
             /**
              * Format: int32
              * @description How often the leader asks for a new commit; 30 by default
              */
-            intervalSeconds?: number;
+            intervalSeconds: number;
             /** @description The folder of the namespace that mirrors the files; empty for the whole namespace */
-            into?: string;
+            into: string;
             /** @description The namespace's name */
-            namespace?: string;
+            namespace: string;
             /** @description A later commit that is in review, is being rolled out or was rejected */
             proposed?: components["schemas"]["SourceCommit"];
             /** @description The branch or tag to follow; the default `HEAD` is the repository's default branch */
-            ref?: string;
+            ref: string;
             /**
              * Format: int64
              * @description The number of the change request of `proposed`
@@ -3354,17 +3430,17 @@ export interface components {
              * Format: int64
              * @description The revision that last changed the settings
              */
-            revision?: number;
+            revision: number;
             /** @description The canary for the items that a commit changes; without it, all clients get a commit at once */
             rollout?: components["schemas"]["PlannedRollout"];
             /** @description One of `syncing`, `synced`, `in-review`, `rolling-out`, `halted`, `rejected`, `blocked` and `failed` */
-            state?: string;
+            state: string;
             /** @description The repository, as `https://`, `http://`, `ssh://`, `git://` or `user@host:path`, without a password */
-            url?: string;
+            url: string;
             /** @description The HTTP user for `token`; `git` is sent if it is empty */
-            username?: string;
+            username: string;
             /** @description The files of the last applied commit that were skipped or do not parse, at most 20 */
-            warnings?: string[];
+            warnings: string[];
         };
         GrantInfo: {
             /** @description The API path, without `/api/v1`, that the grant covers with everything below it; a segment ending in `*` matches by prefix */
@@ -4888,7 +4964,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -5273,7 +5349,7 @@ export interface components {
             comments: components["schemas"]["RequestComment"][];
             /** @description The namespace's name */
             namespace: string;
-            /** @description The `after` parameter for the next page of `changes`; absent on the last page */
+            /** @description The `after` parameter for the next page of `changes`, which has no `applications` or `warnings`; absent on the last page */
             next?: string;
             /** @description The change request, without its contents */
             request: components["schemas"]["RequestSummary"];
@@ -6456,6 +6532,106 @@ export interface components {
             notKept: number;
             /** @description The nodes that did not respond, whose data is missing from the result */
             silentNodes: string[];
+        };
+        WebhookBody: {
+            /** @description The event types to send, such as `rollout.halted` or `review.*`; empty for all */
+            events?: string[];
+            /**
+             * @description `standard` (default) for a Standard Webhooks event, or `slack` for a Slack-compatible message
+             * @enum {string}
+             */
+            format?: "standard" | "slack";
+            /** @description The signing secret, `whsec_` followed by 24 to 64 bytes in base64; empty to stop signing */
+            secret?: string;
+            /** @description The HTTP or HTTPS URL, within `muster.outbound.allow`; required to create a webhook or change its format */
+            url?: string;
+        };
+        WebhookDelivery: {
+            /** @description When the latest attempt started */
+            attempted?: string;
+            /**
+             * Format: int32
+             * @description The number of completed attempts
+             */
+            attempts: number;
+            /** @description When the event happened */
+            created: string;
+            /** @description Why the latest attempt failed */
+            error?: string;
+            /**
+             * Format: int32
+             * @description The status code of the latest response; absent if there was no response
+             */
+            httpStatus?: number;
+            /** @description The `webhook-id` header, which is the same for every attempt */
+            id: string;
+            /**
+             * Format: int64
+             * @description The revision of the event
+             */
+            revision: number;
+            /** @description `pending`, `delivered`, or `failed` if Muster has given up */
+            status: string;
+            /** @description The event in a sentence */
+            summary: string;
+            /** @description The event type */
+            type: string;
+        };
+        WebhookDeliveryPage: {
+            /** @description The pending and the recently finished deliveries, newest first */
+            deliveries: components["schemas"]["WebhookDelivery"][];
+            /** @description The cursor of the next page; absent on the last page */
+            next?: string;
+        };
+        WebhookInfo: {
+            /**
+             * Format: int64
+             * @description The number of events that found the queue full since the webhook was created
+             */
+            dropped: number;
+            /** @description Why the latest attempt failed; absent if it succeeded or there has been none */
+            error?: string;
+            /** @description The event types to send, such as `rollout.halted` or `review.*`; empty for all */
+            events: string[];
+            /** @description `standard` (default) for a Standard Webhooks event, or `slack` for a Slack-compatible message */
+            format: string;
+            /** @description The webhook's name */
+            name: string;
+            /** @description The URL's scheme, host and port */
+            origin: string;
+            /**
+             * Format: int32
+             * @description The number of events in the queue
+             */
+            pending: number;
+            /**
+             * Format: int64
+             * @description The revision that last changed the settings
+             */
+            revision: number;
+            /** @description Whether the webhook has a signing secret */
+            signed: boolean;
+            /** @description The URL; absent for the `slack` format, whose URL is a credential */
+            url?: string;
+        };
+        WebhookList: {
+            /** @description The namespace */
+            namespace: string;
+            /** @description The webhooks, sorted by name */
+            webhooks: components["schemas"]["WebhookInfo"][];
+        };
+        WebhookWritten: {
+            /** @description The webhook's name */
+            name: string;
+            /** @description The namespace */
+            namespace: string;
+            /** @description `created`, `replaced` or `unchanged`, or `queued` for a test event */
+            result: string;
+            /**
+             * Format: int64
+             * @description The revision that last changed the webhook, or that queued the test event
+             */
+            revision: number;
         };
         Weight: {
             /**
@@ -14184,7 +14360,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": string;
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -14206,6 +14386,257 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SyncTriggered"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    listWebhooks: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebhookList"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    getWebhook: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+                webhook: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebhookInfo"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    putWebhook: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
+            };
+            path: {
+                namespace: string;
+                webhook: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WebhookBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebhookWritten"];
+                };
+            };
+            /** @description Created */
+            201: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebhookWritten"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    deleteWebhook: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+            };
+            path: {
+                namespace: string;
+                webhook: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Deleted"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    listWebhookDeliveries: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The `next` value of the previous page */
+                cursor?: string;
+                /** @description The maximum number of results */
+                limit?: number;
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+                webhook: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebhookDeliveryPage"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    testWebhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+                webhook: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebhookWritten"];
                 };
             };
             400: components["responses"]["Status400"];

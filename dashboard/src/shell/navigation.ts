@@ -54,6 +54,12 @@ const NAVIGATION: NavGroups = [
         needs: "read /namespaces/:namespace/configs",
       },
       {
+        name: "Git source",
+        path: "/ns/:namespace/source",
+        keywords: "repository branch commit sync drift",
+        needs: "read /namespaces/:namespace/configs",
+      },
+      {
         name: "Effective",
         path: "/ns/:namespace/effective",
         keywords: "merged profile origin",

@@ -105,7 +105,7 @@ class GitSourceIT {
       String second = repository.commit("Second", "cart.yml", "size: 2");
       repository.git("branch", "-f", "staging");
       var notified = client.send(node, "POST", "/spring/monitor", "path=cart-prod.yml");
-      assertEquals("[\"cart-prod\",\"cart\"]", notified.expect(200).text());
+      assertEquals("[\"cart-prod\",\"cart\"]", notified.expect(200).json().toString());
       for (String label : List.of("", "/staging", "/" + second, "/" + second.substring(0, 7))) {
         assertEquals(second, version(node, "/spring/cart/default" + label));
       }
@@ -114,7 +114,8 @@ class GitSourceIT {
         client.get(node, "/spring/" + path.replace("%s", first)).expect(404);
       }
       String event = "{\"commits\": [{\"modified\": [\"a/application.yml\"]}]}";
-      assertEquals("[\"*\"]", client.send(node, "POST", "/spring/monitor", event).text());
+      assertEquals(
+          "[\"*\"]", client.send(node, "POST", "/spring/monitor", event).json().toString());
     }
     var failed = client.send(node, "POST", "/api/v1/namespaces/default/source/sync", null);
     assertEquals("failed", failed.expect(200).json().path("state").asText());

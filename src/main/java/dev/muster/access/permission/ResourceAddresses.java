@@ -28,7 +28,6 @@ public final class ResourceAddresses {
           "locks",
           "queues",
           "semaphores",
-          "source",
           "consul-events",
           "consul-lock-delays",
           "consul-locks",

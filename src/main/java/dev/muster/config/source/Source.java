@@ -105,6 +105,11 @@ public record Source(String namespace, Node node) {
     return trigger() > status().handledTrigger();
   }
 
+  /** Returns whether no sync has ended since the definition was changed. */
+  boolean hasNewSettings() {
+    return revision() > status().handledTrigger();
+  }
+
   /** Returns whether a waiting trigger asks to apply the commit even if it is not new. */
   boolean wantsReapply() {
     Node trigger = node.child(TRIGGER);

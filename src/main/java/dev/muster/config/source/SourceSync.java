@@ -2,7 +2,6 @@ package dev.muster.config.source;
 
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
-import dev.muster.config.DisplayText;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangePipeline;
@@ -22,8 +21,6 @@ import dev.muster.config.source.git.GitClient;
 import dev.muster.config.source.git.Remote;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.notification.EventType;
-import dev.muster.notification.Notification;
 import dev.muster.notification.Outbox;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -39,12 +36,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,9 +50,6 @@ import org.jspecify.annotations.Nullable;
 final class SourceSync {
   /** The reason why a fetch fails can vary with each attempt. It is updated at most this often. */
   static final long REASON_UPDATE_MILLIS = TimeUnit.MINUTES.toMillis(5);
-
-  private static final int MESSAGE_CHARS_MAX = 600;
-  private static final Logger LOG = Logger.getLogger(SourceSync.class);
 
   private final ReplicatedStore store;
   private final Secrets secrets;
@@ -291,68 +283,18 @@ final class SourceSync {
   private void recordFailure(Throwable cause) {
     State state = store.local();
     SourceProgress progress = progress(state);
-    Failure before = progress.status().failure();
-    Failure failure = describe(cause, before);
-    boolean isNew = before == null || !isSameKind(before, failure.blocked());
-    if (isNew) {
-      boolean expected =
-          cause instanceof IOException
-              || cause instanceof SyncException
-              || cause instanceof MusterException
-              || cause instanceof IllegalArgumentException;
-      LOG.warnf(expected ? null : cause, "Namespace '%s': %s", namespace, summary(failure));
-    } else if (fetched == null
-        && !atStart.isTriggered()
-        && clockMillis.getAsLong() - progress.source().statusMillis() < REASON_UPDATE_MILLIS) {
-      return;
+    Source source = progress.source();
+    long nowMillis = clockMillis.getAsLong();
+    var report = FailureReport.of(source, cause, fetched, nowMillis);
+    SourceStatus status = progress.status().withResult(report.failure(), atStart.trigger());
+    if (report.isNew()) {
+      report.log();
+      record(source, status, Outbox.emit(state, report.notification()));
+    } else if (fetched != null
+        || atStart.isTriggered()
+        || nowMillis - source.statusMillis() >= REASON_UPDATE_MILLIS) {
+      record(source, status, List.of());
     }
-    record(
-        progress.source(),
-        progress.status().withResult(failure, atStart.trigger()),
-        isNew ? Outbox.emit(state, notification(failure)) : List.of());
-  }
-
-  private Failure describe(Throwable cause, @Nullable Failure before) {
-    boolean blocked =
-        cause instanceof SyncException sync
-            ? sync.blocked
-            : cause instanceof MusterException error
-                && (error.code() == ErrorCode.FROZEN
-                    || error.code() == ErrorCode.ROLLOUT_UNDER_WAY);
-    return new Failure(
-        fetched,
-        DisplayText.oneLine(
-            Objects.requireNonNullElse(cause.getMessage(), cause.toString()), MESSAGE_CHARS_MAX),
-        cause instanceof SyncException sync ? sync.problems : List.of(),
-        blocked,
-        before != null && isSameKind(before, blocked)
-            ? before.sinceMillis()
-            : clockMillis.getAsLong());
-  }
-
-  private boolean isSameKind(Failure before, boolean blocked) {
-    return Objects.equals(before.commit(), fetched) && before.blocked() == blocked;
-  }
-
-  private String summary(Failure failure) {
-    Commit commit = failure.commit();
-    return "Git sync of %s %s: %s"
-        .formatted(
-            commit == null ? atStart.settings().ref() : "commit " + commit.id(),
-            failure.blocked() ? "is blocked" : "failed",
-            failure.message());
-  }
-
-  private Notification notification(Failure failure) {
-    Map<String, Object> data = new HashMap<>();
-    data.put("ref", atStart.settings().ref());
-    data.put("error", failure.message());
-    data.put("blocked", failure.blocked());
-    if (fetched != null) {
-      data.put("commit", fetched.id());
-      data.put("author", fetched.author());
-    }
-    return new Notification(EventType.SOURCE_FAILED, namespace, summary(failure), data);
   }
 
   /** Writes a status, unless it is the one that is stored. */

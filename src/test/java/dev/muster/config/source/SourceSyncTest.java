@@ -9,6 +9,7 @@ import dev.muster.config.change.ItemWriter;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
@@ -199,6 +200,28 @@ class SourceSyncTest extends SourceFixture {
     assertNull(content("a.txt"));
     assertEquals("1", content("new/a.txt"));
     assertFalse(Source.require(store.local(), "other").isTriggered());
+  }
+
+  @Test
+  void neitherDeletesNorHashesNorQuotesSecrets() {
+    var secret = new MetadataChange(null, null, null, true);
+    for (String item : List.of("db.yaml", "manual.yaml")) {
+      var content = new Content("application/yaml", Bytes.utf8("password: old"));
+      done(
+          new ItemWriter(store, secrets)
+              .put(NS, item, content, secret, Publication.ANONYMOUS, NONE));
+    }
+    follow("db.yaml", "password: hunter2", "a.txt", "1");
+    String ciphertext = content("db.yaml");
+    push("a.txt", "2");
+    assertEquals(ciphertext, content("db.yaml"));
+    assertTrue(Content.of(Configs.find(store.local(), NS, "manual.yaml")).isEncrypted());
+    assertEquals(Map.of(), progress().drift(store.local()));
+    var hashes = progress().source().fingerprints(progress().current()).hashes();
+    assertEquals(Fingerprints.SECRET, hashes.get("db.yaml"));
+    push("db.yaml", "password: *hunter2");
+    assertEquals(Phase.FAILED, progress().phase());
+    assertFalse(progress().status().toString().contains("hunter2"));
   }
 
   @Test

@@ -93,6 +93,7 @@ class ApiDocumentTest {
             "advanceChangeRequest",
             "drainInstance",
             "raiseBarrier",
+            "syncSource",
             "testWebhook",
             "takeItem");
     for (Map<String, ?> operation : operations("put", "post", "patch")) {
@@ -134,6 +135,7 @@ class ApiDocumentTest {
             "putSchema",
             "putService",
             "putCounter",
+            "putSource",
             "putWebhook",
             "putRole",
             "createToken",

@@ -86,7 +86,7 @@ class EndpointPolicyTest {
       createChangeRequest {"changes":[{"item":"a","content":"a"}]}
       replaceChangeRequest {"changes":[{"item":"a","content":"a"}]}
       previewEffective {"changes":[{"item":"a.yaml","content":"a: 1"}]}
-      putSource {"url":"git://127.0.0.1/a"}
+      putSource {"url":"a"}
       putRollout percent=5
       changeRollout percent=5
       acknowledgeItem token=1

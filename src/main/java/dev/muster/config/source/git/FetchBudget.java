@@ -5,6 +5,7 @@ import dev.muster.outbound.OutboundPolicy;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -30,7 +31,9 @@ final class FetchBudget implements AutoCloseable {
   /** Returns the resolved and allowed address to connect to. */
   InetSocketAddress address(GitUrl url) throws IOException {
     try {
-      return new InetSocketAddress(policy.resolve(url.host()), url.port());
+      // Without its name, no library can resolve the address a second time.
+      byte[] address = policy.resolve(url.host()).getAddress();
+      return new InetSocketAddress(InetAddress.getByAddress(address), url.port());
     } catch (AddressRejectedException rejected) {
       throw new IOException(rejected.getMessage(), rejected);
     } catch (UnknownHostException unknown) {

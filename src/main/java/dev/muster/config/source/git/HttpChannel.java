@@ -2,6 +2,7 @@ package dev.muster.config.source.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -184,7 +185,11 @@ final class HttpChannel implements Channel {
       Throwable cause = Objects.requireNonNull(failed.getCause());
       // A failed TLS handshake has its reason, such as an unknown CA, only in the cause.
       Throwable reason = Objects.requireNonNullElse(cause.getCause(), cause);
-      throw new IOException(reason.getMessage(), cause);
+      throw new IOException(
+          reason instanceof NotSslRecordException // Its message is a dump of the response.
+              ? "The server does not use TLS on this port."
+              : reason.getMessage(),
+          cause);
     } catch (TimeoutException slow) {
       throw budget.timedOut();
     } catch (InterruptedException interrupted) {

@@ -2,6 +2,8 @@ package dev.muster.service.config.source;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.source.PushSignature;
 import dev.muster.config.source.Source;
 import dev.muster.config.source.SourceProgress;
@@ -29,6 +31,8 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Configures, reads and triggers the Git sources of namespaces. */
@@ -37,9 +41,16 @@ public class SourceService {
   /** How long a caller waits for the sync that it triggered. Git hosts give up after 10 seconds. */
   public static final int SYNC_WAIT_SECONDS = 8;
 
+  private static final int CACHED_COMMITS_MAX = 10_000;
+
   private final ReplicatedStore store;
   private final SourceWriter sources;
   private final BlockingQueries queries;
+
+  /** Every Spring request needs the commit, and deriving it reads a whole change request. */
+  private final Map<String, CachedCommit> commits = new ConcurrentHashMap<>();
+
+  private record CachedCommit(long revision, @Nullable Commit commit) {}
 
   SourceService(ReplicatedStore store, SourceWriter sources, BlockingQueries queries) {
     this.store = store;
@@ -49,15 +60,15 @@ public class SourceService {
 
   public record SyncTriggered(String namespace, long revision) {}
 
-  public Uni<Versioned<SourceView>> get(Call call, String namespace, ReadOptions options) {
+  public Uni<Versioned<GitSource>> get(Call call, String namespace, ReadOptions options) {
     return call.perform(Action.READ, configs(namespace))
         .run(() -> queries.readOnWorker(call, options, state -> view(call, state, namespace)));
   }
 
   /** Stores a source. The leader then syncs it in the background. */
-  public Uni<Versioned<SourceView>> put(
+  public Uni<Versioned<GitSource>> put(
       Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
-    return call.perform(Action.SOURCE_PUT, address(namespace))
+    return administer(call, Action.SOURCE_PUT, namespace)
         .run(
             () ->
                 Uni.createFrom()
@@ -78,7 +89,7 @@ public class SourceService {
   }
 
   public Uni<Versioned<Deleted>> delete(Call call, String namespace) {
-    return call.perform(Action.SOURCE_DELETE, address(namespace))
+    return administer(call, Action.SOURCE_DELETE, namespace)
         .submit(() -> sources.delete(namespace), revision -> Deleted.at(revision, namespace));
   }
 
@@ -87,7 +98,7 @@ public class SourceService {
    *
    * @param reapply whether to apply the commit even if it is not new, which reverts drift
    */
-  public Uni<Versioned<SourceView>> sync(Call call, String namespace, boolean reapply) {
+  public Uni<Versioned<GitSource>> sync(Call call, String namespace, boolean reapply) {
     return call.perform(Action.SOURCE_SYNC, configs(namespace))
         .run(
             () ->
@@ -127,8 +138,25 @@ public class SourceService {
   public @Nullable String currentCommit(String namespace) {
     State state = store.local();
     Source source = Source.find(state, namespace);
-    Commit commit = source == null ? null : SourceProgress.of(state, source).current();
-    return commit == null ? null : commit.id();
+    if (source == null) {
+      return null;
+    }
+    long inputs =
+        Stream.of(
+                NamespaceNodes.source(namespace),
+                NamespaceNodes.configs(namespace),
+                ChangeRequest.path(namespace))
+            .mapToLong(path -> state.tree().subtreeRevision(path))
+            .reduce(Rollouts.lastChanged(state, namespace), Math::max);
+    CachedCommit cached = commits.get(namespace);
+    if (cached == null || cached.revision != inputs) {
+      cached = new CachedCommit(inputs, SourceProgress.of(state, source).current());
+      if (commits.size() >= CACHED_COMMITS_MAX) {
+        commits.clear();
+      }
+      commits.put(namespace, cached);
+    }
+    return cached.commit == null ? null : cached.commit.id();
   }
 
   /**
@@ -168,6 +196,11 @@ public class SourceService {
                   .discardItems()
                   .replaceWith(Versioned.at(revision, true));
             });
+  }
+
+  private static ServiceOperation administer(Call call, Action action, String namespace) {
+    return call.withAuditSubject(address(namespace))
+        .perform(action, Addresses.namespace(namespace));
   }
 
   /** A signature takes the place of the permission, so the work must {@link #verify} it. */
@@ -219,13 +252,13 @@ public class SourceService {
         .chain(() -> untilHandled(namespace, trigger));
   }
 
-  private Uni<Versioned<SourceView>> current(Call call, String namespace) {
+  private Uni<Versioned<GitSource>> current(Call call, String namespace) {
     return queries.readOnWorker(call, ReadOptions.LOCAL, state -> view(call, state, namespace));
   }
 
-  private static SourceView view(Call call, State state, String namespace) {
+  private static GitSource view(Call call, State state, String namespace) {
     NamespaceChecks.requireExists(state, namespace);
-    return SourceView.of(
+    return GitSource.of(
         state, Source.require(state, namespace), call.isAllowed(Verb.READ, configs(namespace)));
   }
 

@@ -168,6 +168,7 @@ class GitClientTest {
       assertFails("certification path", remote(url), "main");
       GitUrl otherName = GitUrl.parse(url.replace("localhost", "127.0.0.1"));
       assertFails("subject alternative", new Remote(otherName, "", "", "", ca), "main");
+      assertFails("does not use TLS", remote(plain.url("shop").replace("http:", "https:")), "main");
       server.redirect = plain.url("");
       assertFails("from HTTPS to HTTP", trusting, "main");
     }

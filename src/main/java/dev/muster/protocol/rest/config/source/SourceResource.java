@@ -7,15 +7,16 @@ import dev.muster.config.source.PushSignature;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.openapi.RawBody;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.source.GitSource;
 import dev.muster.service.config.source.SourceService;
 import dev.muster.service.config.source.SourceService.SyncTriggered;
-import dev.muster.service.config.source.SourceView;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.BeanParam;
@@ -41,7 +42,7 @@ public class SourceResource {
 
   @GET
   @Operation(operationId = "getSource", summary = "Get a Git source, its status and its drift")
-  public Uni<Versioned<SourceView>> get(@RestPath String namespace, @BeanParam ReadParams read) {
+  public Uni<Versioned<GitSource>> get(@RestPath String namespace, @BeanParam ReadParams read) {
     return sources.get(call(), namespace, read.options());
   }
 
@@ -52,7 +53,7 @@ public class SourceResource {
       description = "The first sync runs in the background. It deletes items that have no file.")
   @Performs(Action.SOURCE_PUT)
   @Statuses(201)
-  public Uni<Versioned<SourceView>> put(@RestPath String namespace, SourceBody body) {
+  public Uni<Versioned<GitSource>> put(@RestPath String namespace, SourceBody body) {
     return sources.put(call(), namespace, body.toSettings(), body.toCredentials());
   }
 
@@ -75,7 +76,7 @@ public class SourceResource {
               + " seconds.")
   @Performs(Action.SOURCE_SYNC)
   @Statuses(202)
-  public Uni<Versioned<SourceView>> sync(
+  public Uni<Versioned<GitSource>> sync(
       @RestPath String namespace,
       @Parameter(description = "Applies the commit even if it is not new, which reverts drift")
           @RestQuery
@@ -93,6 +94,7 @@ public class SourceResource {
               + " `X-Gitlab-Token`, or the body's HMAC-SHA256 in `X-Hub-Signature-256`,"
               + " `X-Gitea-Signature` or `X-Hub-Signature`.")
   @Performs(Action.SOURCE_SYNC)
+  @RawBody("application/json")
   @Statuses(202)
   public Uni<Versioned<SyncTriggered>> webhook(@RestPath String namespace) {
     Call call = call();

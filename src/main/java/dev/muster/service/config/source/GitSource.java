@@ -10,12 +10,10 @@ import dev.muster.store.core.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** A source's settings and status. It tells which credentials are set, never their values. */
-@Schema(name = "GitSource")
-public record SourceView(
+public record GitSource(
     String namespace,
     String url,
     String ref,
@@ -69,7 +67,7 @@ public record SourceView(
    *
    * @param withItems whether the caller may read the names and errors of the namespace's items
    */
-  static SourceView of(State state, Source source, boolean withItems) {
+  static GitSource of(State state, Source source, boolean withItems) {
     Source.Definition definition = source.definition();
     SourceSettings settings = definition.settings();
     SourceSettings.Canary canary = settings.canary();
@@ -78,7 +76,7 @@ public record SourceView(
     SourceStatus.Proposal proposal = status.proposal();
     SourceStatus.Failure failure = withItems ? status.failure() : null;
     var drift = progress.drift(state);
-    return new SourceView(
+    return new GitSource(
         source.namespace(),
         settings.url(),
         settings.ref(),

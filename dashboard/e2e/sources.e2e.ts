@@ -1,0 +1,51 @@
+import { expect, test } from "vitest";
+import { TestEnvironment } from "./environment";
+import { startGitServer } from "./pipeline/programs";
+
+const env = TestEnvironment.create(
+  1,
+  `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`,
+  "-Dmuster.outbound.allow=127.0.0.1/32",
+);
+
+test("a repository is connected, shows its errors and drift, and is disconnected", async () => {
+  const git = await startGitServer();
+  await git.push("cart.yaml", "size: 1\n", "Add the cart");
+  await env.muster.call("PUT", "namespaces/shop");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const dialog = page.getByRole("dialog");
+  const click = (name: string) => page.getByRole("button", { name, exact: true }).last().click();
+
+  await browser.go("/ns/shop/configs");
+  await page.getByRole("link", { name: "Git source" }).click();
+  await click("Connect a repository");
+  await dialog.getByLabel("Repository URL").fill("/srv/config.git");
+  await click("Save and sync");
+  await dialog.getByText("invalid-field").waitFor();
+  await dialog.getByLabel("Repository URL").fill(git.url);
+  await dialog.getByLabel("Webhook secret").fill("hunter2");
+  await browser.checkAccessibility("source-form");
+  await click("Save and sync");
+  await page.getByText("Add the cart").waitFor();
+  expect(await page.getByLabel("Webhook URL").inputValue()).toMatch(/shop\/source\/webhook$/);
+
+  await env.muster.call("PUT", "namespaces/shop/configs/cart.yaml", "size: 9\n");
+  await git.push("cart.yaml", "size: [\n", "Break the cart");
+  await click("Sync now");
+  await page.getByText("Break the cart").waitFor();
+  const drift = page.getByRole("list", { name: "Drifted items" });
+  await drift.getByRole("link", { name: "cart.yaml" }).waitFor();
+  await browser.checkAccessibility("source");
+
+  await git.push("cart.yaml", "size: 1\n", "Revert");
+  await click("Reapply commit");
+  await click("Reapply");
+  await drift.waitFor({ state: "detached" });
+  await page.getByRole("status").filter({ hasText: "synced" }).waitFor();
+
+  await click("Disconnect");
+  await dialog.getByRole("button", { name: "Disconnect" }).click();
+  await page.getByRole("heading", { name: "No Git source" }).waitFor();
+  browser.expectNoErrors();
+});

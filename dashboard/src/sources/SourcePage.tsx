@@ -1,0 +1,121 @@
+import { Button, Flex } from "@patternfly/react-core";
+import { useState } from "react";
+import { useParams } from "react-router";
+import { resourceIn, useCan } from "../api/permissions";
+import { EmptyHelp } from "../ui/EmptyHelp";
+import { FormDialog } from "../ui/FormDialog";
+import { Loaded } from "../ui/Loaded";
+import { notify } from "../ui/notices";
+import { Screen } from "../ui/Screen";
+import { useDeleteSource, useSource, useSyncSource, type Source } from "./api";
+import { SourceForm } from "./SourceForm";
+import { SourceStatus, StateLabel } from "./SourceStatus";
+
+interface DialogProps {
+  readonly namespace: string;
+  readonly onClose: () => void;
+}
+
+function ReapplyDialog({ namespace, onClose }: DialogProps) {
+  const sync = useSyncSource(namespace);
+  return (
+    <FormDialog
+      title="Apply the newest commit again?"
+      action="Reapply"
+      isDanger
+      mutation={sync}
+      onSubmit={() => sync.mutate(true, { onSuccess: onClose })}
+      onClose={onClose}
+    >
+      This overwrites the changes that were made outside Git. If the namespace requires approvals,
+      it opens a change request.
+    </FormDialog>
+  );
+}
+
+function DisconnectDialog({ namespace, onClose }: DialogProps) {
+  const remove = useDeleteSource(namespace);
+  return (
+    <FormDialog
+      title="Disconnect the repository?"
+      action="Disconnect"
+      isDanger
+      mutation={remove}
+      onSubmit={() => remove.mutate(undefined, { onSuccess: onClose })}
+      onClose={onClose}
+    >
+      The items and an open change request stay. The stored credentials are deleted.
+    </FormDialog>
+  );
+}
+
+function Actions({ namespace, source }: { namespace: string; source: Source | null }) {
+  const [dialog, setDialog] = useState<"edit" | "reapply" | "disconnect">();
+  const sync = useSyncSource(namespace);
+  const canSync = useCan("publish", resourceIn(namespace, "configs"));
+  const canEdit = useCan("admin", resourceIn(namespace));
+  const props = { namespace, onClose: () => setDialog(undefined) };
+  const syncNow = () =>
+    sync.mutate(false, {
+      onError: (problem) => notify("The sync did not start", "danger", [problem.message]),
+    });
+  return (
+    <Flex gap={{ default: "gapSm" }}>
+      {source && canSync && (
+        <Button isLoading={sync.isPending} isDisabled={sync.isPending} onClick={syncNow}>
+          Sync now
+        </Button>
+      )}
+      {source && canSync && (source.driftCount > 0 || source.state === "rejected") && (
+        <Button variant="secondary" onClick={() => setDialog("reapply")}>
+          Reapply commit
+        </Button>
+      )}
+      {canEdit && (
+        <Button variant={source ? "secondary" : "primary"} onClick={() => setDialog("edit")}>
+          {source ? "Edit" : "Connect a repository"}
+        </Button>
+      )}
+      {source && canEdit && (
+        <Button variant="secondary" isDanger onClick={() => setDialog("disconnect")}>
+          Disconnect
+        </Button>
+      )}
+      {dialog === "edit" && <SourceForm {...props} source={source} />}
+      {dialog === "reapply" && <ReapplyDialog {...props} />}
+      {dialog === "disconnect" && <DisconnectDialog {...props} />}
+    </Flex>
+  );
+}
+
+/** The Git repository that a namespace follows. */
+export function SourcePage() {
+  const { namespace = "" } = useParams();
+  const query = useSource(namespace);
+  const { data } = query;
+  return (
+    <Screen
+      title="Git source"
+      labels={data && <StateLabel state={data.state} />}
+      actions={
+        data !== undefined && <Actions key={namespace} namespace={namespace} source={data} />
+      }
+    >
+      <Loaded query={query}>
+        {(source) =>
+          source ? (
+            <SourceStatus source={source} />
+          ) : (
+            <EmptyHelp
+              title="No Git source"
+              curl={`curl -X PUT $api/namespaces/${namespace}/source -H 'Content-Type: application/json' -d '{"url": "https://git.example.com/config.git", "ref": "main"}'`}
+            >
+              A namespace can mirror a Git branch. Each commit is published, or becomes a change
+              request if the namespace requires approvals.
+            </EmptyHelp>
+          )
+        }
+      </Loaded>
+    </Screen>
+  );
+}

@@ -1,0 +1,153 @@
+import {
+  Alert,
+  ClipboardCopy,
+  DescriptionList,
+  DescriptionListDescription,
+  DescriptionListGroup,
+  DescriptionListTerm,
+  Label,
+  List,
+  ListItem,
+  Stack,
+  Title,
+  type LabelProps,
+} from "@patternfly/react-core";
+import type { ReactNode } from "react";
+import { Link } from "react-router";
+import { API } from "../api/http";
+import { pathIn } from "../api/namespaces";
+import { itemAddress, requestAddress } from "../ui/addresses";
+import { RelativeTime } from "../ui/time";
+import type { Commit, Source } from "./api";
+
+const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
+  synced: "green",
+  rejected: "orange",
+  blocked: "orange",
+  halted: "red",
+  failed: "red",
+};
+
+export function StateLabel({ state }: { state: string }) {
+  return (
+    <span role="status">
+      <Label color={COLORS[state] ?? "blue"}>{state.replace("-", " ")}</Label>
+    </span>
+  );
+}
+
+function CommitLine({ commit }: { commit: Commit }) {
+  return (
+    <>
+      <code title={commit.id}>{commit.id.slice(0, 10)}</code> {commit.subject}
+      <div className="muster-subtle">
+        {commit.author}, <RelativeTime at={commit.time} />
+      </div>
+    </>
+  );
+}
+
+function Fact({ term, children }: { term: string; children: ReactNode }) {
+  return (
+    <DescriptionListGroup>
+      <DescriptionListTerm>{term}</DescriptionListTerm>
+      <DescriptionListDescription style={{ overflowWrap: "anywhere" }}>
+        {children}
+      </DescriptionListDescription>
+    </DescriptionListGroup>
+  );
+}
+
+function Problems({ source: { error, state, warnings } }: { source: Source }) {
+  return (
+    <>
+      {error && (
+        <Alert
+          isInline
+          component="p"
+          variant={state === "blocked" ? "warning" : "danger"}
+          title={error.message}
+        >
+          {error.commit && <CommitLine commit={error.commit} />}
+          {error.problems.map(({ item, detail }) => (
+            <p key={item + detail}>
+              <code>{item}</code>: {detail}
+            </p>
+          ))}
+          <p>
+            First seen <RelativeTime at={error.since} />. Clients still get the published items.
+          </p>
+        </Alert>
+      )}
+      {warnings.length > 0 && (
+        <Alert isInline component="p" variant="info" title="Warnings about the files">
+          {warnings.map((warning) => (
+            <p key={warning}>{warning}</p>
+          ))}
+        </Alert>
+      )}
+    </>
+  );
+}
+
+function Drift({ source: { namespace, drift, driftCount } }: { source: Source }) {
+  return (
+    <>
+      <Title headingLevel="h2">Drift</Title>
+      <p>
+        {driftCount === 0
+          ? "The items match the current commit."
+          : "These items were changed outside Git. The next commit that changes a file overwrites them."}
+      </p>
+      {driftCount > 0 && (
+        <List isPlain aria-label="Drifted items">
+          {drift.map(({ item, change }) => (
+            <ListItem key={item}>
+              <Label isCompact>{change}</Label>{" "}
+              <Link to={itemAddress(namespace, item)}>{item}</Link>
+            </ListItem>
+          ))}
+          {driftCount > drift.length && <ListItem>and {driftCount - drift.length} more</ListItem>}
+        </List>
+      )}
+    </>
+  );
+}
+
+/** A source's errors, commits, settings and drift. */
+export function SourceStatus({ source }: { source: Source }) {
+  const { namespace, commit, proposed, request } = source;
+  return (
+    <Stack hasGutter style={{ height: "auto" }}>
+      <Problems source={source} />
+      <DescriptionList
+        horizontalTermWidthModifier={{ md: "18ch" }}
+        orientation={{ md: "horizontal" }}
+      >
+        <Fact term="Current commit">{commit ? <CommitLine commit={commit} /> : "None yet"}</Fact>
+        {proposed && request !== undefined && (
+          <Fact term="Proposed commit">
+            <CommitLine commit={proposed} />
+            <Link to={requestAddress(namespace, request)}>Change request {request}</Link>
+          </Fact>
+        )}
+        <Fact term="Repository">{source.url}</Fact>
+        <Fact term="Branch or tag">{source.ref}</Fact>
+        {source.folder !== "" && <Fact term="Repository folder">{source.folder}</Fact>}
+        {source.into !== "" && <Fact term="Namespace folder">{source.into}</Fact>}
+        <Fact term="Polling interval">{source.intervalSeconds} s</Fact>
+        {source.rollout && <Fact term="Canary steps">{source.rollout.steps}</Fact>}
+        <Fact term="Push webhook">
+          {source.hasWebhookSecret ? (
+            <ClipboardCopy isReadOnly hoverTip="Copy" clickTip="Copied" textAriaLabel="Webhook URL">
+              {new URL(pathIn(namespace, "source/webhook"), API).href}
+            </ClipboardCopy>
+          ) : (
+            "Set a webhook secret to sync at once after a push."
+          )}
+        </Fact>
+      </DescriptionList>
+      {commit && <Drift source={source} />}
+    </Stack>
+  );
+}

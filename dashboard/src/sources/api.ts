@@ -1,0 +1,64 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { ApiProblem, call, get, type Schemas } from "../api/http";
+import { pathIn } from "../api/namespaces";
+import { pollEvery } from "../api/queries";
+
+export type Source = Schemas["GitSource"];
+export type SourceBody = Schemas["SourceBody"];
+export type Commit = Schemas["SourceCommit"];
+
+/** The status is polled, because only administrators receive events for it. */
+const POLL_MILLIS = 2_000;
+const NO_SOURCE_POLL_MILLIS = 30_000;
+
+/** Reads a namespace's source. The data is null if it has none. */
+export function useSource(namespace: string) {
+  return useQuery<Source | null>({
+    queryKey: ["source", namespace],
+    queryFn: async ({ signal }) => {
+      try {
+        return await get<Source>(pathIn(namespace, "source"), { signal });
+      } catch (problem) {
+        if (problem instanceof ApiProblem && problem.code === "unknown-source") return null;
+        throw problem;
+      }
+    },
+    refetchInterval: (query) =>
+      pollEvery(query.state.data === null ? NO_SOURCE_POLL_MILLIS : POLL_MILLIS)(query),
+  });
+}
+
+/** Runs a write and then shows the source that it returns, or none. */
+function useSourceWrite<V>(namespace: string, write: (value: V) => Promise<Source | null>) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: write,
+    onSuccess: async (source) => {
+      await client.cancelQueries({ queryKey: ["source", namespace] });
+      client.setQueryData(["source", namespace], source);
+    },
+  });
+}
+
+export function useSaveSource(namespace: string) {
+  return useSourceWrite(
+    namespace,
+    async (body: SourceBody) =>
+      (await call<Source>("PUT", pathIn(namespace, "source"), { body })).data,
+  );
+}
+
+export function useSyncSource(namespace: string) {
+  return useSourceWrite(
+    namespace,
+    async (reapply: boolean) =>
+      (await call<Source>("POST", pathIn(namespace, "source/sync"), { query: { reapply } })).data,
+  );
+}
+
+export function useDeleteSource(namespace: string) {
+  return useSourceWrite<undefined>(namespace, async () => {
+    await call("DELETE", pathIn(namespace, "source"));
+    return null;
+  });
+}
