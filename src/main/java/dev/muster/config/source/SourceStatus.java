@@ -54,6 +54,13 @@ public record SourceStatus(
         newCurrent, newProposal, warnings, deletionsPostponed, failure, handledTrigger);
   }
 
+  /** Forgets which files were applied, so that the next commit that is fetched counts as new. */
+  SourceStatus withoutFiles() {
+    return withCommits(
+        null,
+        proposal == null ? null : new Proposal(proposal.commit.withoutTree(), proposal.request));
+  }
+
   SourceStatus withResult(@Nullable Failure newFailure, long trigger) {
     return new SourceStatus(current, proposal, warnings, deletionsPostponed, newFailure, trigger);
   }

@@ -160,9 +160,7 @@ final class SourceSync {
   /** Returns whether the commit must be planned even if its files have been seen before. */
   private boolean mustReapply(State state, SourceProgress progress) {
     SourceStatus status = progress.status();
-    Failure failure = status.failure();
     return atStart.wantsReapply()
-        || (failure != null && failure.blocked())
         || (status.deletionsPostponed() && status.proposal() == null)
         || (progress.stage() == Phase.IN_REVIEW
             && ChangeRule.of(state, namespace).approvals() == 0);
@@ -174,9 +172,11 @@ final class SourceSync {
     State state = store.confirmed().join();
     SourceProgress progress = progress(state);
     SourceStatus status = progress.status().withResult(null, atStart.trigger());
-    Commit latest = status.latest();
     Proposal proposal = status.proposal();
-    if (latest == null || !latest.tree().equals(commit.tree()) || mustReapply(state, progress)) {
+    Failure failure = progress.status().failure();
+    boolean wasBlocked =
+        failure != null && failure.blocked() && commit.hasFilesOf(failure.commit());
+    if (!commit.hasFilesOf(status.latest()) || wasBlocked || mustReapply(state, progress)) {
       submit(state, progress, checkout);
     } else if (proposal == null) {
       // The same files keep their drift, their approvals and their rejection.
@@ -201,7 +201,7 @@ final class SourceSync {
             pipeline, state, progress.source(), checkout, open == null ? 0 : open.number());
     plan.checkFiles();
     if (!progress.rollouts().isEmpty()) {
-      endRollouts(progress);
+      endRollouts(progress, checkout.commit());
       apply(checkout);
       return;
     }
@@ -229,9 +229,11 @@ final class SourceSync {
         ChangeRequest.path(namespace, request.number()), request.node().stat().subtreeRevision());
   }
 
-  /** Waits for the previous commit's rollouts, unless one has halted: then it aborts them all. */
-  private void endRollouts(SourceProgress progress) {
-    if (progress.stage() == Phase.ROLLING_OUT) {
+  /** Aborts the previous commit's rollouts if one has halted or it is reverted, or else waits. */
+  private void endRollouts(SourceProgress progress, Commit commit) {
+    boolean reverts =
+        commit.hasFilesOf(progress.current()) && !commit.hasFilesOf(progress.status().latest());
+    if (progress.stage() == Phase.ROLLING_OUT && !reverts) {
       throw new SyncException(
           "The previous commit is still being rolled out. Wait, or promote or abort its rollouts.",
           List.of(),

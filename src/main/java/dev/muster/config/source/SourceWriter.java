@@ -122,14 +122,11 @@ public class SourceWriter {
     changes.add(
         Source.putDefinition(
             namespace, new Source.Definition(settings, credential, webhookSecret)));
-    boolean reapply = before != null && before.wantsReapply();
     if (before != null && !before.settings().into().equals(settings.into())) {
-      reapply = true;
       guards.add(before.unchanged());
-      changes.addAll(
-          before.putStatus(before.status().withCommits(null, before.status().proposal())));
+      changes.addAll(before.putStatus(before.status().withoutFiles()));
     }
-    changes.add(Source.putTrigger(namespace, reapply));
+    changes.add(Source.putTrigger(namespace, before != null && before.wantsReapply()));
     return new WriteDecision.Submit<>(
         new Command.Transact(guards, changes),
         done -> new Written(done.revision(), before == null));

@@ -141,6 +141,43 @@ class SourceReviewTest extends SourceFixture {
   }
 
   @Test
+  void revertAbortsRunningCanary() {
+    followWithCanary("a.txt", "1");
+    push("a.txt", "2");
+    String revert = push("a.txt", "1");
+    assertNull(Rollouts.find(store.local(), NS, "a.txt"));
+    assertEquals(Phase.SYNCED, progress().phase());
+    assertEquals(revert, progress().current().id());
+  }
+
+  @Test
+  void revertOfBlockedCommitDoesNotRestartHaltedCanary() {
+    followWithCanary("a.txt", "1");
+    push("a.txt", "2");
+    push("a.txt", "3");
+    assertEquals(Phase.BLOCKED, progress().phase());
+    push("a.txt", "2");
+    done(rollouts.updatePlan(NS, "a.txt", plan -> plan.withStatus(RolloutStatus.HALTED, ""), NONE));
+    poll();
+    assertEquals(Phase.HALTED, progress().phase());
+    assertNull(request(2));
+  }
+
+  @Test
+  void requestMovesToNewFolderEvenIfTheFirstFetchFails() {
+    follow("a.txt", "1");
+    setRule(1);
+    push("a.txt", "2");
+    repository.git("branch", "-m", "other");
+    follow("", "git", (SourceSettings.Canary) null);
+    assertEquals(Phase.FAILED, progress().phase());
+    repository.git("branch", "-m", "main");
+    poll();
+    assertEquals(
+        List.of("git/a.txt"), request(1).items().stream().map(ChangeRequest.Item::name).toList());
+  }
+
+  @Test
   void revertEndsAllRolloutsOfHaltedCommit() {
     followWithCanary("a.txt", "1", "b.txt", "1");
     push("a.txt", "2", "b.txt", "2");
