@@ -62,7 +62,9 @@ public class RateLimits {
         anonymous ? Caller.network(caller.address()) : identity,
         anonymous ? caller.address() : identity.name());
     String namespace = Addresses.namespaceOf(resource);
+    // Anyone can send a push notification, which must not use up the limit of the real writers.
     if (namespace != null
+        && identity != Caller.UNAUTHENTICATED
         && NamespaceNodes.isName(namespace)
         && NamespaceNodes.exists(state, namespace)) {
       acquireOrThrow(

@@ -44,7 +44,13 @@ public final class TreeAccess {
       case "namespaces" -> new Permission(null, inNamespaces(path));
       case "coordination" -> read(inNamespaces(path));
       case "schemas", "rollouts", "deliveries" -> read(TreeAddresses.ofItem(segments, 2));
-      case "change-requests" ->
+      case "outboxes" -> new Permission(Verb.ADMIN, Address.ALL);
+      case "webhooks" ->
+          new Permission(
+              Verb.ADMIN,
+              path.depth() < 3 ? Addresses.NAMESPACES : Addresses.namespace(path.segment(2)));
+      case "service-status" -> read(ofService(path));
+      case "change-requests", "sources" ->
           read(path.depth() < 3 ? Addresses.NAMESPACES : Addresses.configs(path.segment(2)));
       default -> read(Address.of("cluster"));
     };
@@ -52,6 +58,13 @@ public final class TreeAccess {
 
   private static Permission read(Address resource) {
     return new Permission(Verb.READ, resource);
+  }
+
+  /** Maps {@code /muster/BRANCH/a/b} to {@code /namespaces/a/services/b}. */
+  private static Address ofService(Path path) {
+    List<String> segments = new ArrayList<>(path.segments().subList(1, path.depth()));
+    segments.set(0, TreeAddresses.SERVICES);
+    return TreeAddresses.of(segments);
   }
 
   /** Maps {@code /muster/BRANCH/a/b} to {@code /namespaces/a/b}. */

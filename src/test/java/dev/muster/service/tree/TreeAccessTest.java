@@ -21,6 +21,11 @@ class TreeAccessTest {
     "/muster/namespaces/x,              ,      /namespaces/x",
     "/muster/access/tokens/ci,          ADMIN, /access",
     "/muster/audit/records/r,           ADMIN, /audit",
+    "/muster/sources/x/status,          READ,  /namespaces/x/configs",
+    "/muster/webhooks/x/chat,           ADMIN, /namespaces/x",
+    "/muster/service-status/x/web,      READ,  /namespaces/x/services/web",
+    "/muster/service-status,            READ,  /namespaces",
+    "/muster/outboxes/7/pending/d,      ADMIN, /",
     "/muster/leader,                    READ,  /cluster",
   })
   void eventsNeedPermissionOnWhatChanged(String path, Verb verb, String resource) {
