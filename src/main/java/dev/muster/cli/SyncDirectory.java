@@ -28,6 +28,7 @@ final class SyncDirectory {
   private final Set<PosixFilePermission> permissions;
   private final Set<String> managed = new TreeSet<>();
   private boolean reloadPending;
+  private boolean permissionsChecked;
 
   SyncDirectory(Path directory, Set<PosixFilePermission> permissions) throws IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
@@ -38,6 +39,11 @@ final class SyncDirectory {
             ? directory.toRealPath()
             : Files.createDirectories(directory).toRealPath();
     this.permissions = permissions;
+    try (var leftovers = Files.newDirectoryStream(root, MANIFEST + "*.tmp")) {
+      for (Path temporary : leftovers) {
+        Files.delete(temporary); // A killed process may have left a secret in it.
+      }
+    }
     if (Files.exists(root.resolve(MANIFEST))) {
       JsonNode manifest = ApiClient.JSON.readTree(root.resolve(MANIFEST).toFile());
       manifest.path("files").forEach(name -> managed.add(name.asText()));
@@ -72,6 +78,16 @@ final class SyncDirectory {
     Set<String> changed = new TreeSet<>(current.keySet());
     changed.addAll(files.keySet());
     changed.removeIf(name -> Arrays.equals(current.get(name), files.get(name)));
+    if (!permissionsChecked) {
+      for (var file : current.entrySet()) {
+        Path path = resolve(file.getKey());
+        if (!changed.contains(file.getKey())
+            && !Files.getPosixFilePermissions(path).equals(permissions)) {
+          replace(stage(file.getValue()), path); // Unlike chmod, this works for another's file.
+        }
+      }
+      permissionsChecked = true;
+    }
     if (changed.isEmpty() && managed.equals(files.keySet())) {
       return changed;
     }
