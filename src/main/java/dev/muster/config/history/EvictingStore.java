@@ -1,5 +1,6 @@
 package dev.muster.config.history;
 
+import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.RejectionReason;
@@ -7,6 +8,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.TransactionCost;
+import dev.muster.store.replicated.write.LargeTransactions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,7 +47,7 @@ public final class EvictingStore extends ForwardingStore {
       return super.propose(command);
     }
     long growth =
-        transaction.changes().stream().anyMatch(Releases::isPublishedBy)
+        transaction.changes().stream().anyMatch(EvictingStore::isPublication)
             ? growthBytes(transaction)
             : 0;
     if (growth == 0) {
@@ -63,6 +65,11 @@ public final class EvictingStore extends ForwardingStore {
             (applied, failure) -> {
               var unused = eviction.run(publishingBytes.addAndGet(-growth), false);
             });
+  }
+
+  /** A large publication takes its space while it is staged, and its commit only moves the data. */
+  private static boolean isPublication(Change change) {
+    return Releases.isPublishedBy(change) || LargeTransactions.isStaging(change);
   }
 
   private CompletableFuture<Applied> submitAndEvict(Command.Transact transaction) {

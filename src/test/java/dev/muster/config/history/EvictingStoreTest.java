@@ -6,14 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
+import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ConfigWrites;
+import dev.muster.config.change.ItemChange;
+import dev.muster.config.change.ItemEdit;
+import dev.muster.config.change.ItemEdits;
+import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.change.Planner;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -28,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,6 +159,24 @@ class EvictingStoreTest {
         WriteResult.Written.class,
         await(configs.rollback("n", "a", 1, Publication.ANONYMOUS, ANY)));
     assertEquals(1, releases("a").size());
+  }
+
+  @Test
+  void aStagedPublicationWaitsForEviction() {
+    store.submit(new Command.EnableFeature(Feature.CHANGE_PIPELINE)).join();
+    setBudget(10 * BUDGET);
+    for (int i = 0; i < 16; i++) {
+      put("busy", 500_000);
+    }
+    Content content = new Content("text/plain", Bytes.utf8("x".repeat(500_000)));
+    ItemEdit edit = ItemEdits.put(content, MetadataChange.NONE, Validation.SCHEMAS);
+    var changes = Stream.of("a", "b", "c").map(item -> new ItemChange(item, edit)).toList();
+    var changeSet = new ChangeSet("n", changes, Publication.ANONYMOUS);
+    var planner = new Planner(new Secrets(MasterKeys.NONE));
+
+    assertInstanceOf(
+        WriteResult.Published.class,
+        await(ConfigWrites.run(evicting, state -> planner.plan(state, changeSet).toWrite())));
   }
 
   @Test

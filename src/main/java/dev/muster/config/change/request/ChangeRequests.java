@@ -211,9 +211,15 @@ public class ChangeRequests {
     }
     contents.add(plan, bases, path, guards, changes);
     changes.add(new Change.SetAttributes(path, attributes));
-    // Closing the request takes about as many changes as storing it.
-    plan.checkSize(changes);
+    // Closing the request writes its nodes again, without their contents.
+    plan.checkSize(changes.stream().map(ChangeRequests::withoutData).toList());
     return planUpdate(number, guards, changes);
+  }
+
+  private static Change withoutData(Change change) {
+    return change instanceof Change.Put put
+        ? new Change.Put(put.path(), Bytes.EMPTY, put.attributes())
+        : change;
   }
 
   /**

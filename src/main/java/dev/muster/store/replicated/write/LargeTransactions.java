@@ -90,6 +90,11 @@ public final class LargeTransactions {
     return reply.thenCompose(last -> store.submit(discard).handle((done, failure) -> last));
   }
 
+  /** Returns whether a change stages data for a later transaction. */
+  public static boolean isStaging(Change change) {
+    return change instanceof Change.Create && change.path().isAtOrUnder(ALL);
+  }
+
   private static @Nullable Staging stageIfNeeded(State state, Command.Transact transaction) {
     try {
       checkLimits(transaction);

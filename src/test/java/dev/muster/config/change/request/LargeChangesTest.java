@@ -86,6 +86,16 @@ class LargeChangesTest extends PipelineFixture {
   }
 
   @Test
+  void acceptsTheLargestRequestOfOlderMembersDuringAnUpgrade() {
+    String half = "x".repeat(ConfigLimits.BASELINE_REQUEST_BYTES_MAX / 2);
+    Map<String, String> files = Map.of("a.txt", half, "b.txt", half);
+
+    publish(prepare(files, REVIEWED).run().join().request());
+
+    assertEquals(files, contents());
+  }
+
+  @Test
   void rejectsARequestThatCouldNeverBePublished() {
     upgrade();
     assertEquals("transaction.bytes", exceededLimit(withLongerNames(600)));
