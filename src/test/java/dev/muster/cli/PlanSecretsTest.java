@@ -59,6 +59,24 @@ class PlanSecretsTest extends CliFixture {
   }
 
   @Test
+  void rollbackNeedsTheSamePermissionAsItsDryRun() throws IOException {
+    ok("config", "put", "db.yaml", file("plain", "a: 1\n"));
+    ok("config", "put", "db.yaml", file("secret", "a: 2\n"), "--secret");
+    ok("config", "delete", "db.yaml");
+    ok("role", "put", namespace, "--grant", "read,publish:/namespaces/" + namespace);
+    String admin = tokenFile;
+
+    tokenFile = file("token", ok("token", "create", namespace, "--role", namespace).out());
+    assertContains("reveal", exits(1, "config", "rollback", "db.yaml", "1", "--dry-run").err());
+    assertContains("reveal", exits(1, "config", "rollback", "db.yaml", "1").err());
+
+    tokenFile = admin;
+    ok("config", "rollback", "db.yaml", "1", "--dry-run");
+    ok("config", "rollback", "db.yaml", "1");
+    assertEquals("a: 1\n", ok("config", "get", "db.yaml").out());
+  }
+
+  @Test
   void promotesNoSecretAndNothingFromAnUnreadableNamespace() throws IOException {
     String staging = namespace + "-staging";
     String content = file("content", "a: 1\n");

@@ -19,6 +19,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishWarnings;
+import dev.muster.service.config.SecretAccess;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.transfer.ChangeOptions;
 import dev.muster.service.config.transfer.ChangeService;
@@ -143,8 +144,9 @@ public class HistoryService {
     return call.perform(Action.CONFIG_RESTORE, key.address())
         .run(
             () -> {
+              ItemWriter fenced = call.fenced(writer, writer::withStore);
               var write =
-                  call.fenced(writer, writer::withStore)
+                  (SecretAccess.tryReveal(call, key) ? fenced.withRevealPermission() : fenced)
                       .rollback(
                           key.namespace(), key.name(), release, call.publication(), precondition);
               return Uni.createFrom()
