@@ -21,6 +21,11 @@ public final class DisplayText {
   /** Sanitizes and truncates untrusted text for display on one line. */
   public static String oneLine(String text, int charsMax) {
     String line = UNPRINTABLE.matcher(text).replaceAll(" ").strip();
-    return line.length() <= charsMax ? line : line.substring(0, charsMax - 1) + "…";
+    if (line.length() <= charsMax) {
+      return line;
+    }
+    // Half of a surrogate pair would not survive being stored as UTF-8.
+    int end = Character.isLowSurrogate(line.charAt(charsMax - 1)) ? charsMax - 2 : charsMax - 1;
+    return line.substring(0, end) + "…";
   }
 }
