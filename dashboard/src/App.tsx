@@ -13,6 +13,7 @@ import { routes as services } from "./services/routes";
 import { routes as sessions } from "./sessions/routes";
 import { routes as sources } from "./sources/routes";
 import { routes as tree } from "./tree/routes";
+import { routes as webhooks } from "./webhooks/routes";
 import { UnknownRoute } from "./shell/UnknownRoute";
 import { ErrorPage } from "./shell/ErrorPage";
 import { Shell } from "./shell/Shell";
@@ -38,6 +39,7 @@ export const router = createHashRouter([
           ...sources,
           ...services,
           ...coordination,
+          ...webhooks,
           ...tree,
           ...sessions,
           ...clients,

@@ -77,6 +77,12 @@ const NAVIGATION: NavGroups = [
         keywords: "locks elections semaphores queues counters barriers groups",
         readsAnyOf: ALL_KINDS,
       },
+      {
+        name: "Webhooks",
+        path: "/ns/:namespace/webhooks",
+        keywords: "notifications slack deliveries",
+        needs: "admin /namespaces/:namespace",
+      },
     ],
   ],
   [

@@ -188,7 +188,7 @@ public final class HttpSender implements Sender, AutoCloseable {
     if (failure instanceof TimeoutException) {
       return "No response within " + timeout.toMillis() + " ms";
     } else if (failure instanceof UnknownHostException) {
-      return "Cannot resolve " + failure.getMessage();
+      return "DNS lookup failed: " + failure.getMessage();
     } else if (failure.getCause() instanceof SSLHandshakeException handshake) {
       return "TLS handshake failed: " + handshake.getMessage();
     } else if (failure instanceof SocketException
