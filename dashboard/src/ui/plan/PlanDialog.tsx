@@ -104,11 +104,6 @@ export function PlanDialog({
             {children}
           </Form>
         )}
-        {mutation.isError && <PlanError problem={mutation.error} />}
-        {preview.isError && !canaryError && <PlanError problem={preview.error} />}
-        {preview.isLoading && <Skeleton height="6rem" screenreaderText="Comparing" />}
-        {transfer && notes?.(transfer)}
-        {transfer && <TransferView transfer={transfer} />}
         {(changes > 0 || canary !== undefined) && (
           <Form
             className="plan-fields"
@@ -145,6 +140,11 @@ export function PlanDialog({
             <button type="submit" hidden />
           </Form>
         )}
+        {mutation.isError && <PlanError problem={mutation.error} />}
+        {preview.isError && !canaryError && <PlanError problem={preview.error} />}
+        {preview.isLoading && <Skeleton height="6rem" screenreaderText="Comparing" />}
+        {transfer && notes?.(transfer)}
+        {transfer && <TransferView transfer={transfer} />}
       </ModalBody>
       <ModalFooter>
         <Button isDisabled={!canApply} isLoading={mutation.isPending} onClick={submit}>
