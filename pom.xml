@@ -68,7 +68,7 @@
 
     <!-- JUnit tag expressions that select a tier. The profiles below override them. -->
     <tests.included>any() | none()</tests.included>
-    <tests.excluded>extended | upgrade | native | soak</tests.excluded>
+    <tests.excluded>extended | upgrade | native | staged | soak</tests.excluded>
     <tests.soak>false</tests.soak>
     <tests.timeout-seconds>2100</tests.timeout-seconds>
     <!-- The tag of tests that start the server in their own JVM. -->
@@ -690,7 +690,7 @@
       <!-- Both tiers at full size, and long runs of random faults. -->
       <id>soak</id>
       <properties>
-        <tests.excluded>upgrade | native</tests.excluded>
+        <tests.excluded>upgrade | native | staged</tests.excluded>
         <tests.soak>true</tests.soak>
         <tests.timeout-seconds>0</tests.timeout-seconds>
       </properties>

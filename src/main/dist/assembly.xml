@@ -25,7 +25,16 @@
         <include>*.md</include>
         <include>docs/**</include>
         <include>k8s/**</include>
+        <include>examples/**</include>
+        <include>clients/java/README.md</include>
       </includes>
+      <excludes>
+        <exclude>**/target/**</exclude>
+      </excludes>
+    </fileSet>
+    <fileSet>
+      <directory>src/main/dist/systemd</directory>
+      <outputDirectory>systemd</outputDirectory>
     </fileSet>
   </fileSets>
 </assembly>

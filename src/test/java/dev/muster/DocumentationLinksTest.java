@@ -17,14 +17,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that every relative link in the documentation points to an existing file and heading. */
-class DocumentationLinksTest {
+public class DocumentationLinksTest {
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.+?) *$");
 
   @Test
   void noLinkIsBroken() throws IOException {
-    List<Path> pages = pages();
+    assertLinksResolve(pages());
+  }
+
+  public static void assertLinksResolve(List<Path> pages) throws IOException {
     assertFalse(pages.size() < 10, pages.toString());
     List<String> broken = new ArrayList<>();
     for (Path page : pages) {

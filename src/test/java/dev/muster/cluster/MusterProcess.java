@@ -88,7 +88,7 @@ public final class MusterProcess implements AutoCloseable {
   }
 
   /** Replaces the command for later starts. The properties and JVM options are then ignored. */
-  MusterProcess command(List<String> command) {
+  public MusterProcess command(List<String> command) {
     customCommand = command;
     return this;
   }

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Allocates loopback ports for processes that restart on the same port. They lie below the kernel's
@@ -44,6 +45,20 @@ public final class Ports {
       }
     }
     throw new IllegalStateException("no free port from " + FIRST + " to " + LAST);
+  }
+
+  /** Returns a number that yields a free port when it is added to any of these. */
+  public static synchronized int freeOffset(int... ports) {
+    for (int i = 0; i < TRIES_MAX; i++) {
+      int offset = free() - ports[0];
+      if (IntStream.of(ports)
+          .skip(1)
+          .map(port -> port + offset)
+          .allMatch(port -> port < LAST && ALLOCATED.add(port) && reserve(port) && isFree(port))) {
+        return offset;
+      }
+    }
+    throw new IllegalStateException("no free ports at any offset");
   }
 
   /** Locks the port's byte in a file that all test JVMs share, until this JVM exits. */
