@@ -1,11 +1,11 @@
 package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Nemesis.Fault;
 import dev.muster.store.raft.tls.MemberTlsFiles;
 import dev.muster.store.raft.tls.TestAuthority;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -28,25 +28,32 @@ class NativeClusterIT {
             .set("muster.cluster.tls.ca", tls.ca().toString());
       }
       cluster.start();
-      // Outgrows the retained log, so that an emptied member needs a snapshot.
-      MusterClient client = new MusterClient(MusterProcess.READY_WITHIN);
-      for (int i = 0; i < 48; i++) {
-        client
-            .put(cluster.uris().get(0), "/api/v1/tree/churn", "x".repeat(500_000) + i)
-            .expect(200, 201);
-      }
       Workload workload = new Workload(cluster.uris(), Soak.SEED);
       workload.start();
-      Nemesis nemesis = new Nemesis(cluster, workload, Soak.SEED);
-      nemesis.inject(Fault.KILL_LEADER);
-      nemesis.inject(Fault.EMPTY_DATA);
+      new Nemesis(cluster, workload, Soak.SEED).inject(Fault.KILL_LEADER);
       long last = workload.finish();
-
       assertEquals(List.of(), new WorkloadChecker(workload).violations(cluster.uris(), last));
+
+      catchUpFromSnapshot(cluster);
       assertEquals(1, cluster.digests().size());
-      assertTrue(
-          cluster.nodes().stream()
-              .anyMatch(node -> node.output().contains("Installed the leader's snapshot")));
     }
+  }
+
+  /** Outgrows the retained log while a follower is down. */
+  private static void catchUpFromSnapshot(MusterCluster cluster) throws IOException {
+    MusterProcess leader = cluster.leader();
+    MusterProcess follower =
+        cluster.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow();
+    follower.kill();
+    MusterClient client = new MusterClient(MusterProcess.READY_WITHIN);
+    for (int i = 0; i < 80; i++) {
+      client.put(leader.uri(), "/api/v1/tree/churn", "x".repeat(500_000) + i).expect(200, 201);
+    }
+    follower.start();
+    Await.until(
+        MusterProcess.READY_WITHIN,
+        follower::output,
+        () -> follower.output().contains("Installed the leader's snapshot"));
+    follower.awaitReady();
   }
 }

@@ -4,18 +4,23 @@ import com.oracle.svm.core.annotate.Substitute;
 import com.oracle.svm.core.annotate.TargetClass;
 import org.apache.sshd.common.kex.KeyEncapsulationMethod;
 import org.apache.sshd.common.util.security.Decryptor;
+import org.apache.sshd.common.util.security.SecurityProviderChoice;
 import org.apache.sshd.common.util.security.SecurityUtils;
 
-/** Removes the SSH client's optional code whose libraries are absent, so that the image links. */
+/** Removes the SSH client's use of cryptography that the executable does not contain. */
 @SuppressWarnings("DoNotCallSuggester") // Only the library calls these methods.
 final class SshSubstitutions {
   private SshSubstitutions() {}
 
-  /** Needs bcpkix. */
   @TargetClass(SecurityUtils.class)
-  static final class KeyDecryption {
-    private KeyDecryption() {}
+  static final class Security {
+    private Security() {}
 
+    /** Keeps Bouncy Castle from becoming the default provider: see {@link SshCryptography}. */
+    @Substitute
+    public static void setDefaultProviderChoice(SecurityProviderChoice choice) {}
+
+    /** Needs bcpkix. */
     @Substitute
     public static Decryptor getBouncycastleEncryptedPrivateKeyInfoDecryptor() {
       throw new UnsupportedOperationException("SSH keys with a passphrase");

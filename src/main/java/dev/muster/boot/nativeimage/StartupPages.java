@@ -11,8 +11,9 @@ import org.graalvm.nativeimage.c.function.CFunction;
 import org.jboss.logging.Logger;
 
 /**
- * Unmaps the pages of the executable that startup has touched, about 70 MiB. Most are never needed
- * again, so the kernel can reclaim them first. The others fault back in from the page cache.
+ * Returns the memory that only startup needs: its garbage, which an idle node would never collect,
+ * and the pages of the executable that it has touched. Those that are needed again fault back in
+ * from the page cache, and the kernel can reclaim the others first.
  */
 public final class StartupPages {
   private static final int DELAY_SECONDS = 3;
@@ -34,6 +35,7 @@ public final class StartupPages {
   }
 
   private static void release() {
+    System.gc();
     try {
       String executable = Files.readSymbolicLink(Path.of("/proc/self/exe")).toString();
       Matcher mapping = READ_ONLY_MAPPING.matcher(Files.readString(Path.of("/proc/self/smaps")));
