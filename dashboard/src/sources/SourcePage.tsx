@@ -7,7 +7,7 @@ import { FormDialog } from "../ui/FormDialog";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { Screen } from "../ui/Screen";
-import { useDeleteSource, useSource, useSyncSource, type Source } from "./api";
+import { isSyncResult, useDeleteSource, useSource, useSyncSource, type Source } from "./api";
 import { SourceForm } from "./SourceForm";
 import { SourceStatus, StateLabel } from "./SourceStatus";
 
@@ -57,7 +57,9 @@ function Actions({ namespace, source }: { namespace: string; source: Source | nu
   const props = { namespace, onClose: () => setDialog(undefined) };
   const syncNow = () =>
     sync.mutate(false, {
-      onError: (problem) => notify("The sync did not start", "danger", [problem.message]),
+      onError: (problem) => {
+        if (!isSyncResult(problem)) notify("The sync did not start", "danger", [problem.message]);
+      },
     });
   return (
     <Flex gap={{ default: "gapSm" }}>

@@ -37,6 +37,7 @@ function useSourceWrite<V>(namespace: string, write: (value: V) => Promise<Sourc
       await client.cancelQueries({ queryKey: ["source", namespace] });
       client.setQueryData(["source", namespace], source);
     },
+    onError: () => client.invalidateQueries({ queryKey: ["source", namespace] }),
   });
 }
 
@@ -46,6 +47,11 @@ export function useSaveSource(namespace: string) {
     async (body: SourceBody) =>
       (await call<Source>("PUT", pathIn(namespace, "source"), { body })).data,
   );
+}
+
+/** Returns whether a sync ran and did not succeed, which the source's status shows. */
+export function isSyncResult(problem: unknown): boolean {
+  return problem instanceof ApiProblem && ["sync-failed", "sync-blocked"].includes(problem.code);
 }
 
 export function useSyncSource(namespace: string) {

@@ -150,6 +150,8 @@ public enum ErrorCode {
   MEMBERS_DIFFER(409, "Member count mismatch"),
   CONTENTION(409, "Too many concurrent changes"),
   INCOMPLETE_TRANSFER(409, "Incomplete transfer"),
+  SYNC_FAILED(409, "Git sync failed"),
+  SYNC_BLOCKED(409, "Git sync blocked"),
   ALREADY_EXISTS(412, "Already exists"),
   REVISION_CONFLICT(412, "Revision conflict"),
   VERSION_CONFLICT(412, "Version conflict"),

@@ -118,7 +118,7 @@ class GitSourceIT {
           "[\"*\"]", client.send(node, "POST", "/spring/monitor", event).json().toString());
     }
     var failed = client.send(node, "POST", "/api/v1/namespaces/default/source/sync", null);
-    assertEquals("failed", failed.expect(200).json().path("state").asText());
+    assertEquals("sync-failed", failed.expect(409).json().path("code").asText());
     assertEquals("size: 2\n", client.get(node, "/spring/cart-default.yml").text());
   }
 
@@ -152,6 +152,7 @@ class GitSourceIT {
       client.send(node, "POST", "/ns/shop/spring/monitor", "{}", "X-Gitlab-Token", "x").expect(403);
       client.send(node, "POST", webhook, "{}", "X-Gitlab-Token", SECRET).expect(202);
       await(node, shop, "/proposed/id", second);
+      client.send(node, "POST", shop + "/source/sync", null).expect(202);
 
       String third = repository.commit("Third", "a.yaml", "a: 3");
       cluster.leader().kill();

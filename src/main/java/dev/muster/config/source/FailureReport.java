@@ -7,6 +7,9 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.notification.EventType;
 import dev.muster.notification.Notification;
+import dev.muster.store.core.InvalidPathException;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.replicated.RejectedException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -35,10 +38,12 @@ record FailureReport(Source source, Throwable cause, Failure failure, boolean is
         cause instanceof SyncException sync
             ? sync.blocked
             : code == ErrorCode.FROZEN || code == ErrorCode.ROLLOUT_UNDER_WAY;
+    // A schema's error or a parser's exception can quote a secret.
+    Throwable safe = commit == null || isExpected(cause) ? cause : withoutMessages(cause);
     String message =
         code == ErrorCode.INVALID_CONTENT || code == ErrorCode.SCHEMA_VIOLATION
-            ? "The content of an item is invalid." // The details can quote it.
-            : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+            ? "The content of an item is invalid."
+            : Objects.requireNonNullElse(safe.getMessage(), safe.toString());
     Failure before = source.hasNewSettings() ? null : source.status().failure();
     Failure same =
         before != null && Objects.equals(before.commit(), commit) && before.blocked() == blocked
@@ -51,16 +56,27 @@ record FailureReport(Source source, Throwable cause, Failure failure, boolean is
             cause instanceof SyncException sync ? sync.problems : List.of(),
             blocked,
             same == null ? nowMillis : same.sinceMillis());
-    return new FailureReport(source, cause, failure, same == null);
+    return new FailureReport(source, safe, failure, same == null);
+  }
+
+  private static boolean isExpected(Throwable cause) {
+    return cause instanceof IOException
+        || cause instanceof SyncException
+        || cause instanceof MusterException
+        || cause instanceof RejectedException
+        || cause instanceof LimitExceededException
+        || cause instanceof InvalidPathException;
+  }
+
+  private static Throwable withoutMessages(Throwable cause) {
+    var copy = new IllegalStateException("Unexpected " + cause.getClass().getName() + ".");
+    copy.setStackTrace(cause.getStackTrace());
+    return copy;
   }
 
   void log() {
-    boolean expected =
-        cause instanceof IOException
-            || cause instanceof SyncException
-            || cause instanceof MusterException
-            || cause instanceof IllegalArgumentException;
-    LOG.warnf(expected ? null : cause, "Namespace '%s': %s", source.namespace(), summary());
+    LOG.warnf(
+        isExpected(cause) ? null : cause, "Namespace '%s': %s", source.namespace(), summary());
   }
 
   Notification notification() {

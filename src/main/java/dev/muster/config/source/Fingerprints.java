@@ -6,7 +6,9 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.hash.Sha256;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  *     its value.
  */
 public record Fingerprints(SortedMap<String, String> hashes) {
+  /** With this many bytes of names, the hashes of a commit's 10,000 files fit in one tree node. */
+  public static final int NAMES_BYTES_MAX = 800 << 10;
+
   static final String SECRET = "-";
   private static final int HASH_CHARS = 16;
 
@@ -28,6 +33,18 @@ public record Fingerprints(SortedMap<String, String> hashes) {
     ADDED,
     MODIFIED,
     DELETED
+  }
+
+  /** Throws a {@link SyncException} if the names of a commit's items exceed the limit. */
+  static void checkNames(Collection<String> names) {
+    long bytes = names.stream().mapToLong(name -> Bytes.utf8(name).length()).sum();
+    if (bytes > NAMES_BYTES_MAX) {
+      throw new SyncException(
+          "The names of the commit's items have %d bytes in total; %d are allowed. Set 'folder' to a part of it."
+              .formatted(bytes, NAMES_BYTES_MAX),
+          List.of(),
+          false);
+    }
   }
 
   static String hash(Bytes content) {

@@ -8,6 +8,9 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.source.SourceStatus.Failure;
 import dev.muster.config.source.SourceStatus.Proposal;
 import dev.muster.config.source.git.Commit;
+import dev.muster.config.transfer.TransferException.FileError;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.store.core.State;
 import java.util.List;
 import java.util.Locale;
@@ -92,7 +95,42 @@ public record SourceProgress(
     if (source.isTriggered()) {
       return Phase.SYNCING;
     }
-    return failure == null ? stage : failure.blocked() ? Phase.BLOCKED : Phase.FAILED;
+    if (failure != null) {
+      return failure.blocked() ? Phase.BLOCKED : Phase.FAILED;
+    }
+    return stage == Phase.SYNCED && status.deletionsPostponed() ? Phase.SYNCING : stage;
+  }
+
+  /**
+   * Throws {@code sync-failed} or {@code sync-blocked} unless the newest commit is published, or
+   * waits for its sync, review or rollout.
+   *
+   * @param withItems whether the caller may read the names and errors of the namespace's items
+   */
+  public void requireNoFailure(boolean withItems) {
+    Phase phase = phase();
+    Failure failure = status.failure();
+    Proposal proposal = status.proposal();
+    if (failure != null && phase != Phase.SYNCING) {
+      ErrorCode code = failure.blocked() ? ErrorCode.SYNC_BLOCKED : ErrorCode.SYNC_FAILED;
+      throw withItems
+          ? new MusterException(code, failure.message()).with("problems", problems(failure))
+          : new MusterException(
+              code, "The sync did not succeed. Seeing why needs the permission to read all items.");
+    }
+    if (proposal != null && (phase == Phase.HALTED || phase == Phase.REJECTED)) {
+      String detail =
+          phase == Phase.HALTED
+              ? "The rollout of commit %s (change request %d) has halted. Push a fix, or revert it."
+              : "Commit %s (change request %d) was rejected, withdrawn or aborted. Push a fix, or"
+                  + " sync with reapply=true.";
+      throw new MusterException(
+          ErrorCode.SYNC_FAILED, detail.formatted(proposal.commit().id(), proposal.request()));
+    }
+  }
+
+  private static List<FileError> problems(Failure failure) {
+    return failure.problems().stream().map(at -> new FileError(at.item(), at.detail())).toList();
   }
 
   public @Nullable Commit current() {

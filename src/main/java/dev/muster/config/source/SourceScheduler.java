@@ -11,7 +11,6 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
-import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.HashMap;
 import java.util.List;
@@ -46,9 +45,6 @@ public final class SourceScheduler implements LeaderTask {
   private final LongSupplier clockMillis;
   private final Executor threads;
   private final Semaphore slots = new Semaphore(SYNCS_MAX);
-
-  /** Bounds the memory of unpacked commits. */
-  private final Semaphore checkouts = new Semaphore(Heap.TRANSFERS, true);
 
   private Map<String, Schedule> schedules = new HashMap<>();
   private LeaderTerm term = new LeaderTerm(0);
@@ -179,7 +175,7 @@ public final class SourceScheduler implements LeaderTask {
     private void sync(ReplicatedStore guarded, Source source) {
       crashed = true;
       try {
-        new SourceSync(guarded, secrets, git.get(), checkouts, clockMillis, source).run();
+        new SourceSync(guarded, secrets, git.get(), clockMillis, source).run();
         crashed = false;
       } catch (RuntimeException failure) {
         log(source.namespace(), failure);

@@ -37,7 +37,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +53,6 @@ final class SourceSync {
   private final ReplicatedStore store;
   private final Secrets secrets;
   private final GitClient git;
-  private final Semaphore checkouts;
   private final LongSupplier clockMillis;
   private final Source atStart;
   private final String namespace;
@@ -64,19 +62,16 @@ final class SourceSync {
    * Prepares a sync.
    *
    * @param store must reject writes once the leader is deposed or the source has changed
-   * @param checkouts a permit is held while a commit is unpacked
    */
   SourceSync(
       ReplicatedStore store,
       Secrets secrets,
       GitClient git,
-      Semaphore checkouts,
       LongSupplier clockMillis,
       Source source) {
     this.store = store;
     this.secrets = secrets;
     this.git = git;
-    this.checkouts = checkouts;
     this.clockMillis = clockMillis;
     this.atStart = source;
     this.namespace = source.namespace();
@@ -131,12 +126,7 @@ final class SourceSync {
     String known = isRoutine && latest != null ? latest.id() : "";
     try (var download = git.fetch(remote(), atStart.settings().ref(), known)) {
       if (download != null) {
-        checkouts.acquireUninterruptibly();
-        try {
-          apply(download.checkout(atStart.settings().folder()));
-        } finally {
-          checkouts.release();
-        }
+        apply(download.checkout(atStart.settings().folder()));
       }
     }
   }
@@ -205,6 +195,13 @@ final class SourceSync {
       apply(checkout);
       return;
     }
+    if (open != null
+        && plan.publishesOwnRequest()
+        && checkout.commit().equals(progress.status().latest())
+        && plan.isStoredIn(open)) {
+      publish(open.number()); // An earlier sync could store the request, but not publish it.
+      return;
+    }
     plan.checkBlockers();
     Submission.Outcome outcome =
         plan.submission()
@@ -212,10 +209,16 @@ final class SourceSync {
             .join();
     WriteResult.Rejected.throwIfPresent(outcome.rejection());
     if (plan.publishesOwnRequest()) {
-      var actor = new ChangeRequests.Actor(CommitPlan.EDITOR, any -> {});
-      var requests = new ChangeRequests(store, secrets);
-      requireDone(requests.publish(namespace, outcome.request(), actor, null).join());
+      publish(outcome.request());
     }
+  }
+
+  /** Publishes a request that only carries the canary, and records that the sync has succeeded. */
+  private void publish(long request) {
+    var actor = new ChangeRequests.Actor(CommitPlan.EDITOR, any -> {});
+    requireDone(new ChangeRequests(store, secrets).publish(namespace, request, actor, null).join());
+    SourceProgress progress = progress(store.local());
+    record(progress.source(), progress.status().withResult(null, atStart.trigger()), List.of());
   }
 
   private static void requireDone(WriteResult result) {
@@ -260,7 +263,8 @@ final class SourceSync {
             plan.warnings(),
             !plan.submission().postponedDeletions().isEmpty(),
             null,
-            atStart.trigger());
+            // The sync has no result until it has published its own request.
+            plan.publishesOwnRequest() ? progress.status().handledTrigger() : atStart.trigger());
     List<Change> changes = new ArrayList<>();
     if (superseded != null && request == 0) {
       changes.addAll(superseded.close(namespace, ChangeRequest.Resolution.WITHDRAWN));

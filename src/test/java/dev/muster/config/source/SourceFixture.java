@@ -1,6 +1,8 @@
 package dev.muster.config.source;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
@@ -16,6 +18,9 @@ import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.config.source.git.GitClient;
 import dev.muster.config.source.git.GitDaemon;
 import dev.muster.config.source.git.TestRepository;
+import dev.muster.error.MusterException;
+import dev.muster.notification.Outbox;
+import dev.muster.notification.Webhook;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -25,6 +30,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
 import io.vertx.core.Vertx;
@@ -90,14 +96,21 @@ abstract class SourceFixture {
     return startMillis + elapsedMillis;
   }
 
-  SourceScheduler elect(Executor threads) {
-    long claimed =
+  LeaderTerm claimTerm() {
+    return new LeaderTerm(
         write(
             new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
-            new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of())));
+            new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
+  }
+
+  SourceScheduler elect(Executor threads) {
+    return elect(threads, secrets);
+  }
+
+  SourceScheduler elect(Executor threads, Secrets keys) {
     var git = new GitClient(vertx, LOOPBACK);
-    var scheduler = new SourceScheduler(store, secrets, () -> git, this::clock, threads);
-    scheduler.begin(new LeaderTerm(claimed));
+    var scheduler = new SourceScheduler(store, keys, () -> git, this::clock, threads);
+    scheduler.begin(claimTerm());
     return scheduler;
   }
 
@@ -169,5 +182,29 @@ abstract class SourceFixture {
 
   static void done(CompletableFuture<WriteResult> write) {
     assertFalse(write.join() instanceof WriteResult.Rejected, write.join()::toString);
+  }
+
+  int eventsQueued() {
+    return new Outbox(store.local(), Webhook.find(store.local(), NS, "chat")).pendingCount();
+  }
+
+  void addWebhook() {
+    var settings =
+        new Webhook.Settings("http://127.0.0.1/", Webhook.Format.STANDARD, List.of(), "", "");
+    write(
+        new Change.Ensure(NamespaceNodes.webhooks(NS), NodeLifetime.persistent()),
+        new Change.Put(Webhook.path(NS, "chat"), Bytes.EMPTY, settings.attributes()));
+  }
+
+  void assertIdle() {
+    long applied = store.local().revision();
+    poll();
+    poll();
+    assertEquals(applied, store.local().revision());
+  }
+
+  /** Returns the error that a request to sync would get. */
+  MusterException syncError() {
+    return assertThrows(MusterException.class, () -> progress().requireNoFailure(true));
   }
 }

@@ -11,7 +11,9 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.source.SourceProgress.Phase;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Limits;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,7 @@ class SourceReviewTest extends SourceFixture {
     String second = push("a.txt", "2");
     poll();
     assertEquals(Phase.IN_REVIEW, progress().phase());
+    progress().requireNoFailure(true);
     assertEquals(first, progress().current().id());
     assertTrue(request(1).publication().message().contains(second));
     assertNull(request(2));
@@ -90,6 +93,7 @@ class SourceReviewTest extends SourceFixture {
     sources.trigger(NS, false).join();
     push();
     assertEquals(Phase.REJECTED, progress().phase());
+    assertEquals(ErrorCode.SYNC_FAILED, syncError().code());
     assertNull(request(2));
     sources.trigger(NS, true).join();
     tick();
@@ -117,6 +121,7 @@ class SourceReviewTest extends SourceFixture {
     assertEquals(Map.of(), progress().drift(store.local()));
     promote("a.txt");
     assertEquals(second, progress().current().id());
+    assertEquals(Phase.SYNCING, progress().phase());
     tick();
     assertNull(content("old.txt"));
     assertEquals(Phase.SYNCED, progress().phase());
@@ -160,6 +165,7 @@ class SourceReviewTest extends SourceFixture {
     done(rollouts.updatePlan(NS, "a.txt", plan -> plan.withStatus(RolloutStatus.HALTED, ""), NONE));
     poll();
     assertEquals(Phase.HALTED, progress().phase());
+    assertEquals(ErrorCode.SYNC_FAILED, syncError().code());
     assertNull(request(2));
   }
 
@@ -186,5 +192,41 @@ class SourceReviewTest extends SourceFixture {
     String revert = push("a.txt", "1", "b.txt", "1");
     assertEquals(revert, progress().current().id());
     assertEquals(List.of(), Rollouts.page(store.local(), NS, "", 10).entries());
+  }
+
+  /** Pushes a commit whose request fits in the data budget, but whose publication does not. */
+  private void pushUnpublishableCommit() {
+    followWithCanary("a.txt", "1");
+    addWebhook();
+    write(new Change.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN));
+    push("a.txt", "2", "large.txt", "x".repeat(700_000));
+    assertEquals(Phase.FAILED, progress().phase());
+    assertNull(request(1).resolution());
+  }
+
+  @Test
+  void unpublishableRequestIsRetriedWithoutNewVersionsOrEvents() {
+    pushUnpublishableCommit();
+    int events = eventsQueued();
+    poll();
+    sources.trigger(NS, false).join();
+    poll();
+    assertEquals(1, request(1).version());
+    assertEquals(events, eventsQueued());
+    assertEquals(ErrorCode.SYNC_FAILED, syncError().code());
+    write(new Change.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT));
+    poll();
+    assertEquals(Phase.ROLLING_OUT, progress().phase());
+    assertEquals(1, request(1).version());
+  }
+
+  @Test
+  void unpublishableRequestIsPlannedAgainAfterItsItemIsEdited() {
+    pushUnpublishableCommit();
+    edit("a.txt", "hotfix");
+    write(new Change.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT));
+    poll();
+    assertEquals(Phase.ROLLING_OUT, progress().phase());
+    assertEquals(2, request(1).version());
   }
 }

@@ -3,12 +3,14 @@ package dev.muster.config.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
@@ -16,38 +18,21 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.source.Fingerprints.Drift;
 import dev.muster.config.source.SourceProgress.Phase;
 import dev.muster.config.source.git.TestRepository;
-import dev.muster.notification.Outbox;
-import dev.muster.notification.Webhook;
+import dev.muster.config.transfer.TransferLimits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Change;
-import dev.muster.store.core.NodeLifetime;
-import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.core.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Syncs without reviews, from a real {@code git daemon}. */
 class SourceSyncTest extends SourceFixture {
-  private int failuresReported() {
-    return new Outbox(store.local(), Webhook.find(store.local(), NS, "chat")).pendingCount();
-  }
-
-  private void addWebhook() {
-    var settings =
-        new Webhook.Settings("http://127.0.0.1/", Webhook.Format.STANDARD, List.of(), "", "");
-    write(
-        new Change.Ensure(NamespaceNodes.webhooks(NS), NodeLifetime.persistent()),
-        new Change.Put(Webhook.path(NS, "chat"), Bytes.EMPTY, settings.attributes()));
-  }
-
-  private void assertIdle() {
-    long applied = store.local().revision();
-    poll();
-    poll();
-    assertEquals(applied, store.local().revision());
-  }
-
   @Test
   void mirrorsCommitsAndNamesThemInReleases() {
     follow("a.yaml", "a: 1", "b.yaml", "b: 1", ".gitignore", "x");
@@ -92,10 +77,14 @@ class SourceSyncTest extends SourceFixture {
     assertEquals(good, progress().current().id());
     assertEquals(broken, progress().status().failure().commit().id());
     assertEquals("a.yaml", progress().status().failure().problems().get(0).item());
+    assertEquals(ErrorCode.SYNC_FAILED, syncError().code());
+    assertTrue(syncError().member("problems").toString().contains("a.yaml"));
+    var hidden = assertThrows(MusterException.class, () -> progress().requireNoFailure(false));
+    assertFalse((hidden.detail() + hidden.members()).contains("a.yaml"));
     assertIdle();
     leader = elect(Runnable::run);
     assertIdle();
-    assertEquals(1, failuresReported());
+    assertEquals(1, eventsQueued());
     push("a.yaml", "a: 2");
     assertEquals(Phase.SYNCED, progress().phase());
     assertEquals("b: 2", content("b.yaml"));
@@ -125,7 +114,7 @@ class SourceSyncTest extends SourceFixture {
     poll();
     assertTrue(progress().status().failure().message().contains("no branch"));
     assertIdle();
-    assertEquals(2, failuresReported());
+    assertEquals(2, eventsQueued());
     assertEquals("1", content("a.txt"));
     repository.git("branch", "main", first);
     poll();
@@ -160,6 +149,7 @@ class SourceSyncTest extends SourceFixture {
     setRule(0, new ChangeRule.Freeze(0, Long.MAX_VALUE / 4, "sale"));
     push("a.txt", "2");
     assertEquals(Phase.BLOCKED, progress().phase());
+    assertEquals(ErrorCode.SYNC_BLOCKED, syncError().code());
     assertIdle();
     setRule(0);
     tick();
@@ -230,5 +220,55 @@ class SourceSyncTest extends SourceFixture {
     sources.delete(NS).join();
     push("a.txt", "2");
     assertEquals("1", content("a.txt"));
+  }
+
+  @Test
+  void metadataFileSetsMetadata() {
+    repository.commit(
+        "First",
+        "a.yaml",
+        "a: 1",
+        "db.yaml",
+        "password: hunter2",
+        ".muster.yaml",
+        "items: {a.yaml: {owner: cart, labels: {tier: web}}, db.yaml: {secret: true}}");
+    follow("", "git", (SourceSettings.Canary) null);
+    assertEquals("cart", metadata("git/a.yaml").owner());
+    assertEquals(Map.of("tier", "web"), metadata("git/a.yaml").labels());
+    assertTrue(Content.of(Configs.find(store.local(), NS, "git/db.yaml")).isEncrypted());
+    assertNull(content("git/.muster.yaml"));
+    push(".muster.yaml", "items: {a.yaml: {owner: checkout}}");
+    assertEquals("checkout", metadata("git/a.yaml").owner());
+    assertTrue(metadata("git/db.yaml").isSecret());
+  }
+
+  private ItemMetadata metadata(String item) {
+    return ItemMetadata.of(Configs.find(store.local(), NS, item).attributes());
+  }
+
+  @Test
+  void rejectsCommitWhoseNamesAreTooLongInTotal() {
+    String folder = ("f".repeat(200) + "/").repeat(10);
+    follow(
+        IntStream.rangeClosed(0, Fingerprints.NAMES_BYTES_MAX / folder.length())
+            .boxed()
+            .flatMap(number -> Stream.of(folder + number, "1"))
+            .toArray(String[]::new));
+    assertTrue(syncError().detail().contains("819200 are allowed"), syncError()::detail);
+    assertNull(content(folder + 0));
+  }
+
+  @Test
+  void fingerprintsAtTheLimitsFitInOneNode() {
+    var hashes = new TreeMap<String, String>();
+    int files = TransferLimits.FILES_MAX;
+    for (int i = 0; i < files; i++) {
+      int bytes = (Fingerprints.NAMES_BYTES_MAX + i) / files; // Adds up to exactly the limit.
+      hashes.put(("%0" + bytes + "d").formatted(i), Fingerprints.hash(Bytes.EMPTY));
+    }
+    Fingerprints.checkNames(hashes.keySet());
+    assertTrue(new Fingerprints(hashes).encode().length() <= Limits.NODE_DATA_BYTES_MAX);
+    hashes.put("a", Fingerprints.SECRET);
+    assertThrows(SyncException.class, () -> Fingerprints.checkNames(hashes.keySet()));
   }
 }

@@ -5,17 +5,25 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.Credentials;
+import dev.muster.config.secret.MasterKeyRotation;
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.config.source.SourceWriter.CredentialUpdate;
 import dev.muster.config.source.git.GitHttpServer;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.watch.Scope;
 import io.vertx.core.http.HttpServerOptions;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +97,34 @@ class SourceWriterTest extends SourceFixture {
       var writer = new SourceWriter(old, new Credentials(secrets), LOOPBACK);
       var put = writer.put(NS, settings(daemon.url("a"), "", "", null), CredentialUpdate.NONE);
       assertEquals(ErrorCode.INAPPLICABLE_CHANGE, failure(put).code());
+    }
+  }
+
+  @Test
+  void credentialsDecryptAfterTheOldMasterKeyIsRetired() throws Exception {
+    repository.commit("First", "a.txt", "1");
+    try (var server = new GitHttpServer(vertx, root, new HttpServerOptions())) {
+      String url = server.requiring("git", "hunter2").url(repository.name());
+      sources
+          .put(NS, settings(url, "", "", null), new CredentialUpdate("hunter2", null, "hunter3"))
+          .join();
+      var onlyNewKey = new Secrets(TestMasterKeys.of("b"));
+      leader = elect(Runnable::run, onlyNewKey);
+      tick();
+      assertNull(content("a.txt"));
+
+      var rotation = new MasterKeyRotation(store, TestMasterKeys.of("b", "a"));
+      rotation.begin(claimTerm());
+      var rewrapped = store.changes(Scope.SUBTREE, Path.ROOT, store.local().revision());
+      rotation.tick(0);
+      rewrapped.get(1, TimeUnit.MINUTES);
+
+      leader = elect(Runnable::run, onlyNewKey);
+      tick();
+      assertEquals("1", content("a.txt"));
+      var signature = PushSignature.find(Map.of("X-Gitlab-Token", "hunter3")::get, new byte[0]);
+      var writer = new SourceWriter(store, new Credentials(onlyNewKey), LOOPBACK);
+      assertTrue(writer.accepts(store.local(), NS, signature));
     }
   }
 }

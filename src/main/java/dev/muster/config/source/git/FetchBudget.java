@@ -11,20 +11,28 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
-/** Enforces the limits of one fetch on addresses, bytes and time. */
+/** Enforces the limits of one fetch on addresses, memory and time. */
 final class FetchBudget implements AutoCloseable {
   private final OutboundPolicy policy;
   private final GitLimits limits;
   private final Semaphore sharedBytes;
+  private final Semaphore unpacking;
   private final long deadlineNanos;
   private int bytes;
+  private boolean holdsPermit;
   private boolean closed;
 
-  /** Starts the clock. {@code sharedBytes} bounds the memory of all concurrent fetches. */
-  FetchBudget(OutboundPolicy policy, GitLimits limits, Semaphore sharedBytes) {
+  /**
+   * Starts the clock.
+   *
+   * @param sharedBytes bounds the compressed bytes of all concurrent fetches
+   * @param unpacking bounds the number of fetches that hold uncompressed objects
+   */
+  FetchBudget(OutboundPolicy policy, GitLimits limits, Semaphore sharedBytes, Semaphore unpacking) {
     this.policy = policy;
     this.limits = limits;
     this.sharedBytes = sharedBytes;
+    this.unpacking = unpacking;
     this.deadlineNanos = System.nanoTime() + limits.total().toNanos();
   }
 
@@ -72,6 +80,12 @@ final class FetchBudget implements AutoCloseable {
     bytes += received;
   }
 
+  /** Waits for the permit to inflate objects, which is held until the budget is closed. */
+  void beginUnpacking() {
+    unpacking.acquireUninterruptibly();
+    holdsPermit = true;
+  }
+
   /** Returns a stream that charges what it reads. */
   InputStream metered(InputStream stream) {
     return new FilterInputStream(stream) {
@@ -95,5 +109,9 @@ final class FetchBudget implements AutoCloseable {
     sharedBytes.release(bytes);
     bytes = 0;
     closed = true;
+    if (holdsPermit) {
+      holdsPermit = false;
+      unpacking.release();
+    }
   }
 }

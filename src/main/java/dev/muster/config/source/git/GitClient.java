@@ -32,6 +32,7 @@ public final class GitClient {
   private final OutboundPolicy policy;
   private final GitLimits limits;
   private final Semaphore downloadBytes;
+  private final Semaphore unpacking;
 
   @Inject
   public GitClient(Vertx vertx, OutboundPolicy policy) {
@@ -39,9 +40,14 @@ public final class GitClient {
   }
 
   GitClient(Vertx vertx, OutboundPolicy policy, GitLimits limits) {
+    this(vertx, policy, limits, new Semaphore(Heap.TRANSFERS, true));
+  }
+
+  GitClient(Vertx vertx, OutboundPolicy policy, GitLimits limits, Semaphore unpacking) {
     this.vertx = vertx;
     this.policy = policy;
     this.limits = limits;
+    this.unpacking = unpacking;
     this.downloadBytes =
         new Semaphore(
             limits.downloadBytes() * Math.min(Heap.TRANSFERS, CONCURRENT_FULL_DOWNLOADS_MAX));
@@ -49,7 +55,7 @@ public final class GitClient {
     DfsBlockCache.reconfigure(new DfsBlockCacheConfig().setBlockLimit(BLOCK_CACHE_BYTES));
   }
 
-  /** A downloaded commit, which counts against the memory for fetches until it is closed. */
+  /** A downloaded commit. Until it is closed, other fetches may have to wait for its memory. */
   public static final class Download implements AutoCloseable {
     private final MemoryRepository repository;
     private final FetchBudget budget;
@@ -84,8 +90,8 @@ public final class GitClient {
    */
   public @Nullable Download fetch(Remote remote, String refName, String knownCommit)
       throws IOException {
-    var budget = new FetchBudget(policy, limits, downloadBytes);
-    var repository = new MemoryRepository(limits);
+    var budget = new FetchBudget(policy, limits, downloadBytes, unpacking);
+    var repository = new MemoryRepository(limits, budget);
     Download download = null;
     Channel channel = channel(remote, budget);
     try (channel;

@@ -1,5 +1,6 @@
 package dev.muster.config.source.git;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.eclipse.jgit.internal.storage.dfs.DfsInserter;
@@ -13,18 +14,23 @@ import org.eclipse.jgit.transport.PackedObjectInfo;
 /** Holds one fetched pack in memory. It stops at a pack that would unpack beyond the limits. */
 final class MemoryRepository extends InMemoryRepository {
   private final GitLimits limits;
+  private final FetchBudget budget;
 
-  MemoryRepository(GitLimits limits) {
+  MemoryRepository(GitLimits limits, FetchBudget budget) {
     super(new DfsRepositoryDescription("source"));
     this.limits = limits;
+    this.budget = budget;
   }
 
   @Override
   public ObjectInserter newObjectInserter() {
     return new DfsInserter(getObjectDatabase()) {
       @Override
-      public DfsPackParser newPackParser(InputStream pack) {
-        return new BoundedParser(this, pack);
+      public DfsPackParser newPackParser(InputStream pack) throws IOException {
+        // The download ends first, so that a slow server does not hold the permit.
+        byte[] compressed = pack.readAllBytes();
+        budget.beginUnpacking();
+        return new BoundedParser(this, new ByteArrayInputStream(compressed));
       }
     };
   }

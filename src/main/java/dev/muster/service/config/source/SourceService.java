@@ -7,6 +7,7 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.source.PushSignature;
 import dev.muster.config.source.Source;
 import dev.muster.config.source.SourceProgress;
+import dev.muster.config.source.SourceProgress.Phase;
 import dev.muster.config.source.SourceSettings;
 import dev.muster.config.source.SourceWriter;
 import dev.muster.config.source.git.Commit;
@@ -94,7 +95,8 @@ public class SourceService {
   }
 
   /**
-   * Syncs now and returns the result. If that takes too long, the sync goes on in the background.
+   * Syncs now. The result is only accepted if the commit waits for a review or a rollout, or if the
+   * sync takes too long and goes on in the background. Fails if the commit is not on its way.
    *
    * @param reapply whether to apply the commit even if it is not new, which reverts drift
    */
@@ -104,8 +106,20 @@ public class SourceService {
             () ->
                 trigger(namespace, reapply)
                     .call(revision -> awaitSync(namespace, revision))
-                    .chain(() -> current(call, namespace))
-                    .map(view -> view.acceptedIf(view.get().state().equals("syncing"))));
+                    .chain(() -> syncResult(call, namespace)));
+  }
+
+  private Uni<Versioned<GitSource>> syncResult(Call call, String namespace) {
+    return queries
+        .readOnWorker(
+            call,
+            ReadOptions.LOCAL,
+            state -> {
+              SourceProgress.of(state, Source.require(state, namespace))
+                  .requireNoFailure(call.isAllowed(Verb.READ, configs(namespace)));
+              return view(call, state, namespace);
+            })
+        .map(view -> view.acceptedIf(!view.get().state().equals(Phase.SYNCED.text())));
   }
 
   /** Triggers a sync without waiting for it. If the source has a secret, it must be signed. */
@@ -123,6 +137,7 @@ public class SourceService {
   /**
    * Syncs a namespace and the others that follow the same repository, as Config Server's {@code
    * /monitor} covers all labels. Needs a signature, or else the permission to sync the namespace.
+   * Succeeds whatever the result of the syncs is.
    */
   public Uni<Versioned<Boolean>> monitor(
       Call call, String namespace, @Nullable PushSignature signature) {
@@ -241,7 +256,8 @@ public class SourceService {
   private Uni<Void> untilHandled(String namespace, long trigger) {
     State state = store.local();
     Source source = Source.find(state, namespace);
-    if (source == null || source.status().handledTrigger() >= trigger) {
+    // A later trigger, such as the webhook of the same push, would hide the result.
+    if (source == null || (source.status().handledTrigger() >= trigger && !source.isTriggered())) {
       return Uni.createFrom().voidItem();
     }
     var change = store.changes(Scope.SUBTREE, NamespaceNodes.source(namespace), state.revision());

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.LimitsPage;
+import dev.muster.config.source.Fingerprints;
 import dev.muster.config.source.SourceScheduler;
 import dev.muster.config.source.git.GitSshServer.SshKey;
 import dev.muster.config.transfer.TransferLimits;
@@ -27,6 +28,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -243,6 +246,35 @@ class GitClientTest {
   }
 
   @Test
+  void inflatesOnlyWithPermitAndDownloadsWithoutIt() throws IOException {
+    var acquired = new AtomicInteger();
+    var permits =
+        new Semaphore(1) {
+          @Override
+          public void acquireUninterruptibly() {
+            assertTrue(tryAcquire());
+            acquired.incrementAndGet();
+          }
+        };
+    Remote remote = remote(daemon.url("large"));
+    client =
+        new GitClient(
+            vertx, LOOPBACK, new GitLimits(20_000, 1 << 30, 100, MINUTE, MINUTE), permits);
+    assertFails("bytes to download", remote, "large");
+    assertEquals(0, acquired.get());
+    client =
+        new GitClient(
+            vertx, LOOPBACK, new GitLimits(1 << 20, 500_000, 100, MINUTE, MINUTE), permits);
+    assertFails("more than 500000 bytes", remote, "large");
+    assertEquals(1, acquired.get());
+    try (var download = client.fetch(remote, "main", "")) {
+      assertEquals(Set.of("zeros"), download.checkout("").files().keySet());
+      assertEquals(0, permits.availablePermits());
+    }
+    assertEquals(1, permits.availablePermits());
+  }
+
+  @Test
   void limitsTotalTime() {
     client = new GitClient(vertx, LOOPBACK, new GitLimits(1_000, 1, 1, MINUTE, Duration.ZERO));
     assertFails("took more than", remote(daemon.url("shop")), "main");
@@ -266,6 +298,10 @@ class GitClientTest {
                 "%,d, %s",
                 TransferLimits.FILES_MAX,
                 mebibytes(TransferLimits.CONTENTS_BYTES_MAX)),
+            row(
+                "Item names in total, including `into`",
+                "%d KiB",
+                Fingerprints.NAMES_BYTES_MAX >> 10),
             row(
                 "Duration of a fetch",
                 "%d s, or %d s without a response",

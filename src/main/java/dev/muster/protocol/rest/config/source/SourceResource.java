@@ -70,8 +70,9 @@ public class SourceResource {
       operationId = "syncSource",
       summary = "Sync a Git source now",
       description =
-          "Responds when the sync has ended, with its result in `state` and `error`, or with 202"
-              + " after "
+          "Responds with 200 if the newest commit is published, and with 409 if the sync failed or"
+              + " is blocked. 202 means that the commit waits for a review or a rollout, or that the"
+              + " sync has not ended after "
               + SourceService.SYNC_WAIT_SECONDS
               + " seconds.")
   @Performs(Action.SOURCE_SYNC)
