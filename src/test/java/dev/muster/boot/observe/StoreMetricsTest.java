@@ -8,6 +8,7 @@ import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.health.runner.CheckRunner;
 import dev.muster.discovery.health.runner.PeerProbes;
 import dev.muster.discovery.protection.LeaseMonitor;
+import dev.muster.notification.Dispatcher;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -146,6 +147,8 @@ class StoreMetricsTest {
     commands.onUnavailable(Outcome.UNKNOWN);
     InstanceStatusWriter statusWriter = new InstanceStatusWriter(store, () -> 0);
     ProtectionMetrics.registerGauges(target, new LeaseMonitor(store, statusWriter, () -> 0));
+    NotificationMetrics.register(
+        target, store, new Dispatcher(store, (at, webhook, delivery) -> new CompletableFuture<>()));
     CheckMetrics checks = new CheckMetrics(target);
     checks.probed("http", "passing", 1);
     try (CheckRunner runner =

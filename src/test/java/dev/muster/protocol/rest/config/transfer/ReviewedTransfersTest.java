@@ -11,12 +11,16 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.backup.BackupFormat;
 import dev.muster.config.transfer.Zips;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -179,8 +183,7 @@ class ReviewedTransfersTest {
   @Test
   void aReviewedRestoreLeavesTheSettingsUntilTheItemsArePublished() {
     Http.put(namespace, "a.txt", "saved");
-    byte[] backup =
-        given().get(Http.API + "/cluster/backup").then().statusCode(200).extract().asByteArray();
+    byte[] backup = backupOfNamespace();
     Http.put(namespace, "a.txt", "broken");
     configure("{\"approvals\": 1}");
 
@@ -193,6 +196,17 @@ class ReviewedTransfersTest {
     get("/configs/a.txt").body(equalTo("saved"));
     post("/restore?review=auto", backup).statusCode(200).body("unchanged", equalTo(1));
     get("").body("approvals", equalTo(0));
+  }
+
+  /** Leaves out the other tests' data, which may exceed the limit of an upload. */
+  private byte[] backupOfNamespace() {
+    var part = new ByteArrayOutputStream();
+    try (var all = given().get(Http.API + "/cluster/backup").asInputStream()) {
+      BackupFormat.write(BackupFormat.read(all).extract(namespace, ""), part);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return part.toByteArray();
   }
 
   @Test
