@@ -114,6 +114,11 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return node == null ? new ChangeRule(0, List.of()) : of(node);
   }
 
+  /** Returns whether a namespace's attribute is part of its rule. */
+  public static boolean isRuleAttribute(String name) {
+    return name.equals(APPROVALS) || name.startsWith(FREEZE);
+  }
+
   private static List<Freeze> freezesIn(PSortedMap<String, String> attributes) {
     return attributes.tailMap(FREEZE).entrySet().stream()
         .takeWhile(entry -> entry.getKey().startsWith(FREEZE))

@@ -97,14 +97,16 @@ public class NamespaceRestoreService {
     String namespace = part.namespace();
     State state = store.linearizable().join();
     long version = version(state, namespace);
+    var restore = new SettingsRestore(store, namespace, options.change());
     List<SettingsRestore.Step> steps =
-        part.prefix().isEmpty()
-            ? new SettingsRestore(store, namespace).plan(state, backup.state(), options.mode())
-            : List.of();
+        part.prefix().isEmpty() ? restore.plan(state, backup.state(), options.mode()) : List.of();
     boolean missing = !NamespaceNodes.exists(state, namespace);
     List<String> notes = new ArrayList<>();
     if (missing) {
       notes.add("Creates the namespace.");
+    }
+    if (part.prefix().isEmpty()) {
+      notes.addAll(restore.warnings(state, backup.state()));
     }
     Bundle bundle = bundle(state, backup, part, notes);
 

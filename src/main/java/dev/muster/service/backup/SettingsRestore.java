@@ -1,11 +1,13 @@
 package dev.muster.service.backup;
 
 import dev.muster.config.change.SchemaWriter;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.transfer.BundleChanges;
 import dev.muster.service.Errors;
 import dev.muster.service.config.WriteResults;
+import dev.muster.service.config.transfer.ChangeOptions;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
@@ -15,11 +17,15 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /** Plans the writes that restore a namespace's schemas and settings. */
 final class SettingsRestore {
@@ -29,8 +35,14 @@ final class SettingsRestore {
   private final ReplicatedStore store;
   private final SchemaWriter schemas;
   private final String namespace;
+  private final boolean keepsRule;
 
-  SettingsRestore(ReplicatedStore store, String namespace) {
+  /**
+   * Settings are written directly, so a restore that asks for a review or a canary keeps the
+   * current approvals and freezes. It could otherwise turn reviews off without one.
+   */
+  SettingsRestore(ReplicatedStore store, String namespace, ChangeOptions options) {
+    this.keepsRule = !options.isDirect();
     this.store = store;
     this.schemas = new SchemaWriter(store);
     this.namespace = namespace;
@@ -61,15 +73,80 @@ final class SettingsRestore {
       }
     }
     Node existing = NamespaceNodes.find(current, namespace);
-    var settings = Objects.requireNonNull(NamespaceNodes.find(saved, namespace)).attributes();
-    if (existing == null || !existing.attributes().equals(settings)) {
+    PSortedMap<String, String> before = existing == null ? TreePMap.empty() : existing.attributes();
+    var backedUp = Objects.requireNonNull(NamespaceNodes.find(saved, namespace)).attributes();
+    var settings = keepsRule ? withRuleOf(before, backedUp) : backedUp;
+    if (existing == null || !before.equals(settings)) {
+      List<String> changes = new ArrayList<>(otherChanges(before, settings));
+      if (!keepsRule) {
+        changes.addAll(ruleChanges(current, saved));
+      }
       steps.add(
           new Step(
-              "Changes the namespace's settings from %s to %s."
-                  .formatted(existing == null ? "the defaults" : existing.attributes(), settings),
+              changes.isEmpty()
+                  ? "Restores the namespace's settings."
+                  : "Changes the namespace's settings (" + String.join("; ", changes) + ").",
               () -> putSettings(settings, existing)));
     }
     return steps;
+  }
+
+  /** Returns the warning about the approvals and freezes that are not restored, if any differ. */
+  List<String> warnings(State current, State saved) {
+    List<String> skipped = keepsRule ? ruleChanges(current, saved) : List.of();
+    return skipped.isEmpty()
+        ? List.of()
+        : List.of(
+            "A restore with a review or a canary keeps the current approvals and freezes."
+                + " Not restored (%s).".formatted(String.join("; ", skipped)));
+  }
+
+  private static PSortedMap<String, String> withRuleOf(
+      PSortedMap<String, String> current, PSortedMap<String, String> saved) {
+    return ChangeRule.Update.NONE.addTo(
+        saved.minusAll(saved.keySet().stream().filter(ChangeRule::isRuleAttribute).toList()),
+        current);
+  }
+
+  private List<String> ruleChanges(State current, State saved) {
+    ChangeRule before = ChangeRule.of(current, namespace);
+    ChangeRule after = ChangeRule.of(saved, namespace);
+    List<String> changes = new ArrayList<>();
+    if (before.approvals() != after.approvals()) {
+      changes.add("approvals: " + before.approvals() + " -> " + after.approvals());
+    }
+    if (!before.freezes().equals(after.freezes())) {
+      changes.add("freezes: " + freezes(before) + " -> " + freezes(after));
+    }
+    return changes;
+  }
+
+  private static List<String> freezes(ChangeRule rule) {
+    return rule.freezes().stream()
+        .map(
+            freeze ->
+                "'%s' from %s until %s"
+                    .formatted(
+                        freeze.reason(),
+                        Instant.ofEpochMilli(freeze.fromMillis()),
+                        Instant.ofEpochMilli(freeze.untilMillis())))
+        .toList();
+  }
+
+  private static List<String> otherChanges(Map<String, String> before, Map<String, String> after) {
+    return Stream.concat(before.keySet().stream(), after.keySet().stream())
+        .distinct()
+        .sorted()
+        .filter(name -> !ChangeRule.isRuleAttribute(name))
+        .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+        .map(
+            name ->
+                "%s: %s -> %s"
+                    .formatted(
+                        name,
+                        before.getOrDefault(name, "unset"),
+                        after.getOrDefault(name, "unset")))
+        .toList();
   }
 
   private List<Schema> schemasIn(State state) {

@@ -15,4 +15,9 @@ public record ChangeOptions(
   /** Publishes directly. */
   public static final ChangeOptions DEFAULT =
       new ChangeOptions(false, false, ReviewMode.NEVER, null);
+
+  /** Returns whether the caller asked for neither a review nor a canary. */
+  public boolean isDirect() {
+    return review == ReviewMode.NEVER && canary == null;
+  }
 }

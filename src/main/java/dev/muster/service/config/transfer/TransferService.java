@@ -5,7 +5,6 @@ import dev.muster.access.permission.Verb;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
-import dev.muster.config.change.request.ChangePipeline.ReviewMode;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.item.Configs;
 import dev.muster.config.transfer.Bundle;
@@ -142,7 +141,7 @@ public class TransferService {
     List<ItemChange> items = BundleChanges.of(state, namespace, prefix, bundle, options.mode());
     Submission submission =
         changes.prepare(call, state, namespace, items, bundle.origin(), options.change());
-    if (options.change().review() == ReviewMode.NEVER && options.change().canary() == null) {
+    if (options.change().isDirect()) {
       submission.enforceRulesIfUnchanged(); // A restore also changes settings.
     }
     Plan plan = submission.plan();

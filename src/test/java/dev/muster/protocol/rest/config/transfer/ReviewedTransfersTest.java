@@ -181,11 +181,11 @@ class ReviewedTransfersTest {
   }
 
   @Test
-  void aReviewedRestoreLeavesTheSettingsUntilTheItemsArePublished() {
+  void aReviewedRestorePostponesSettingsAndKeepsTheApprovals() {
     Http.put(namespace, "a.txt", "saved");
     byte[] backup = backupOfNamespace();
     Http.put(namespace, "a.txt", "broken");
-    configure("{\"approvals\": 1}");
+    configure("{\"approvals\": 1, \"description\": \"later\"}");
 
     post("/restore?review=auto", backup)
         .statusCode(202)
@@ -194,8 +194,12 @@ class ReviewedTransfersTest {
     approveAndPublish(1);
 
     get("/configs/a.txt").body(equalTo("saved"));
-    post("/restore?review=auto", backup).statusCode(200).body("unchanged", equalTo(1));
-    get("").body("approvals", equalTo(0));
+    post("/restore?review=auto", backup)
+        .statusCode(200)
+        .body("unchanged", equalTo(1))
+        .body("warnings", hasItem(containsString("Not restored (approvals: 1 -> 0)")))
+        .body("warnings", hasItem(containsString("description: later -> ")));
+    get("").body("approvals", equalTo(1));
   }
 
   /** Leaves out the other tests' data, which may exceed the limit of an upload. */

@@ -1,0 +1,78 @@
+package dev.muster.service.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.config.change.request.ChangePipeline.ReviewMode;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.transfer.BundleChanges;
+import dev.muster.service.config.transfer.ChangeOptions;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.write.Precondition;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SettingsRestoreTest {
+  private static final String RULE_CHANGES =
+      "approvals: 1 -> 0; freezes: ['sale' from 1970-01-01T00:00:01Z until 1970-01-01T00:00:02Z] -> []";
+
+  private final LocalStore store = new LocalStore(() -> 1_000_000, Runnable::run);
+  private State saved;
+
+  @BeforeEach
+  void requireApprovalAfterTheBackup() {
+    new Namespaces(store).put("n", "", new Precondition.Absent()).join();
+    saved = configure(Map.of("description", "old"));
+    configure(Map.of("description", "new", "approvals", "1", "freeze.a", "1000 2000 sale"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"AUTO", "ALWAYS"})
+  void reviewedRestoreKeepsApprovalsAndFreezes(ReviewMode review) {
+    ChangeRule rule = ChangeRule.of(store.local(), "n");
+    var restore = new SettingsRestore(store, "n", new ChangeOptions(false, false, review, null));
+
+    assertEquals(
+        List.of("Changes the namespace's settings (description: new -> old)."), run(restore));
+    assertEquals(rule, ChangeRule.of(store.local(), "n"));
+    assertEquals(List.of(), run(restore));
+    assertEquals(
+        List.of(
+            "A restore with a review or a canary keeps the current approvals and freezes. Not restored ("
+                + RULE_CHANGES
+                + ")."),
+        restore.warnings(store.local(), saved));
+  }
+
+  @Test
+  void directRestoreRestoresAllSettings() {
+    var restore = new SettingsRestore(store, "n", ChangeOptions.DEFAULT);
+
+    assertEquals(List.of(), restore.warnings(store.local(), saved));
+    assertEquals(
+        List.of(
+            "Changes the namespace's settings (description: new -> old; " + RULE_CHANGES + ")."),
+        run(restore));
+    assertEquals(new ChangeRule(0, List.of()), ChangeRule.of(store.local(), "n"));
+  }
+
+  private List<String> run(SettingsRestore restore) {
+    var steps = restore.plan(store.local(), saved, BundleChanges.Mode.MERGE);
+    steps.forEach(step -> step.write().run());
+    return steps.stream().map(SettingsRestore.Step::description).toList();
+  }
+
+  private State configure(Map<String, String> attributes) {
+    var change = new Change.SetAttributes(NamespaceNodes.path("n"), Change.attributes(attributes));
+    store.submit(new Command.Transact(List.of(), List.of(change))).join();
+    return store.local();
+  }
+}
