@@ -1086,10 +1086,7 @@ export interface paths {
         /** List or long-poll releases, newest first */
         get: operations["listReleases"];
         put?: never;
-        /**
-         * Publish an earlier release again, or restore a deleted item
-         * @description With `dryRun`, `diff`, `review` or `steps`, it also requires `read` permission and returns a `Transfer`, as an import does.
-         */
+        /** Publish an earlier release again, or restore a deleted item */
         post: operations["rollBackConfig"];
         /** Permanently delete an item's earlier releases, or a deleted item's history */
         delete: operations["purgeHistory"];
@@ -1435,6 +1432,26 @@ export interface paths {
          * @description Works like an import, and includes secrets. `warnings` lists the changes to schemas and settings.
          */
         post: operations["restoreNamespace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/rollback/{item}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Preview a rollback, publish it or submit it for review
+         * @description Works like an import of an earlier release, and so also requires `read` permission.
+         */
+        post: operations["rollBackWithPlan"];
         delete?: never;
         options?: never;
         head?: never;
@@ -11070,24 +11087,10 @@ export interface operations {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
-                /** @description Includes a diff of each text item in `unified` */
-                diff?: boolean;
-                /** @description Reports the changes and their `blockers` without applying them */
-                dryRun?: boolean;
-                /** @description How many clients may fail (default 0). One more halts the canary */
-                failures?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
-                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
-                review?: "never" | "auto" | "always";
                 /** @description The release number */
                 rollback: number;
-                /** @description Halts the canary if its instances of this service turn unhealthy */
-                service?: string;
-                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
-                steps?: string;
-                /** @description Limits the canary to clients with these labels, such as `zone = a` */
-                where?: string;
             };
             header?: {
                 /** @description `"17"` requires revision 17; `*` requires that the resource exists */
@@ -11106,7 +11109,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The result */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11114,7 +11117,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ItemWritten"] | components["schemas"]["Transfer"];
+                    "application/json": components["schemas"]["ItemWritten"];
                 };
             };
             /** @description Created */
@@ -11125,18 +11128,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ItemWritten"] | components["schemas"]["Transfer"];
-                };
-            };
-            /** @description Accepted, but still waiting */
-            202: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["ItemWritten"] | components["schemas"]["Transfer"];
+                    "application/json": components["schemas"]["ItemWritten"];
                 };
             };
             400: components["responses"]["Status400"];
@@ -12535,6 +12527,82 @@ export interface operations {
             412: components["responses"]["Status412"];
             413: components["responses"]["Status413"];
             415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    rollBackWithPlan: {
+        parameters: {
+            query: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description Reports the changes and their `blockers` without applying them */
+                dryRun?: boolean;
+                /** @description How many clients may fail (default 0). One more halts the canary */
+                failures?: number;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description The release number */
+                release: number;
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
+                /** @description Halts the canary if its instances of this service turn unhealthy */
+                service?: string;
+                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                steps?: string;
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
+            };
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
+                "Muster-Fence"?: components["parameters"]["FENCE"];
+            };
+            path: {
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
             422: components["responses"]["Status422"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];

@@ -209,10 +209,10 @@ export function useDeletedItems(namespace: string) {
 export async function restore(namespace: string, item: DeletedItem): Promise<number | undefined> {
   const { data } = await call<{ request?: number }>(
     "POST",
-    pathIn(namespace, `history/${encodePath(item.name)}`),
+    pathIn(namespace, `rollback/${encodePath(item.name)}`),
     {
       query: {
-        rollback: item.restorable,
+        release: item.restorable,
         review: "auto",
         author: AUTHOR.get(),
         message: "restored",

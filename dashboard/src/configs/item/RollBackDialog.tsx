@@ -27,8 +27,8 @@ export function RollBackDialog({
       action={hasContent(base) ? "Roll back" : "Restore"}
       request={{
         namespace: id.namespace,
-        path: itemPath("history", id),
-        query: { rollback: String(to.release) },
+        path: itemPath("rollback", id),
+        query: { release: String(to.release) },
         ifRevision: hasContent(base) ? base.revision : 0,
       }}
       isReady={!isStale}

@@ -136,14 +136,12 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       @Mixin PlanOptions plan,
       @Mixin AttributionOptions attribution)
       throws IOException {
-    JsonNode result =
-        plan.send(
-            connection.open(),
-            attribution.applyTo(request("POST", "history", item)).param("rollback", release));
-    if (result.has("steps")) {
-      return PlanText.print(terminal, result);
+    if (plan.dryRun || plan.mayOpenRequest() || plan.hasCanaryOptions()) {
+      ApiRequest request = request("POST", "rollback", item).param("release", release);
+      return PlanText.print(terminal, plan.send(connection.open(), attribution.applyTo(request)));
     }
-    printWritten(result);
+    ApiRequest request = request("POST", "history", item).param("rollback", release);
+    printWritten(plan.send(connection.open(), attribution.applyTo(request)));
     return 0;
   }
 

@@ -42,6 +42,10 @@ final class PlanOptions {
     return review || reviewIfRequired || steps != null;
   }
 
+  boolean hasCanaryOptions() {
+    return steps != null || where != null || failures != null || service != null;
+  }
+
   /** Adds the options that are set, so that a plain write also works with an older server. */
   ApiRequest applyTo(ApiRequest request, boolean preview) {
     return request

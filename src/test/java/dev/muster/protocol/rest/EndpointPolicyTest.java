@@ -59,6 +59,7 @@ class EndpointPolicyTest {
       copyConfigs from={from}
       promoteConfigs from={from} {"items":[{"name":"a"}]}
       rollBackConfig rollback=1
+      rollBackWithPlan release=1
       getProperty key=a
       putProperty key=a
       deleteProperty key=a

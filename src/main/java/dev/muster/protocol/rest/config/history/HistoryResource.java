@@ -4,29 +4,23 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.error.MusterException;
-import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
-import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.config.CachingPageEncoder;
 import dev.muster.protocol.rest.config.ItemPath;
 import dev.muster.protocol.rest.config.NumberedPageParams;
-import dev.muster.protocol.rest.config.transfer.ChangeParams;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
-import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.history.HistoryService;
 import dev.muster.service.config.history.HistoryService.HistoryPage;
 import dev.muster.service.config.history.HistoryService.ReleasePage;
-import dev.muster.service.config.transfer.ChangeOptions;
-import dev.muster.service.config.transfer.Transfer;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;
@@ -35,10 +29,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestPath;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -78,39 +69,20 @@ public class HistoryResource {
   @Path("/{item:.+}")
   @Operation(
       operationId = "rollBackConfig",
-      summary = "Publish an earlier release again, or restore a deleted item",
-      description =
-          "With `dryRun`, `diff`, `review` or `steps`, it also requires `read` permission and returns"
-              + " a `Transfer`, as an import does.")
-  @APIResponse(
-      responseCode = "200",
-      description = "The result",
-      content =
-          @Content(
-              mediaType = HttpResult.JSON,
-              schema = @Schema(oneOf = {ItemWritten.class, Transfer.class})))
-  @Performs(
-      value = Action.CONFIG_RESTORE,
-      unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))
+      summary = "Publish an earlier release again, or restore a deleted item")
+  @Performs(Action.CONFIG_RESTORE)
   @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH, ApiHeader.IF_ABSENT})
-  @Statuses({201, 202, 422})
-  public Uni<HttpResult> rollBack(
+  @Statuses({201, 422})
+  public Uni<Versioned<ItemWritten>> rollBack(
       @BeanParam ItemPath path,
       @Parameter(required = true, description = "The release number") @RestQuery @Min(1)
           @Nullable Integer rollback,
-      @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
     if (rollback == null) {
       throw MusterException.invalidParameter(
           "rollback", "is required. Send the release number to roll back to");
     }
-    Call call = attribution.call();
-    ChangeOptions options = change.options();
-    return options.equals(ChangeOptions.DEFAULT)
-        ? history.rollBack(call, path.key(), rollback, precondition()).flatMap(HttpResult::json)
-        : history
-            .rollBack(call, path.key(), rollback, precondition(), options)
-            .flatMap(HttpResult::json);
+    return history.rollBack(attribution.call(), path.key(), rollback, precondition());
   }
 
   @DELETE

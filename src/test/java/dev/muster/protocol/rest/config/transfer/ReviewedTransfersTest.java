@@ -162,18 +162,18 @@ class ReviewedTransfersTest {
     Http.put(namespace, "a.txt", "2\n");
     configure("{\"approvals\": 1}");
     post("/history/a.txt?rollback=1").statusCode(409);
-    post("/history/a.txt?rollback=9&dryRun=true").body("code", equalTo("unknown-release"));
+    post("/rollback/a.txt?release=9&dryRun=true").body("code", equalTo("unknown-release"));
     given()
         .header("If-Match", "\"1\"")
-        .post(url + "/history/a.txt?rollback=1&review=auto")
+        .post(url + "/rollback/a.txt?release=1&review=auto")
         .then()
         .statusCode(412);
-    post("/history/a.txt?rollback=1&dryRun=true&diff=true")
+    post("/rollback/a.txt?release=1&dryRun=true&diff=true")
         .statusCode(200)
         .body("blockers.code", contains("review-needed"))
         .body("steps[0].unified", containsString("-2\n+1\n"));
 
-    post("/history/a.txt?rollback=1&review=auto").statusCode(202).body("request", equalTo(1));
+    post("/rollback/a.txt?release=1&review=auto").statusCode(202).body("request", equalTo(1));
     get("/change-requests/1").body("changes[0].rollback", equalTo(1));
     approveAndPublish(1);
 

@@ -1,0 +1,62 @@
+package dev.muster.protocol.rest.config.history;
+
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
+
+import dev.muster.error.MusterException;
+import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.Attribution;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.Performs.Variant;
+import dev.muster.protocol.rest.config.ItemPath;
+import dev.muster.protocol.rest.config.transfer.ChangeParams;
+import dev.muster.protocol.rest.openapi.Statuses;
+import dev.muster.service.Action;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.history.HistoryService;
+import dev.muster.service.config.transfer.Transfer;
+import io.smallrye.mutiny.Uni;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+@Path("/api/v1/namespaces/{namespace}/rollback/{item:.+}")
+@Tag(name = "Configuration")
+public class RollbackResource {
+  private final HistoryService history;
+
+  RollbackResource(HistoryService history) {
+    this.history = history;
+  }
+
+  @POST
+  @Operation(
+      operationId = "rollBackWithPlan",
+      summary = "Preview a rollback, publish it or submit it for review",
+      description =
+          "Works like an import of an earlier release, and so also requires `read` permission.")
+  @Performs(
+      value = Action.CONFIG_RESTORE,
+      unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))
+  @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH, ApiHeader.IF_ABSENT})
+  @Statuses({202, 422})
+  public Uni<Versioned<Transfer>> rollBack(
+      @BeanParam ItemPath path,
+      @Parameter(required = true, description = "The release number") @RestQuery @Min(1)
+          @Nullable Integer release,
+      @BeanParam ChangeParams change,
+      @BeanParam Attribution attribution) {
+    if (release == null) {
+      throw MusterException.invalidParameter(
+          "release", "is required. Send the release number to roll back to");
+    }
+    return history.rollBack(
+        attribution.call(), path.key(), release, precondition(), change.options());
+  }
+}
