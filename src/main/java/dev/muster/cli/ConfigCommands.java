@@ -200,7 +200,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   private void write(ApiRequest request) throws IOException {
-    printWritten(connection.open().json(request));
+    printWritten(PlanOptions.sendReviewable(connection.open(), request));
   }
 
   private void propose(ObjectNode change, AttributionOptions attribution) throws IOException {

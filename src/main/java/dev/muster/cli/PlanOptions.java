@@ -61,8 +61,13 @@ final class PlanOptions {
 
   /** Sends a write with these options. */
   JsonNode send(ApiClient api, ApiRequest request) {
+    return sendReviewable(api, applyTo(request, dryRun));
+  }
+
+  /** Sends the write of a command that has {@code --review}, which a rejection then suggests. */
+  static JsonNode sendReviewable(ApiClient api, ApiRequest request) {
     try {
-      return api.json(applyTo(request, dryRun));
+      return api.json(request);
     } catch (CliException failure) {
       if (failure.hasCode("review-needed") && failure.problem() instanceof ObjectNode problem) {
         throw new CliException(problem.put("detail", PlanText.detail(problem)));

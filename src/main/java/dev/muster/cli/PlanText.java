@@ -63,11 +63,13 @@ final class PlanText {
   static String detail(JsonNode problem) {
     String detail = problem.path("detail").asText();
     String item = problem.path("item").asText("");
-    return (detail.contains(item) ? "" : item + ": ")
-        + detail
-        + (problem.path("code").asText().equals("review-needed")
-            ? " On the command line, add --review."
-            : "");
+    if (problem.path("code").asText().equals("review-needed")) {
+      // The server's advice names a query parameter.
+      detail =
+          detail.replaceFirst(" Create a change request;.*", "")
+              + " To open a change request, add --review.";
+    }
+    return (detail.contains(item) ? "" : item + ": ") + detail;
   }
 
   private static List<String> step(JsonNode step) {

@@ -59,6 +59,11 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
     if (view.hasNonNull("why")) {
       lines.add("Blocked: " + view.path("why").asText());
     }
+    if (view.path("changes").valueStream().anyMatch(change -> change.path("moved").asBoolean())) {
+      lines.add(
+          "Outdated: run 'muster request rebase %s' before approving. A rebase resets approvals."
+              .formatted(number));
+    }
     terminal.result(view, String.join("\n", lines));
   }
 
@@ -67,6 +72,9 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
     lines.add(
         (change.path("delete").asBoolean() ? "delete " : "publish ")
             + change.path("item").asText());
+    if (change.path("moved").asBoolean()) {
+      lines.add("  The item has changed since the request was made.");
+    }
     for (JsonNode field : change.path("differs")) {
       String name = field.asText();
       lines.add(

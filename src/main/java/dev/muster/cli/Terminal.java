@@ -147,7 +147,7 @@ final class Terminal {
   private static String cell(JsonNode value) {
     return value.isArray()
         ? value.valueStream().map(Terminal::cell).collect(Collectors.joining(","))
-        : value.asText("-").replaceAll("\\s", " ");
+        : value.asText("-").replaceAll("\\R+(?=.)", "; ").replaceAll("\\s", " ");
   }
 
   /** Keeps stored text from sending escape sequences to the terminal. */

@@ -11,6 +11,10 @@ public record WebhookUrl(URI uri) {
 
   /** Parses the {@code url} field, or throws {@code invalid-field}. */
   public static WebhookUrl parse(String text) {
+    if (!text.regionMatches(true, 0, "http://", 0, 7)
+        && !text.regionMatches(true, 0, "https://", 0, 8)) {
+      throw invalidField("url", "must start with http:// or https://");
+    }
     URI uri;
     try {
       uri = new URI(new URI(text).toASCIIString());
@@ -21,11 +25,8 @@ public record WebhookUrl(URI uri) {
       throw invalidField("url", "must have at most " + LENGTH_MAX + " characters");
     }
     WebhookUrl url = new WebhookUrl(uri);
-    if (!(url.isHttps() || "http".equalsIgnoreCase(uri.getScheme()))
-        || uri.getHost() == null
-        || url.port() < 1
-        || url.port() > 65_535) {
-      throw invalidField("url", "must be an http or https URL with a valid host and port");
+    if (uri.getHost() == null || url.port() < 1 || url.port() > 65_535) {
+      throw invalidField("url", "must have a valid host and port");
     }
     if (uri.getRawUserInfo() != null) {
       throw invalidField("url", "must not contain a user or password. Use 'secret' instead");

@@ -140,6 +140,15 @@ class PlanCommandsTest extends CliFixture {
     assertContains("timeout: \"6\" -> \"5\"", ok("request", "show", "3").out());
     assertContains("timeout: \"6\" -> \"7\"", ok("request", "show", "4").out());
     exits(3, "config", "rollback", "web.yaml", "1", "--dry-run");
+    assertContains("add --review", exits(1, "config", "delete", "web.yaml").err());
+    assertContains(
+        "Service 'none' does not exist",
+        ok("apply", files, "--steps", "10:1h,100", "--service", "none", "--dry-run", "--json")
+            .out());
+
+    put("", "{\"approvals\": 0}");
+    ok("config", "put", "web.yaml", changed);
+    assertContains("muster request rebase 1", ok("request", "show", "1").out());
   }
 
   @Test

@@ -162,7 +162,7 @@ public final class Tokens {
     if (all.containsKey(spec.name())) {
       throw new MusterException(
           ErrorCode.ALREADY_EXISTS,
-          "Token '" + spec.name() + "' already exists. Delete it first or choose another name.");
+          "Token '" + spec.name() + "' already exists. Revoke it first or choose another name.");
     }
     List<Change> expired = deleteExpired(all, now);
     AccessLimits.checkCount("tokens", all.size() - expired.size(), AccessLimits.TOKENS_MAX);

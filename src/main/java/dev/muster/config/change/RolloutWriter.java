@@ -13,6 +13,7 @@ import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
@@ -25,6 +26,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -146,8 +148,26 @@ public class RolloutWriter {
             throw Rollouts.notFound(item).toException();
           }
           Preconditions.checkRollout(effectivePrecondition, item, rollout);
-          return planPromotion(state, namespace, rollout, publication);
+          return planPromotion(state, namespace, rollout, publication)
+              .thenApply(
+                  write -> {
+                    rejectEarlyPromotion(state, namespace, rollout);
+                    return write;
+                  });
         });
+  }
+
+  /** An approval covers a rollout's steps, so skipping them needs another review. */
+  private static void rejectEarlyPromotion(State state, String namespace, Rollout rollout) {
+    int approvals = ChangeRule.of(state, namespace).approvals();
+    if (approvals > 0 && rollout.plan().approvals() > 0) {
+      throw new WriteResult.Rejected(
+              ErrorCode.REVIEW_NEEDED,
+              "An approved rollout cannot be promoted early. Wait for its remaining steps, or abort"
+                  + " it and open another change request.",
+              Map.of("approvals", approvals))
+          .toException();
+    }
   }
 
   /**

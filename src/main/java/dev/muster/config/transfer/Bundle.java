@@ -76,6 +76,13 @@ public record Bundle(
     return new Bundle(items, List.copyOf(secrets), List.of(), List.of(), "namespace " + namespace);
   }
 
+  /** Returns this bundle with one more warning. */
+  public Bundle withWarning(String warning) {
+    List<String> all = new ArrayList<>(warnings);
+    all.add(warning);
+    return new Bundle(items, skipped, List.copyOf(all), problems, origin);
+  }
+
   /** Returns the same items moved into a folder, or this bundle if the folder name is empty. */
   public Bundle inFolder(String folder) {
     if (folder.isEmpty()) {

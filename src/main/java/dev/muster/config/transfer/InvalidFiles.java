@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * repositories have some.
  */
 public final class InvalidFiles {
-  static final String KEEP_HINT = " Use invalid=keep to store the file as it is.";
-  static final String SKIP_HINT = " Use invalid=keep to skip the file.";
+  static final String KEEP_HINT = " Fix the file, or use invalid=keep to store it as it is.";
+  static final String SKIP_HINT = " Fix the file, or use invalid=keep to skip it.";
 
   private final State state;
   private final String namespace;

@@ -94,8 +94,16 @@ final class ConfigEvents {
     Publication publication =
         new Publication(first.getOrDefault("author", ""), first.getOrDefault("message", ""));
     ItemNames items = new ItemNames(List.copyOf(actions.keySet()));
+    boolean isMixed = actions.values().stream().distinct().count() > 1;
+    ItemNames labels =
+        new ItemNames(
+            items.all().stream()
+                .map(
+                    name ->
+                        isMixed && "deleted".equals(actions.get(name)) ? name + " (deleted)" : name)
+                .toList());
     String verb =
-        actions.values().stream().distinct().count() > 1
+        isMixed
             ? "Changed"
             : switch (first.getOrDefault("action", "")) {
               case "deleted" -> "Deleted";
@@ -106,7 +114,7 @@ final class ConfigEvents {
     return new Notification(
         EventType.CONFIG_PUBLISHED,
         namespace,
-        summary(verb + " " + items.summary(), publication.author(), publication.message()),
+        summary(verb + " " + labels.summary(), publication.author(), publication.message()),
         Map.of(
             "author", publication.author(),
             "message", Outbox.truncate(publication.message()),

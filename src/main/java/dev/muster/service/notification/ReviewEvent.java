@@ -76,7 +76,12 @@ record ReviewEvent(EventType type, String phrase, String actor, String comment) 
       return before.resolution() != null
           ? null
           : switch (resolution) {
-            case PUBLISHED -> new ReviewEvent(EventType.REVIEW_PUBLISHED, "was published");
+            case PUBLISHED ->
+                new ReviewEvent(
+                    EventType.REVIEW_PUBLISHED,
+                    before.items().stream().anyMatch(item -> item.plan() != null)
+                        ? "started a canary rollout"
+                        : "was published");
             case WITHDRAWN -> new ReviewEvent(EventType.REVIEW_WITHDRAWN, "was withdrawn");
             case REJECTED ->
                 new ReviewEvent(EventType.REVIEW_REJECTED, "was rejected", commenter, comment);

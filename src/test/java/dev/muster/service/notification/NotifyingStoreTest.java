@@ -24,11 +24,13 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
@@ -75,6 +77,19 @@ class NotifyingStoreTest {
     assertEquals(Configs.find(store.local(), "shop", "web/a").stat(), written.stat());
     assertEquals(List.of("Published web/a (by ann): more"), summaries());
     assertEquals(written.revision(), fixture.outbox("a").next().revision());
+  }
+
+  @Test
+  void marksDeletedItemsAmongOtherChanges() {
+    fixture.putWebhook("a");
+    List<Change> changes = deletion();
+    Path release = Releases.path("shop", "new").child("r");
+    changes.add(new Change.Ensure(release.parent(), NodeLifetime.persistent()));
+    var attributes = Change.attributes(Map.of("action", "published"));
+    changes.add(
+        new Change.Create(release, Bytes.EMPTY, attributes, NodeLifetime.persistent(), true));
+    assertInstanceOf(Reply.Done.class, submit(changes));
+    assertEquals(List.of("Changed old (deleted), new (by ann): more"), summaries());
   }
 
   @Test

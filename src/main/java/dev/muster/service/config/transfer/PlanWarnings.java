@@ -6,6 +6,7 @@ import dev.muster.config.change.request.Submission;
 import dev.muster.config.effective.Applications;
 import dev.muster.config.item.Content;
 import dev.muster.store.core.Node;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,6 +41,7 @@ final class PlanWarnings {
                         + " muster.spring.search-paths."));
     if (options.canary() != null) {
       addCanaryWarnings(submission, warnings);
+      addServiceWarning(submission.plan(), options.canary().service(), warnings);
     }
     submission.requestBlockers().stream()
         .limit(NAMES_MAX)
@@ -67,6 +69,14 @@ final class PlanWarnings {
           "Clients outside the canary may still need the items that the source lacks. Repeat this"
               + " call after the rollouts to delete them: "
               + names(submission.postponedDeletions()));
+    }
+  }
+
+  private static void addServiceWarning(Plan plan, String service, List<String> warnings) {
+    Node services = plan.state().tree().find(NamespaceNodes.services(plan.namespace()));
+    if (!service.isEmpty() && (services == null || services.child(service) == null)) {
+      warnings.add(
+          "Service '%s' does not exist, so its health cannot halt the canary.".formatted(service));
     }
   }
 

@@ -100,7 +100,15 @@ public class TransferService {
         from,
         to,
         options,
-        state -> apply(call, state, to, prefix, read(state, from, prefix), options, () -> {}));
+        state -> {
+          Bundle bundle = read(state, from, prefix);
+          if (!prefix.isEmpty() && bundle.items().isEmpty() && bundle.skipped().isEmpty()) {
+            bundle =
+                bundle.withWarning(
+                    "No item in namespace '%s' has the prefix '%s'.".formatted(from, prefix));
+          }
+          return apply(call, state, to, prefix, bundle, options, () -> {});
+        });
   }
 
   /** Authorizes and runs a transfer between two namespaces. A dry run's version covers both. */

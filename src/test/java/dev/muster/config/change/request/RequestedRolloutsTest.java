@@ -168,7 +168,9 @@ class RequestedRolloutsTest {
         rollouts
             .updatePlan("n", "x", plan -> plan.withAudience(plan.audience().withPercent(50)), NONE)
             .join());
-    assertRejected(ErrorCode.REVIEW_NEEDED, rollouts.promote("n", "x", ANN, NONE).join());
+    WriteResult promotion = rollouts.promote("n", "x", ANN, NONE).join();
+    assertRejected(ErrorCode.REVIEW_NEEDED, promotion);
+    assertTrue(((WriteResult.Rejected) promotion).detail().contains("cannot be promoted early"));
     assertEquals(5, plan().audience().percent());
   }
 

@@ -211,6 +211,11 @@ class TransferResourceTest {
         .get(url(prod, "history/a/x"))
         .then()
         .body("releases[0].message", equalTo("from namespace " + dev));
+    given()
+        .post(url(prod, "copy?from=" + dev + "&prefix=none/"))
+        .then()
+        .statusCode(200)
+        .body("warnings", contains(containsString("has the prefix 'none/'")));
     given().post(url(prod, "copy?from=" + prod)).then().statusCode(400);
     given().post(url(prod, "copy")).then().statusCode(400);
     given()
