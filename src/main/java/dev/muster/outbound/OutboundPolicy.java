@@ -34,7 +34,7 @@ public record OutboundPolicy(AllowList allowed) {
       resolve(host);
     } catch (AddressRejectedException rejected) {
       throw MusterException.field(
-          field, "Cannot connect to " + host + ": " + rejected.getMessage() + ". " + HINT + ".");
+          field, "Field '" + field + "' is invalid: " + rejected.getMessage() + ".");
     } catch (UnknownHostException notYet) {
       // Reported by the first connection attempt.
     }

@@ -37,4 +37,11 @@ class OutboundPolicyTest {
             MusterException.class, () -> OutboundPolicy.of().checkHost("url", "localhost"));
     assertTrue(error.detail().contains("MUSTER_OUTBOUND_ALLOW"), error.detail());
   }
+
+  @Test
+  void namesTheAddressAndTheSettingOnce() {
+    assertEquals(
+        "Field 'url' is invalid: 127.0.0.2 is not allowed by muster.outbound.allow.",
+        assertThrows(MusterException.class, () -> policy.checkHost("url", "127.0.0.2")).detail());
+  }
 }

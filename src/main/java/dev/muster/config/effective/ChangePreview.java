@@ -24,13 +24,16 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +69,9 @@ public final class ChangePreview {
    */
   public record Comparison(
       Effect effect, Set<String> items, Set<SortedMap<String, String>> conditions) {}
+
+  /** A configuration that loads before the edits, and its error after them. */
+  public record Regression(ClientSpec client, EffectiveException error, Set<String> items) {}
 
   private final String namespace;
   private final ParsedItemCache.Reader reader;
@@ -136,10 +142,7 @@ public final class ChangePreview {
 
   /** Compares a client's configuration. Returns null once the limits on work are reached. */
   public @Nullable Comparison compare(ClientSpec client) {
-    if (++comparisons > EffectiveLimits.IMPACT_CONFIGURATIONS_MAX
-        || processed.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX
-        || processed.chars() > EffectiveLimits.KEYS_MERGED_CHARS_MAX) {
-      truncated = true;
+    if (!startComparison()) {
       return null;
     }
     Set<String> items = new HashSet<>();
@@ -151,12 +154,73 @@ public final class ChangePreview {
         isUntouched ? Effect.NONE : effect(old, changed, items), items, conditions);
   }
 
+  /**
+   * Returns the distinct errors that the edits cause for existing applications, within the limits
+   * on work. New applications are left out, because any file such as a template looks like one.
+   */
+  public List<Regression> regressions() {
+    if (truncated) {
+      return List.of(); // An edit that could not be applied would look like a missing item.
+    }
+    Set<String> existing =
+        Applications.find(before, namespace, "", reader).all().stream()
+            .map(Application::name)
+            .collect(Collectors.toSet());
+    Map<String, Regression> found = new LinkedHashMap<>();
+    for (Application app : applications(List.of())) {
+      if (existing.contains(app.name()) || app.name().equals(LayerName.DEFAULTS)) {
+        for (ClientSpec client : app.clients(namespace).toList()) {
+          for (var labels : findRegression(client, found)) {
+            if (!labels.isEmpty()) {
+              findRegression(client.withLabels(labels), found);
+            }
+          }
+        }
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  /** Adds a client's regression, if any. Returns the labels that would change its layers. */
+  private Set<SortedMap<String, String>> findRegression(
+      ClientSpec client, Map<String, Regression> found) {
+    Set<SortedMap<String, String>> conditions = new LinkedHashSet<>();
+    if (!startComparison()) {
+      return conditions;
+    }
+    Set<String> items = new HashSet<>();
+    Side old = new Side(before, client, items, conditions);
+    if (old.problem != null || items.isEmpty()) {
+      return conditions;
+    }
+    Side changed = new Side(after, client, items, conditions);
+    if (!Collections.disjoint(edited, items)) {
+      old.merge();
+      changed.merge();
+      EffectiveException error = changed.problem;
+      if (old.problem == null && error != null) {
+        found.putIfAbsent(error.detail(), new Regression(client, error, items));
+      }
+    }
+    return conditions;
+  }
+
+  /** Counts a comparison. Returns false once the limits on work are reached. */
+  private boolean startComparison() {
+    boolean isExhausted =
+        ++comparisons > EffectiveLimits.IMPACT_CONFIGURATIONS_MAX
+            || processed.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX
+            || processed.chars() > EffectiveLimits.KEYS_MERGED_CHARS_MAX;
+    truncated |= isExhausted;
+    return !isExhausted;
+  }
+
   /** A configuration that failed before counts as empty, so a fix lists all of its keys. */
   private Effect effect(Side old, Side changed, Set<String> items) {
     List<String> secrets = editedSecrets.stream().filter(items::contains).toList();
     List<EffectiveDiff.KeyChange> changes = EffectiveDiff.between(old.merge(), changed.merge());
     if (changed.problem != null) {
-      return new Effect(List.of(), secrets, changed.problem);
+      return new Effect(List.of(), secrets, changed.problem.detail());
     }
     List<ValueChange> keys =
         changes.stream()
@@ -175,7 +239,7 @@ public final class ChangePreview {
   /** A client's layers in one state. Adds the items and conditions that it finds to the sets. */
   private final class Side {
     private Layers layers = NO_LAYERS;
-    private @Nullable String problem;
+    private @Nullable EffectiveException problem;
 
     Side(
         State state,
@@ -198,7 +262,7 @@ public final class ChangePreview {
       try {
         layers = LayerSearch.find(state, client, secret -> true, recording);
       } catch (EffectiveException e) {
-        problem = e.detail();
+        problem = e;
       }
       for (Layers.Ignored ignored : layers.ignored()) {
         Node node = Configs.find(state, namespace, ignored.item());
@@ -214,7 +278,7 @@ public final class ChangePreview {
         processed = processed.plus(ConfigSize.of(0, merged.values().values()));
         return merged;
       } catch (EffectiveException e) {
-        problem = e.detail();
+        problem = e;
         // Resolving may have run up to its limit before it failed.
         processed = processed.plus(new ConfigSize(0, 0, EffectiveLimits.RESOLVED_CHARS_MAX, 0));
         return EffectiveConfig.of(NO_LAYERS, false);

@@ -27,7 +27,7 @@ public class EffectiveConfigs {
   private final ParsedItemCache parsed = new ParsedItemCache();
   private final Secrets secrets;
 
-  EffectiveConfigs(Secrets secrets) {
+  public EffectiveConfigs(Secrets secrets) {
     this.secrets = secrets;
   }
 

@@ -3,15 +3,17 @@ package dev.muster.config.source;
 import dev.muster.config.DisplayText;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.Submission;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.Preview;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.config.source.SourceStatus.FileProblem;
 import dev.muster.config.source.git.Checkout;
 import dev.muster.config.source.git.Commit;
 import dev.muster.config.transfer.Bundle;
@@ -21,6 +23,7 @@ import dev.muster.config.transfer.archive.DirectoryArchive;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +40,7 @@ final class CommitPlan {
   /** How many problems and warnings a status lists. */
   static final int LISTED_MAX = 20;
 
-  private static final int DETAIL_CHARS_MAX = 500;
+  static final int DETAIL_CHARS_MAX = 500;
 
   private final State state;
   private final String namespace;
@@ -60,7 +63,8 @@ final class CommitPlan {
     Bundle files =
         DirectoryArchive.read(checkout.files(), checkout.links()).inFolder(settings.into());
     // Without valid metadata the secrets are unknown, and no other file's error may be shown.
-    requireNone(files.problems().stream().map(at -> shortened(at.file(), at.message())).toList());
+    CommitProblem.requireNone(
+        files.problems().stream().map(at -> CommitProblem.of(at.file(), at.message())).toList());
     this.secrets =
         files.items().values().stream()
             .filter(this::isSecret)
@@ -121,24 +125,53 @@ final class CommitPlan {
 
   /** Throws a {@link SyncException} unless the commit has files and all of them are valid. */
   void checkFiles() {
-    List<FileProblem> problems = new ArrayList<>();
-    bundle.problems().forEach(problem -> problems.add(problem(problem.file(), problem.message())));
-    for (Blocker invalid : submission.plan().problems()) {
-      problems.add(problem(String.valueOf(invalid.item()), invalid.detail()));
+    List<CommitProblem> problems = new ArrayList<>();
+    for (var at : bundle.problems()) {
+      problems.add(CommitProblem.syntax(at.file(), at.message(), secrets.contains(at.file())));
     }
-    requireNone(problems);
+    // A change that got a canary is valid, unless it also changes the metadata.
+    Set<String> canaries =
+        submission.plan().steps().stream()
+            .filter(step -> step.change().canary() != null)
+            .map(Plan.Step::item)
+            .collect(Collectors.toSet());
+    for (Blocker invalid : submission.plan().problems()) {
+      String item = String.valueOf(invalid.item());
+      problems.add(
+          canaries.contains(item)
+              ? CommitProblem.metadataWithCanary(item)
+              : CommitProblem.of(invalid, secrets.contains(item)));
+    }
+    CommitProblem.requireNone(problems);
     if (bundle.items().isEmpty()) {
       throw new SyncException("The commit has no files. Nothing was deleted.", List.of(), false);
     }
   }
 
-  private static void requireNone(List<FileProblem> problems) {
-    if (!problems.isEmpty()) {
-      String more = problems.size() == 1 ? "" : " and " + (problems.size() - 1) + " more";
-      throw new SyncException(
-          "Invalid files: '%s'%s. Nothing was published.".formatted(problems.get(0).item(), more),
-          problems.stream().limit(LISTED_MAX).toList(),
-          false);
+  /** Throws a {@link SyncException} if a configuration that loads now would fail. */
+  void checkApplications(EffectiveConfigs configs) {
+    List<Preview.Edit> edits = new ArrayList<>();
+    Set<String> readSecrets = new HashSet<>();
+    for (Plan.Step step : submission.plan().pinnedChanges().steps()) {
+      ItemVersion after = step.after();
+      Bundle.Item file = bundle.items().get(step.item());
+      if (after == null) {
+        edits.add(new Preview.Edit(step.item(), null));
+      } else if (file != null && file.content().isOpaque() && secrets.contains(step.item())) {
+        // A preview treats a secret as empty, which would hide that it does not parse.
+        edits.add(new Preview.Edit(step.item(), file.content()));
+        readSecrets.add(step.item());
+      } else {
+        edits.add(new Preview.Edit(step.item(), after.content(), after.metadata()));
+      }
+    }
+    submission.postponedDeletions().forEach(item -> edits.add(new Preview.Edit(item, null)));
+    if (!edits.isEmpty()) {
+      Set<String> edited = edits.stream().map(Preview.Edit::item).collect(Collectors.toSet());
+      CommitProblem.requireNone(
+          configs.changePreview(state, namespace, edits).regressions().stream()
+              .map(regression -> CommitProblem.of(regression, edited, readSecrets))
+              .toList());
     }
   }
 
@@ -148,20 +181,6 @@ final class CommitPlan {
     if (publishesOwnRequest()) {
       Blocker.throwFirstWithItem(submission.requestBlockers());
     }
-  }
-
-  /** Hides the details for a secret, because they can quote its content. */
-  private FileProblem problem(String item, String detail) {
-    return shortened(
-        item,
-        secrets.contains(item)
-            ? "This secret cannot be published. A dry run of its import shows why."
-            : detail);
-  }
-
-  private static FileProblem shortened(String item, String detail) {
-    return new FileProblem(
-        DisplayText.oneLine(item, DETAIL_CHARS_MAX), DisplayText.oneLine(detail, DETAIL_CHARS_MAX));
   }
 
   List<String> warnings() {

@@ -49,13 +49,14 @@ record FailureReport(Source source, Throwable cause, Failure failure, boolean is
         before != null && Objects.equals(before.commit(), commit) && before.blocked() == blocked
             ? before
             : null;
+    String line = DisplayText.oneLine(message, MESSAGE_CHARS_MAX);
     var failure =
         new Failure(
             commit,
-            DisplayText.oneLine(message, MESSAGE_CHARS_MAX),
+            line,
             cause instanceof SyncException sync ? sync.problems : List.of(),
             blocked,
-            same == null ? nowMillis : same.sinceMillis());
+            same != null && same.message().equals(line) ? same.sinceMillis() : nowMillis);
     return new FailureReport(source, safe, failure, same == null);
   }
 

@@ -2,6 +2,7 @@ package dev.muster.config.source;
 
 import dev.muster.config.item.Configs;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
@@ -56,7 +57,10 @@ public record SourceProgress(
     ChangeRequest request = ChangeRequest.find(state, namespace, proposal.request());
     if (request == null || request.resolution() != ChangeRequest.Resolution.PUBLISHED) {
       boolean open = request != null && request.resolution() == null;
-      return new SourceProgress(source, status, open ? Phase.IN_REVIEW : Phase.REJECTED, List.of());
+      // A sync publishes a request that needs no approval.
+      Phase waiting =
+          ChangeRule.of(state, namespace).approvals() == 0 ? Phase.SYNCING : Phase.IN_REVIEW;
+      return new SourceProgress(source, status, open ? waiting : Phase.REJECTED, List.of());
     }
     List<String> canaries =
         request.items().stream()
@@ -88,6 +92,10 @@ public record SourceProgress(
 
   static boolean isHalted(Rollout rollout) {
     return rollout.plan().status() == RolloutStatus.HALTED;
+  }
+
+  boolean hasOpenRequest() {
+    return stage == Phase.IN_REVIEW || stage == Phase.SYNCING;
   }
 
   public Phase phase() {

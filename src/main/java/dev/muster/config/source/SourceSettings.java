@@ -71,7 +71,8 @@ public record SourceSettings(
     checkName("folder", folder, SourceSettings::checkFolder);
     checkName("into", into, SourceSettings::checkFolder);
     checkName("username", username, name -> require(!name.contains(":"), "must not contain ':'"));
-    Limits.requireBetween("source.interval", intervalSeconds, 1, INTERVAL_SECONDS_MAX, "seconds");
+    Limits.requireBetween(
+        "source.intervalSeconds", intervalSeconds, 1, INTERVAL_SECONDS_MAX, "seconds");
     GitUrl parsed = gitUrl();
     requireOnlyFor("username", username, parsed.isHttp(), "HTTP");
     requireOnlyFor("hostKeys", hostKeys, parsed.isSsh(), "SSH");

@@ -7,8 +7,8 @@ import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
+import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.review.ChangeRequest;
-import dev.muster.config.review.ChangeRule;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.source.GuardedStore.ObsoleteSyncException;
@@ -120,9 +120,7 @@ final class SourceSync {
     Commit latest = before.status().latest();
     // A trigger may come from new settings, under which the same commit has other files.
     boolean isRoutine =
-        !atStart.isTriggered()
-            && before.status().failure() == null
-            && !mustReapply(store.local(), before);
+        !atStart.isTriggered() && before.status().failure() == null && !mustReapply(before);
     String known = isRoutine && latest != null ? latest.id() : "";
     try (var download = git.fetch(remote(), atStart.settings().ref(), known)) {
       if (download != null) {
@@ -148,12 +146,11 @@ final class SourceSync {
   }
 
   /** Returns whether the commit must be planned even if its files have been seen before. */
-  private boolean mustReapply(State state, SourceProgress progress) {
+  private boolean mustReapply(SourceProgress progress) {
     SourceStatus status = progress.status();
     return atStart.wantsReapply()
         || (status.deletionsPostponed() && status.proposal() == null)
-        || (progress.stage() == Phase.IN_REVIEW
-            && ChangeRule.of(state, namespace).approvals() == 0);
+        || progress.stage() == Phase.SYNCING;
   }
 
   private void apply(Checkout checkout) {
@@ -166,7 +163,7 @@ final class SourceSync {
     Failure failure = progress.status().failure();
     boolean wasBlocked =
         failure != null && failure.blocked() && commit.hasFilesOf(failure.commit());
-    if (!commit.hasFilesOf(status.latest()) || wasBlocked || mustReapply(state, progress)) {
+    if (!commit.hasFilesOf(status.latest()) || wasBlocked || mustReapply(progress)) {
       submit(state, progress, checkout);
     } else if (proposal == null) {
       // The same files keep their drift, their approvals and their rejection.
@@ -180,7 +177,7 @@ final class SourceSync {
   private void submit(State state, SourceProgress progress, Checkout checkout) {
     Proposal earlier = progress.status().proposal();
     ChangeRequest open =
-        earlier != null && progress.stage() == Phase.IN_REVIEW
+        earlier != null && progress.hasOpenRequest()
             ? ChangeRequest.find(state, namespace, earlier.request())
             : null;
     // If the earlier request is published meanwhile, the commit must be planned again.
@@ -190,6 +187,7 @@ final class SourceSync {
         new CommitPlan(
             pipeline, state, progress.source(), checkout, open == null ? 0 : open.number());
     plan.checkFiles();
+    plan.checkApplications(new EffectiveConfigs(secrets));
     if (!progress.rollouts().isEmpty()) {
       endRollouts(progress, checkout.commit());
       apply(checkout);

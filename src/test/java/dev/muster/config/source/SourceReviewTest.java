@@ -106,6 +106,7 @@ class SourceReviewTest extends SourceFixture {
     setRule(1);
     push("a.txt", "2");
     setRule(0);
+    assertEquals(Phase.SYNCING, progress().phase());
     poll();
     assertEquals("2", content("a.txt"));
     assertEquals("withdrawn", request(1).state());
@@ -133,6 +134,17 @@ class SourceReviewTest extends SourceFixture {
     tick();
     assertEquals(Phase.ROLLING_OUT, progress().phase());
     assertEquals(fourth, progress().status().proposal().commit().id());
+  }
+
+  @Test
+  void canaryNeedsMetadataInItsOwnCommit() {
+    followWithCanary("a.txt", "1");
+    push("a.txt", "2", ".muster.yaml", "items: {a.txt: {owner: cart}}");
+    assertTrue(syncError().detail().contains("metadata in its own commit"), syncError()::detail);
+    push("a.txt", "1");
+    assertEquals(Phase.SYNCED, progress().phase());
+    push("a.txt", "2");
+    assertEquals(Phase.ROLLING_OUT, progress().phase());
   }
 
   @Test
@@ -202,6 +214,7 @@ class SourceReviewTest extends SourceFixture {
     push("a.txt", "2", "large.txt", "x".repeat(700_000));
     assertEquals(Phase.FAILED, progress().phase());
     assertNull(request(1).resolution());
+    assertEquals(Phase.SYNCING, progress().stage());
   }
 
   @Test

@@ -23,6 +23,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -270,5 +271,18 @@ class SourceSyncTest extends SourceFixture {
     assertTrue(new Fingerprints(hashes).encode().length() <= Limits.NODE_DATA_BYTES_MAX);
     hashes.put("a", Fingerprints.SECRET);
     assertThrows(SyncException.class, () -> Fingerprints.checkNames(hashes.keySet()));
+  }
+
+  @Test
+  void errorTimeChangesOnlyWithTheError() {
+    follow("a.txt", "1");
+    repository.git("branch", "-m", "other");
+    poll();
+    long since = clock();
+    poll();
+    assertEquals(since, progress().status().failure().sinceMillis());
+    var other = FailureReport.of(progress().source(), new IOException("Timeout."), null, clock());
+    assertEquals(clock(), other.failure().sinceMillis());
+    assertFalse(other.isNew());
   }
 }

@@ -127,4 +127,11 @@ class SourceWriterTest extends SourceFixture {
       assertTrue(writer.accepts(store.local(), NS, signature));
     }
   }
+
+  @Test
+  void namesTheIntervalByItsField() {
+    var settings = new SourceSettings("git://127.0.0.1/a", "main", "", "", 0, "", "", "", null);
+    String message = assertThrows(RuntimeException.class, settings::validate).getMessage();
+    assertTrue(message.contains("intervalSeconds"), message);
+  }
 }
