@@ -5,9 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.client.internal.transport.Call;
+import dev.muster.client.internal.transport.HttpTransport;
+import dev.muster.client.internal.transport.TlsFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -63,15 +71,21 @@ class MutualTlsIT {
   @Test
   void sendsNothingToUntrustedServer() throws Exception {
     Path otherCa = new TestCa(directory.resolve("other")).certificate();
-    MusterBuilder builder = builder(ca.issue("cart")).operationTimeout(Duration.ofSeconds(2));
-    try (Muster client = builder.caCertificates(otherCa).build()) {
-      MusterException failure =
-          assertThrows(
-              MusterException.class,
-              () -> client.put(ITEM, "[]", "application/json", Precondition.none()));
-      assertEquals(MusterException.UNAVAILABLE, failure.code());
-      assertEquals(MusterException.Outcome.NOT_DONE, failure.outcome());
-    }
+    TestCa.Issued cart = ca.issue("cart");
+    var tls = new TlsFiles(otherCa, cart.certificate(), cart.key());
+    // One attempt, on a stopped clock. An attempt that a deadline cuts off has an unknown outcome.
+    var http =
+        new HttpTransport(
+            ForkJoinPool.commonPool(), new ManualTimer(), 60_000, "cart", "", null, tls);
+    Call write = Call.write("PUT", "namespaces/shop/configs/" + ITEM, new byte[] {'1'}, false);
+
+    var failure = assertThrows(ExecutionException.class, http.send(node.uri(), write, 0, 1)::get);
+
+    assertTrue(HttpTransport.isUnsent(failure), failure::toString);
+    assertTrue(
+        Stream.iterate((Throwable) failure, Objects::nonNull, Throwable::getCause)
+            .anyMatch(CertificateException.class::isInstance),
+        failure::toString);
   }
 
   @Test
