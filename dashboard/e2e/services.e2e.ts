@@ -108,7 +108,7 @@ test("a service that loses most of its instances is marked as protected", async 
   await page.getByText("1 of 5 services").waitFor();
   expect(page.url()).toContain("search=sear");
 
-  await page.getByRole("link", { name: "search" }).click();
+  await page.getByRole("link", { name: "search", exact: true }).click();
   await page.getByText("3 of 3 instances stopped sending heartbeats").waitFor();
   await browser.checkAccessibility("service-protected");
   browser.expectNoErrors();
