@@ -196,8 +196,8 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
       all.add(
           new Rejected(
               ErrorCode.REVIEW_NEEDED,
-              ("Changes in namespace '%s' need %d approval%s. Create a change request; an import,"
-                      + " copy, promotion, rollback or restore does so with review=auto.")
+              ("Changes in namespace '%s' need %d approval%s. Create a change request; /import,"
+                      + " /copy, /promote, /rollback/{item} and /restore do so with review=auto.")
                   .formatted(namespace, approvals, approvals == 1 ? "" : "s"),
               Map.of("approvals", approvals)));
     }
