@@ -17,7 +17,10 @@ public enum Feature {
   EXTENDED_CATALOG(3),
 
   /** Allows {@link Change.Move}, large change requests, Git sources and webhooks. */
-  CHANGE_PIPELINE(4);
+  CHANGE_PIPELINE(4),
+
+  /** Allows bridges to other registries, and the instances that they copy. */
+  BRIDGES(5);
 
   private final int number;
 
