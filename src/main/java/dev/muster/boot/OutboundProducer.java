@@ -4,6 +4,7 @@ import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.config.secret.Credentials;
 import dev.muster.notification.HttpSender;
 import dev.muster.outbound.AllowList;
+import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundPolicy;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.inject.Disposes;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
-/** Creates the policy for outbound connections, and the client that sends webhooks. */
+/** Creates the policy for outbound connections, and the clients of webhooks and bridges. */
 class OutboundProducer {
   @Produces
   @Singleton
@@ -33,6 +34,16 @@ class OutboundProducer {
 
   void close(@Disposes HttpSender sender) {
     sender.close();
+  }
+
+  @Produces
+  @Singleton
+  OutboundHttp bridgeHttp(OutboundPolicy policy) {
+    return OutboundHttp.pooled(policy);
+  }
+
+  void close(@Disposes OutboundHttp http) {
+    http.close();
   }
 
   /** Parses a setting. If it is unset, a node with only local clients allows its own machine. */

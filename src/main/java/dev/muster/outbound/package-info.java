@@ -1,4 +1,4 @@
-/** The addresses that a node may connect to on a client's behalf. */
+/** The addresses that a node may connect to on a client's behalf, and HTTP clients for them. */
 @NullMarked
 package dev.muster.outbound;
 

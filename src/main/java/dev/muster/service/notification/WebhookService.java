@@ -7,7 +7,7 @@ import dev.muster.error.MusterException;
 import dev.muster.notification.Delivery;
 import dev.muster.notification.Outbox;
 import dev.muster.notification.Webhook;
-import dev.muster.notification.WebhookUrl;
+import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -137,7 +137,7 @@ public class WebhookService {
   }
 
   private WebhookSpec checkHost(WebhookSpec spec) {
-    WebhookUrl url = spec.url();
+    HttpUrl url = spec.url();
     if (url != null) {
       outbound.checkHost("url", url.host());
     }

@@ -5,7 +5,7 @@ import static dev.muster.error.MusterException.invalidField;
 import dev.muster.notification.EventType;
 import dev.muster.notification.SigningSecret;
 import dev.muster.notification.Webhook.Format;
-import dev.muster.notification.WebhookUrl;
+import dev.muster.outbound.HttpUrl;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret empty to stop signing
  */
 public record WebhookSpec(
-    @Nullable WebhookUrl url,
+    @Nullable HttpUrl url,
     @Nullable Format format,
     @Nullable List<String> events,
     @Nullable String secret) {
@@ -31,7 +31,7 @@ public record WebhookSpec(
     if (secret != null && !secret.isEmpty()) {
       SigningSecret.parse(secret);
     }
-    WebhookUrl parsed = url == null ? null : WebhookUrl.parse(url);
+    HttpUrl parsed = url == null ? null : HttpUrl.parse(url, "secret");
     // Without this default, a forgotten format would store Slack's credential in plain text.
     boolean isSlack = parsed != null && parsed.host().equalsIgnoreCase("hooks.slack.com");
     return new WebhookSpec(

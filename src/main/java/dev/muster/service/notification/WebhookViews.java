@@ -3,7 +3,7 @@ package dev.muster.service.notification;
 import dev.muster.notification.Delivery;
 import dev.muster.notification.Outbox;
 import dev.muster.notification.Webhook;
-import dev.muster.notification.WebhookUrl;
+import dev.muster.outbound.HttpUrl;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ public final class WebhookViews {
       return new WebhookInfo(
           webhook.name(),
           settings.encryptedUrl().isEmpty() ? settings.url() : null,
-          WebhookUrl.parse(settings.url()).origin(),
+          HttpUrl.parse(settings.url(), "secret").origin(),
           settings.format().text(),
           settings.events(),
           !settings.encryptedSecret().isEmpty(),

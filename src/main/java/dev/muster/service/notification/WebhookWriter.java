@@ -14,7 +14,7 @@ import dev.muster.notification.Outbox;
 import dev.muster.notification.Webhook;
 import dev.muster.notification.Webhook.Format;
 import dev.muster.notification.Webhook.Settings;
-import dev.muster.notification.WebhookUrl;
+import dev.muster.outbound.HttpUrl;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
@@ -107,7 +107,7 @@ public class WebhookWriter {
       @Nullable Settings existing, WebhookSpec spec, BinaryOperator<String> encrypt) {
     Settings before = existing == null ? DEFAULTS : existing;
     Format format = Objects.requireNonNullElse(spec.format(), before.format());
-    WebhookUrl url = spec.url();
+    HttpUrl url = spec.url();
     if (url == null && (existing == null || format != before.format())) {
       throw new Rejected(
               ErrorCode.MISSING_FIELD,

@@ -6,7 +6,7 @@ import static dev.muster.LimitsPage.row;
 import dev.muster.notification.Dispatcher;
 import dev.muster.notification.HttpSender;
 import dev.muster.notification.Outbox;
-import dev.muster.notification.WebhookUrl;
+import dev.muster.outbound.HttpUrl;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ class WebhookLimitsPageTest {
         "Webhooks",
         List.of(
             row("Webhooks per namespace", "%,d", WebhookWriter.PER_NAMESPACE_MAX),
-            row("URL", "%,d characters", WebhookUrl.LENGTH_MAX),
+            row("URL", "%,d characters", HttpUrl.LENGTH_MAX),
             row("Pending events per webhook", "%,d", Outbox.PENDING_MAX),
             row("Finished deliveries retained per webhook", "%,d", Outbox.LOG_ENTRIES_MAX),
             row(

@@ -3,7 +3,7 @@ package dev.muster.protocol.rest.notification;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.notification.WebhookUrl;
+import dev.muster.outbound.HttpUrl;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -50,7 +50,7 @@ public class WebhooksResource {
   }
 
   public record WebhookBody(
-      @Schema(maxLength = WebhookUrl.LENGTH_MAX) @Nullable String url,
+      @Schema(maxLength = HttpUrl.LENGTH_MAX) @Nullable String url,
       @Schema(enumeration = {"standard", "slack"}) @Nullable String format,
       @Nullable List<@Nullable String> events,
       @Nullable String secret) {}

@@ -1,4 +1,4 @@
-package dev.muster.notification;
+package dev.muster.outbound;
 
 import static dev.muster.error.MusterException.invalidField;
 
@@ -6,11 +6,15 @@ import java.net.URI;
 import java.net.URISyntaxException;
 
 /** A validated HTTP or HTTPS URL. Its path and query may be a credential, so errors omit them. */
-public record WebhookUrl(URI uri) {
+public record HttpUrl(URI uri) {
   public static final int LENGTH_MAX = 2_048;
 
-  /** Parses the {@code url} field, or throws {@code invalid-field}. */
-  public static WebhookUrl parse(String text) {
+  /**
+   * Parses the {@code url} field, or throws {@code invalid-field}.
+   *
+   * @param credentialField the field that takes a credential, for the error message
+   */
+  public static HttpUrl parse(String text, String credentialField) {
     if (!text.regionMatches(true, 0, "http://", 0, 7)
         && !text.regionMatches(true, 0, "https://", 0, 8)) {
       throw invalidField("url", "must start with http:// or https://");
@@ -24,12 +28,13 @@ public record WebhookUrl(URI uri) {
     if (uri.toString().length() > LENGTH_MAX) {
       throw invalidField("url", "must have at most " + LENGTH_MAX + " characters");
     }
-    WebhookUrl url = new WebhookUrl(uri);
+    HttpUrl url = new HttpUrl(uri);
     if (uri.getHost() == null || url.port() < 1 || url.port() > 65_535) {
       throw invalidField("url", "must have a valid host and port");
     }
     if (uri.getRawUserInfo() != null) {
-      throw invalidField("url", "must not contain a user or password. Use 'secret' instead");
+      throw invalidField(
+          "url", "must not contain a user or password. Use '" + credentialField + "' instead");
     }
     return url;
   }
@@ -52,7 +57,7 @@ public record WebhookUrl(URI uri) {
     return uri.getScheme() + "://" + uri.getRawAuthority();
   }
 
-  String pathAndQuery() {
+  public String pathAndQuery() {
     return (uri.getRawPath().isEmpty() ? "/" : uri.getRawPath())
         + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
   }

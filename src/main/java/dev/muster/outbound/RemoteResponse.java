@@ -1,0 +1,74 @@
+package dev.muster.outbound;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.vertx.core.MultiMap;
+import java.io.IOException;
+import java.util.Objects;
+
+/** A complete response of a {@link RemoteServer}. Its body is available only after a success. */
+public final class RemoteResponse {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final String request;
+  private final int status;
+  private final MultiMap headers;
+  private final byte[] body;
+
+  RemoteResponse(String request, int status, MultiMap headers, byte[] body) {
+    this.request = request;
+    this.status = status;
+    this.headers = headers;
+    this.body = body;
+  }
+
+  public int status() {
+    return status;
+  }
+
+  public boolean isMissing() {
+    return status == 404;
+  }
+
+  /** Returns a header, or an empty string. */
+  public String header(String name) {
+    return Objects.requireNonNullElse(headers.get(name), "");
+  }
+
+  /** Throws {@link RemoteException} unless the status is 2xx. */
+  public void requireSuccess() {
+    if (status / 100 != 2) {
+      String hint =
+          switch (status) {
+            case 401, 403 -> ": check the credential and its permissions";
+            case 404 -> ": check the URL and the type";
+            default -> status / 100 == 3 ? ": redirects are not followed" : "";
+          };
+      throw failure("HTTP " + status + hint);
+    }
+  }
+
+  public byte[] bytes() {
+    requireSuccess();
+    return body.clone();
+  }
+
+  /** Returns the JSON at a pointer. Fails if it is missing, as in another product's response. */
+  public JsonNode json(String pointer) {
+    requireSuccess();
+    try {
+      JsonNode json = JSON.readTree(body).at(pointer);
+      if (json.isMissingNode() || json.isNull()) {
+        throw failure("an unexpected response: check the URL and the type");
+      }
+      return json;
+    } catch (IOException mayContainSecrets) {
+      throw failure("invalid JSON: check the URL and the type");
+    }
+  }
+
+  /** Returns an exception that names the request and what it returned. */
+  public RemoteException failure(String returned) {
+    return new RemoteException(request + " returned " + returned);
+  }
+}

@@ -1,0 +1,207 @@
+package dev.muster.outbound;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.net.URLEncoder;
+import java.net.UnknownHostException;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/**
+ * The HTTP API of a Consul, Eureka or Nacos server. Requests block, are bounded in time and size,
+ * and throw {@link RemoteException} if no response arrives. Thread-safe.
+ */
+public final class RemoteServer {
+  public static final int RESPONSE_BYTES_MAX = 64 << 20;
+
+  private static final String JSON = "application/json";
+  private static final String FORM = "application/x-www-form-urlencoded";
+
+  private final OutboundHttp http;
+  private final HttpUrl url;
+  private final String basePath;
+
+  /** The form that gets a token from Nacos, or empty. */
+  private final String loginForm;
+
+  private volatile Map<String, String> authentication;
+
+  private RemoteServer(
+      OutboundHttp http,
+      String url,
+      String defaultPath,
+      Map<String, String> authentication,
+      String loginForm) {
+    this.http = http;
+    this.url = HttpUrl.parse(url, "credential");
+    String path = this.url.uri().getRawPath().replaceFirst("/+$", "");
+    this.basePath = path.isEmpty() ? defaultPath : path;
+    this.authentication = authentication;
+    this.loginForm = loginForm;
+  }
+
+  /** Returns a Consul agent. Paths start with {@code /v1}. The ACL token may be empty. */
+  public static RemoteServer consul(OutboundHttp http, String url, String token) {
+    return new RemoteServer(
+        http, url, "", token.isEmpty() ? Map.of() : Map.of("x-consul-token", token), "");
+  }
+
+  /**
+   * Returns a Eureka server, whose base path defaults to {@code /eureka}.
+   *
+   * @param credential {@code USER:PASSWORD}, a bearer token, or empty
+   */
+  public static RemoteServer eureka(OutboundHttp http, String url, String credential) {
+    String basic = "Basic " + Base64.getEncoder().encodeToString(credential.getBytes(UTF_8));
+    return new RemoteServer(
+        http,
+        url,
+        "/eureka",
+        credential.contains(":") ? Map.of("authorization", basic) : bearer(credential),
+        "");
+  }
+
+  /**
+   * Returns a Nacos server, whose base path defaults to {@code /nacos}. Paths start with {@code
+   * /v1}. With a password, it logs in before the first request and whenever its token is rejected.
+   *
+   * @param credential {@code USER:PASSWORD}, an access token, or empty
+   */
+  public static RemoteServer nacos(OutboundHttp http, String url, String credential) {
+    String[] login = credential.split(":", 2);
+    return login.length == 1
+        ? new RemoteServer(http, url, "/nacos", bearer(credential), "")
+        : new RemoteServer(
+            http, url, "/nacos", Map.of(), encode("username=%s&password=%s", login[0], login[1]));
+  }
+
+  private static Map<String, String> bearer(String token) {
+    return token.isEmpty() ? Map.of() : Map.of("authorization", "Bearer " + token);
+  }
+
+  /** Replaces each {@code %s} with a percent-encoded argument. */
+  public static String encode(String template, Object... arguments) {
+    return template.formatted(
+        Stream.of(arguments)
+            .map(each -> URLEncoder.encode(each.toString(), UTF_8).replace("+", "%20"))
+            .toArray());
+  }
+
+  /** Reads a path, which is built by {@link #encode}. */
+  public RemoteResponse get(String template, Object... arguments) {
+    return send("GET", encode(template, arguments), "");
+  }
+
+  /** Sends a request to an encoded path. The body is JSON or empty. */
+  public RemoteResponse send(String method, String path, String json) {
+    return authenticated(method, path, JSON, json);
+  }
+
+  /** Sends an encoded form to an encoded path. */
+  public RemoteResponse sendForm(String method, String path, String form) {
+    return authenticated(method, path, FORM, form);
+  }
+
+  private RemoteResponse authenticated(String method, String path, String type, String body) {
+    if (loginForm.isEmpty() || !authentication.isEmpty()) {
+      RemoteResponse response = exchange(method, path, type, body);
+      if (loginForm.isEmpty() || (response.status() != 401 && response.status() != 403)) {
+        return response;
+      }
+    }
+    authentication = Map.of();
+    authentication =
+        bearer(
+            exchange("POST", "/v1/auth/users/login", FORM, loginForm)
+                .json("/accessToken")
+                .asText());
+    return exchange(method, path, type, body);
+  }
+
+  private RemoteResponse exchange(String method, String path, String type, String body) {
+    String name = method + " " + basePath + path.split("\\?", 2)[0];
+    var result = new CompletableFuture<RemoteResponse>();
+    try {
+      RequestOptions options =
+          http.options(HttpMethod.valueOf(method), url)
+              .setURI(basePath + path)
+              .putHeader("user-agent", "muster-bridge")
+              .putHeader("accept", JSON);
+      if (!body.isEmpty()) {
+        options.putHeader("content-type", type);
+      }
+      if (!authentication.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
+        throw new RemoteException("The credential must be one line of ASCII");
+      }
+      authentication.forEach(options::putHeader);
+      http.request(options)
+          .onFailure(result::completeExceptionally)
+          .onSuccess(request -> transmit(name, request, body, result));
+      return result.get(http.timeout().toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException failed) {
+      Throwable cause = failed.getCause() == null ? failed : failed.getCause();
+      throw cause instanceof RemoteException known
+          ? known
+          : new RemoteException(http.describe(cause));
+    } catch (UnknownHostException | AddressRejectedException | TimeoutException failure) {
+      throw new RemoteException(http.describe(failure));
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new RemoteException("Interrupted");
+    } finally {
+      result.cancel(false);
+    }
+  }
+
+  private static void transmit(
+      String name,
+      HttpClientRequest request,
+      String body,
+      CompletableFuture<RemoteResponse> result) {
+    request.exceptionHandler(result::completeExceptionally);
+    var unused =
+        result.exceptionally(
+            failure -> {
+              request.connection().close();
+              return null;
+            });
+    if (!result.isDone()) { // A late write could overtake the next one.
+      request
+          .send(body)
+          .onFailure(result::completeExceptionally)
+          .onSuccess(response -> receive(name, response, result));
+    }
+  }
+
+  private static void receive(
+      String name, HttpClientResponse response, CompletableFuture<RemoteResponse> result) {
+    Buffer body = Buffer.buffer();
+    response
+        .exceptionHandler(result::completeExceptionally)
+        .handler(
+            chunk -> {
+              if (body.length() + chunk.length() <= RESPONSE_BYTES_MAX) {
+                body.appendBuffer(chunk);
+              } else {
+                result.completeExceptionally(
+                    new RemoteException(
+                        name + " returned more than " + (RESPONSE_BYTES_MAX >> 20) + " MiB"));
+              }
+            })
+        .endHandler(
+            end ->
+                result.complete(
+                    new RemoteResponse(
+                        name, response.statusCode(), response.headers(), body.getBytes())));
+  }
+}
