@@ -15,16 +15,18 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Failover {
   private static final int WRITERS_PER_NODE = 4;
   private static final Duration BEFORE = Duration.ofSeconds(2);
-  private static final Duration AFTER = Duration.ofSeconds(12);
 
   private Failover() {}
 
-  /** Returns the longest time without an acknowledged write, in milliseconds. */
-  static double gapMillis(List<URI> followers, String items, Runnable killLeader)
+  /**
+   * Returns the longest time without an acknowledged write, in milliseconds, up to {@code after}
+   * the kill.
+   */
+  static double gapMillis(List<URI> followers, String items, Runnable killLeader, Duration after)
       throws InterruptedException {
     Gap gap = new Gap();
     List<Thread> writers = new ArrayList<>();
-    long end = System.nanoTime() + BEFORE.plus(AFTER).toNanos();
+    long end = System.nanoTime() + BEFORE.plus(after).toNanos();
     for (URI node : followers) {
       for (int i = 0; i < WRITERS_PER_NODE; i++) {
         String path = items + "failover-" + node.getPort() + "-" + i;

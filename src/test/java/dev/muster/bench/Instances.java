@@ -21,7 +21,7 @@ final class Instances {
   /** Longer than any run, so that no lease expires. */
   static final int TTL_SECONDS = 86_400;
 
-  private static final int INSTANCES_MAX = 2_000_000;
+  static final int INSTANCES_MAX = 2_000_000;
   private static final String[] JSON = {"Content-Type", "application/json"};
 
   private final List<URI> nodes;

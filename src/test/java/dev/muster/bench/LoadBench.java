@@ -93,10 +93,10 @@ public final class LoadBench {
         effective(load, cluster);
       }
       if (chosen.contains("parked")) {
-        parked(load, cluster);
+        deliver(load, cluster, 5_000, rounds);
       }
       if (chosen.contains("publish")) {
-        publish(load, cluster);
+        deliver(load, cluster, 1_000, PUBLISHES);
       }
       if (chosen.contains("failover") && size > 1) {
         failover(cluster);
@@ -218,30 +218,14 @@ public final class LoadBench {
     return Measurement.of(load, connections, round, requests, cluster);
   }
 
-  private void parked(Load load, MusterCluster cluster) throws Exception {
-    ParkedPolls parked = new ParkedPolls(load, cluster, ITEM);
-    List<ParkedPolls.Result> results = new ArrayList<>();
-    for (int i = 0; i < rounds; i++) {
-      results.add(parked.round(value()));
+  private void deliver(Load load, MusterCluster cluster, int clients, int publishes)
+      throws Exception {
+    try (Waiters polls = new LongPolls(load, cluster.uris(), LongPolls.Protocol.REST, clients)) {
+      Latencies latencies = polls.deliveries(publishes, Measurement.handles(cluster));
+      print(
+          "publish until the last of %d clients has it: p50 %.0f ms, p99 %.0f ms (%d publishes)",
+          clients, latencies.percentileMillis(50), latencies.percentileMillis(99), publishes);
     }
-    print(
-        "%d parked long polls: the last notified after %.0f ms; heap %.1f KiB each, and %.1f KiB for"
-            + " its connection; failed %d",
-        ParkedPolls.POLLS,
-        median(results, ParkedPolls.Result::lastMillis),
-        median(results, ParkedPolls.Result::pollBytes) / 1024,
-        median(results, ParkedPolls.Result::connectionBytes) / 1024,
-        results.stream().mapToInt(ParkedPolls.Result::failed).sum());
-  }
-
-  private void publish(Load load, MusterCluster cluster) throws Exception {
-    Latencies latencies = new ParkedPolls(load, cluster, ITEM).publishes(PUBLISHES, this::value);
-    print(
-        "publish until the last of %d clients has it: p50 %.0f ms, p99 %.0f ms (%d publishes)",
-        ParkedPolls.CLIENTS,
-        latencies.percentileMillis(50),
-        latencies.percentileMillis(99),
-        latencies.count());
   }
 
   private void failover(MusterCluster cluster) throws Exception {
@@ -250,7 +234,7 @@ public final class LoadBench {
       MusterProcess leader = cluster.leader();
       List<URI> followers =
           cluster.uris().stream().filter(node -> !node.equals(leader.uri())).toList();
-      gaps.add(Failover.gapMillis(followers, ITEMS, leader::kill));
+      gaps.add(Failover.gapMillis(followers, ITEMS, leader::kill, Duration.ofSeconds(12)));
       cluster.start();
     }
     print(

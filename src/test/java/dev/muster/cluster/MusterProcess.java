@@ -52,6 +52,7 @@ public final class MusterProcess implements AutoCloseable {
   private List<String> customCommand = List.of();
   private volatile URI uri;
   private Path jar;
+  private String executable = System.getProperty("muster.executable");
   private Process process;
   private Path log;
   private int starts;
@@ -104,6 +105,12 @@ public final class MusterProcess implements AutoCloseable {
     return this;
   }
 
+  /** Selects a native executable for later starts. */
+  public MusterProcess executable(String path) {
+    executable = path;
+    return this;
+  }
+
   /** Replaces the JVM options for later starts. */
   public MusterProcess jvm(String... options) {
     jvmOptions.clear();
@@ -139,7 +146,6 @@ public final class MusterProcess implements AutoCloseable {
 
   private List<String> command() {
     List<String> command = new ArrayList<>();
-    String executable = System.getProperty("muster.executable");
     if (executable != null) {
       command.add(Path.of(executable).toAbsolutePath().toString());
       jvmOptions.stream().filter(option -> !option.startsWith("-XX:")).forEach(command::add);

@@ -53,7 +53,7 @@ public final class NacosTestClient implements AutoCloseable {
       int port, ChannelCredentials tls, String namespace, String token, String clientId) {
     this.namespace = namespace;
     this.token = token;
-    channel = Grpc.newChannelBuilderForAddress("127.0.0.1", port, tls).build();
+    channel = Grpc.newChannelBuilderForAddress("127.0.0.1", port, tls).directExecutor().build();
     stream =
         ClientCalls.asyncBidiStreamingCall(
             channel.newCall(method("BiRequestStream/requestBiStream"), CallOptions.DEFAULT),
@@ -105,7 +105,7 @@ public final class NacosTestClient implements AutoCloseable {
     }
   }
 
-  void acknowledge(JsonNode push) {
+  public void acknowledge(JsonNode push) {
     stream.onNext(
         encode(
             "NotifySubscriberResponse",

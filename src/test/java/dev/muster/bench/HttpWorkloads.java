@@ -1,0 +1,100 @@
+package dev.muster.bench;
+
+import dev.muster.bench.Results.Row;
+import dev.muster.bench.Wrk.Request;
+import dev.muster.cluster.MusterClient;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** One round of the comparison with Consul, on a cluster that has just become ready. */
+final class HttpWorkloads {
+  private static final int FIRST_SECONDS = 10;
+  private static final int MEASURED_SECONDS = Integer.getInteger("bench.seconds", 5);
+  private static final int LISTED_INSTANCES = 50;
+  private static final int LONG_POLLS = 5_000;
+  private static final int PUBLISHES = 7;
+  private static final Duration FAILOVER_WITHIN = Duration.ofSeconds(6);
+
+  private final MusterClient http = new MusterClient(Duration.ofSeconds(10));
+  private final Wrk wrk = new Wrk();
+  private final Map<Request, Double> rates = new HashMap<>();
+  private final HttpCluster cluster;
+  private final URI leader;
+  private final String subject;
+  private final Results results;
+  private final int warmSeconds;
+
+  /** Each workload is warmed up for {@code warmSeconds} before it is measured. */
+  HttpWorkloads(HttpCluster cluster, String subject, int warmSeconds, Results results) {
+    this.cluster = cluster;
+    this.leader = cluster.leader().uri();
+    this.subject = subject;
+    this.warmSeconds = warmSeconds;
+    this.results = results;
+  }
+
+  /** Runs all workloads, and kills the leader in the last one. */
+  void run() throws Exception {
+    results.add(Row.cost("Three nodes ready, ms"), subject, cluster.readyMillis());
+    Request write = HttpApi.CONSUL.write();
+    results.add(Row.rate("First 10 s, writes"), subject, wrk.run(leader, write, FIRST_SECONDS));
+    wrk.run(leader, write, Math.max(1, ComparisonBench.WARM_SECONDS - FIRST_SECONDS));
+    long residentBytes = 0;
+    for (ProcessHandle process : cluster.processes()) {
+      residentBytes += Jvm.residentBytes(process.pid());
+    }
+    results.add(Row.cost("Resident memory after writes, MiB"), subject, residentBytes / 0x1p20);
+
+    measure(Row.rate("Writes"), api -> rate(api.write()));
+    measure(Row.rate("Default reads"), api -> rate(api.read()));
+    measure(Row.rate("Stale reads"), api -> rate(api.staleRead()));
+    measure(Row.cost("Publish to the last of 5,000 long polls, ms"), this::deliveryMillis);
+    measure(Row.rate("Instance lists"), this::listRate);
+    measure(Row.rate("Registrations"), api -> rate(api.registration()));
+    results.add(
+        Row.cost("Failover, ms"),
+        subject,
+        Failover.gapMillis(
+            cluster.followers(), HttpApi.CONSUL.items(), cluster.leader()::kill, FAILOVER_WITHIN));
+  }
+
+  private interface Workload {
+    double measure(HttpApi api) throws Exception;
+  }
+
+  private void measure(Row row, Workload workload) throws Exception {
+    for (HttpApi api : cluster.apis()) {
+      String name = cluster.apis().size() == 1 ? subject : subject + ", " + api.name();
+      results.add(row, name, workload.measure(api));
+    }
+  }
+
+  /** Measures a request only once, because default reads by REST are stale reads. */
+  private double rate(Request request) throws Exception {
+    if (!rates.containsKey(request)) {
+      wrk.run(leader, request, warmSeconds);
+      rates.put(request, wrk.run(leader, request, MEASURED_SECONDS));
+    }
+    return rates.get(request);
+  }
+
+  private double listRate(HttpApi api) throws Exception {
+    for (int i = 0; i < LISTED_INSTANCES; i++) {
+      Request request = api.listedRegistration(i);
+      http.put(leader, request.path(), request.body(), "Content-Type", request.contentType())
+          .expect(200, 201);
+    }
+    return rate(api.instances());
+  }
+
+  private double deliveryMillis(HttpApi api) throws Exception {
+    try (Load load = new Load();
+        Waiters polls = new LongPolls(load, List.of(leader), api.longPolls(), LONG_POLLS)) {
+      polls.deliveries(warmSeconds, cluster.processes());
+      return polls.deliveries(PUBLISHES, cluster.processes()).percentileMillis(50);
+    }
+  }
+}
