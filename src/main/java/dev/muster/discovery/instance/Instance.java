@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,13 @@ public record Instance(
 
   public Instance withWeight(int newWeight) {
     return new Instance(address, port, ports, newWeight, zone, region, version, tags, metadata);
+  }
+
+  /** Returns the instance with one metadata entry added or replaced. */
+  public Instance withMetadata(String key, String value) {
+    SortedMap<String, String> entries = new TreeMap<>(metadata);
+    entries.put(key, value);
+    return new Instance(address, port, ports, weight, zone, region, version, tags, entries);
   }
 
   /** Returns the number of the named port, or null if there is none. */

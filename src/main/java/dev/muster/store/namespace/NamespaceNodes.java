@@ -16,6 +16,7 @@ public final class NamespaceNodes {
   public static final Path COORDINATION = Path.of("/muster/coordination");
   public static final Path SOURCES = Path.of("/muster/sources");
   public static final Path WEBHOOKS = Path.of("/muster/webhooks");
+  public static final Path BRIDGES = Path.of("/muster/bridges");
   public static final String NAME_RULE =
       "1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit";
 
@@ -61,6 +62,10 @@ public final class NamespaceNodes {
 
   public static Path webhooks(String name) {
     return WEBHOOKS.child(name);
+  }
+
+  public static Path bridges(String name) {
+    return BRIDGES.child(name);
   }
 
   public static @Nullable Node find(State state, String name) {
