@@ -1,7 +1,6 @@
 package dev.muster.discovery.bridge;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param datacenter Consul's datacenter
  * @param remoteNamespace the id of Nacos's namespace
  * @param group Nacos's group
- * @param caCertificate the CAs to trust instead of the system's, in PEM format
  * @param config how configuration is followed, or null if it is not
  */
 public record BridgeSettings(
@@ -27,8 +25,7 @@ public record BridgeSettings(
     String datacenter,
     String remoteNamespace,
     String group,
-    String caCertificate,
-    @Nullable ObjectNode config) {
+    @Nullable ConfigSettings config) {
   public static final int RETAIN_SECONDS_DEFAULT = 300;
 
   public enum Type {
@@ -61,7 +58,7 @@ public record BridgeSettings(
   /** Returns the default settings: all services, in both directions. */
   public static BridgeSettings of(Type type, String url) {
     return new BridgeSettings(
-        type, url, Direction.BOTH, List.of("*"), RETAIN_SECONDS_DEFAULT, "", "", "", "", null);
+        type, url, Direction.BOTH, List.of("*"), RETAIN_SECONDS_DEFAULT, "", "", "", null);
   }
 
   public boolean imports() {

@@ -2,28 +2,25 @@ package dev.muster.discovery.bridge;
 
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
-import java.io.IOException;
 import java.util.List;
 
 /**
  * A bridge's client for another registry. It only translates; the bridge decides what to copy.
  *
- * <p>Methods block, time out, and are called from several threads. An {@link IOException} means
- * that the registry is unusable for now. Its message is shown to users, so it has no credential.
+ * <p>Methods block, time out, and are called from several threads. They throw a {@code
+ * RemoteException} if the registry is unusable for now.
  */
-public interface RemoteRegistry extends AutoCloseable {
-  /** Creates clients without connecting. */
+public interface RemoteRegistry {
+  /** Creates the clients of one type, without connecting. */
   interface Factory {
-    /**
-     * Returns a client, or throws a {@code MusterException} that names an invalid field.
-     *
-     * @param credential Consul's token or {@code user:password}; empty if there is none
-     */
+    BridgeSettings.Type type();
+
+    /** Returns a client. The credential is empty if there is none. */
     RemoteRegistry open(BridgeSettings settings, String credential);
   }
 
   /** The registry does not accept one copy. The bridge reports that and goes on with the others. */
-  final class RejectedCopyException extends IOException {
+  final class RejectedCopyException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public RejectedCopyException(String message) {
@@ -41,20 +38,20 @@ public interface RemoteRegistry extends AutoCloseable {
    * Lists the originals and copies of at least the selected services, and every copy that a bridge
    * has put for any other service. Fails rather than return a part.
    */
-  Listing list() throws IOException;
+  Listing list();
 
   /**
    * Creates or replaces a copy. {@link #list} must then return the same service, id, address, port
    * and {@link OriginMark}, and critical health exactly if the copy has it. The rest may be lossy.
    * Leaves an instance alone that has registered itself under the id since the last listing.
    */
-  void put(RemoteInstance copy) throws IOException;
+  void put(RemoteInstance copy);
 
   /** Removes a listed copy, unless it is gone or no longer has the listed mark. */
-  void remove(RemoteInstance copy) throws IOException;
+  void remove(RemoteInstance copy);
 
   /** Renews the lease of a listed copy. Does nothing if the copy is gone. */
-  default void renew(RemoteInstance copy) throws IOException {}
+  default void renew(RemoteInstance copy) {}
 
   /** Returns how often each copy must be renewed, or 0 if copies have no lease. */
   default long renewMillis() {
@@ -78,7 +75,4 @@ public interface RemoteRegistry extends AutoCloseable {
   default List<String> copyIds(String id, Instance instance) {
     return List.of(id, id + "@" + OriginMark.endpoint(instance));
   }
-
-  @Override
-  default void close() {}
 }
