@@ -78,7 +78,7 @@ class ArchitectureTest {
       service access audit backup config coordination discovery format notification outbound subscription \
       store.codec store.core store.leader store.memory store.namespace store.replicated store.session \
       store.tree store.watch store.hash
-      protocol access audit backup config coordination discovery format notification service \
+      protocol access audit backup config coordination discovery format notification outbound service \
       subscription store.codec store.core store.memory store.namespace store.replicated store.session \
       store.tree store.watch
       migration backup service store.core

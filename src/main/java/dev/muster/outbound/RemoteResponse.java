@@ -42,6 +42,8 @@ public final class RemoteResponse {
           switch (status) {
             case 401, 403 -> ": check the credential and its permissions";
             case 404 -> ": check the URL and the type";
+            case 410 ->
+                ": Nacos 3 needs nacos.core.api.compatibility.console.enabled and .admin.enabled";
             default -> status / 100 == 3 ? ": redirects are not followed" : "";
           };
       throw failure("HTTP " + status + hint);

@@ -110,6 +110,11 @@ public record Instance(
   public Instance withMetadata(String key, String value) {
     SortedMap<String, String> entries = new TreeMap<>(metadata);
     entries.put(key, value);
+    return withMetadata(entries);
+  }
+
+  /** Returns the instance with these entries as its whole metadata. */
+  public Instance withMetadata(SortedMap<String, String> entries) {
     return new Instance(address, port, ports, weight, zone, region, version, tags, entries);
   }
 

@@ -202,7 +202,8 @@ class EurekaRegistrations {
   private static Registration leasedRegistration(InstanceKey key, InstanceInfo info) {
     long ttlMillis = ttlMillis(info);
     return new Registration(
-        InstanceMapping.toMuster(key, info, ttlMillis), new Presence.Lease(ttlMillis));
+        InstanceMapping.toMuster(key.service(), key.id(), info, ttlMillis),
+        new Presence.Lease(ttlMillis));
   }
 
   /** Replaces the lease with a health check if the client sends no heartbeats and can be probed. */
@@ -214,7 +215,7 @@ class EurekaRegistrations {
     if (url.isEmpty() || sendsHeartbeats(info)) {
       return Optional.empty();
     }
-    Instance instance = InstanceMapping.toMuster(key, info, null);
+    Instance instance = InstanceMapping.toMuster(key.service(), key.id(), info, null);
     var removal =
         new AgentOptions(
             instance.address(),

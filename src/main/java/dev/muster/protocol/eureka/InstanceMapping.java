@@ -3,7 +3,6 @@ package dev.muster.protocol.eureka;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.instance.Instance;
-import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.Port;
 import dev.muster.service.discovery.InstanceView;
@@ -54,7 +53,7 @@ final class InstanceMapping {
         : UUID.nameUUIDFromBytes(instanceId.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
-  static Instance toMuster(InstanceKey key, InstanceInfo info, @Nullable Long ttlMillis) {
+  static Instance toMuster(String service, String id, InstanceInfo info, @Nullable Long ttlMillis) {
     SortedMap<String, String> metadata = new TreeMap<>(info.metadata());
     metadata.keySet().removeIf(InstanceMapping::isReserved);
     if (info.flag(EurekaField.SECURE_PORT_ENABLED)
@@ -62,7 +61,7 @@ final class InstanceMapping {
       metadata.put(SECURE_ADDED, "true");
     }
     Map<EurekaField, String> derived =
-        deriveFields(key.service(), key.id(), instance(info, metadata), ttlMillis);
+        deriveFields(service, id, instance(info, metadata), ttlMillis);
     info.fields()
         .forEach(
             (field, value) -> {
@@ -74,15 +73,19 @@ final class InstanceMapping {
     return instance(info, metadata);
   }
 
-  /** Converts an instance of any protocol. Malformed {@code eureka.*} metadata is ignored. */
   static InstanceInfo toEureka(String service, InstanceView view) {
-    Instance instance = view.instance();
-    Map<EurekaField, String> fields = deriveFields(service, view.id(), instance, view.ttlMillis());
+    return toEureka(service, view.id(), view.instance(), view.ttlMillis());
+  }
+
+  /** Converts an instance of any protocol. Malformed {@code eureka.*} metadata is ignored. */
+  static InstanceInfo toEureka(
+      String service, String id, Instance instance, @Nullable Long ttlMillis) {
+    Map<EurekaField, String> fields = deriveFields(service, id, instance, ttlMillis);
     for (EurekaField field : EurekaField.values()) {
       String value = instance.metadata().get(field.metadataKey);
       if (value != null
           && field.syntax.accepts(value)
-          && (field != EurekaField.INSTANCE_ID || id(value).equals(view.id()))) {
+          && (field != EurekaField.INSTANCE_ID || id(value).equals(id))) {
         fields.put(field, value);
       }
     }

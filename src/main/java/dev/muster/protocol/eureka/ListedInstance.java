@@ -54,7 +54,8 @@ record ListedInstance(
         encode(
             key.app,
             info.with(EurekaField.STATUS, status).with(EurekaField.OVERRIDE, override),
-            stat));
+            stat.createdMillis(),
+            stat.modifiedMillis()));
   }
 
   /** Returns the delta entry that removes this instance from a client's cache. */
@@ -69,7 +70,7 @@ record ListedInstance(
         json.substring(0, json.lastIndexOf(ADDED)) + "DELETED\"}");
   }
 
-  private static String encode(String app, InstanceInfo info, Stat stat) {
+  static String encode(String app, InstanceInfo info, long createdMillis, long modifiedMillis) {
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
@@ -100,19 +101,19 @@ record ListedInstance(
     json.putObject("leaseInfo")
         .put("renewalIntervalInSecs", info.number(EurekaField.RENEWAL_SECONDS))
         .put("durationInSecs", info.number(EurekaField.LEASE_SECONDS))
-        .put("registrationTimestamp", stat.createdMillis())
-        .put("lastRenewalTimestamp", stat.modifiedMillis())
+        .put("registrationTimestamp", createdMillis)
+        .put("lastRenewalTimestamp", modifiedMillis)
         .put("evictionTimestamp", 0)
-        .put("serviceUpTimestamp", stat.createdMillis());
+        .put("serviceUpTimestamp", createdMillis);
     info.metadata().forEach(json.putObject("metadata")::put);
     OPTIONAL.stream()
         .filter(info.fields()::containsKey)
         .forEach(field -> json.put(field.path, info.text(field)));
     return json.put("isCoordinatingDiscoveryServer", "false")
-        .put("lastUpdatedTimestamp", Long.toString(stat.modifiedMillis()))
+        .put("lastUpdatedTimestamp", Long.toString(modifiedMillis))
         .put(
             "lastDirtyTimestamp",
-            Long.toString(info.dirtyMillis() == 0 ? stat.createdMillis() : info.dirtyMillis()))
+            Long.toString(info.dirtyMillis() == 0 ? createdMillis : info.dirtyMillis()))
         .put("actionType", ADDED) // Last, for deleted(). Clients treat MODIFIED the same way.
         .toString();
   }

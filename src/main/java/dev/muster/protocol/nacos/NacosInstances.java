@@ -43,10 +43,13 @@ final class NacosInstances {
 
   /** Returns the key, whose id is {@code ip:port} or {@code ip:port@cluster}. */
   static InstanceKey key(ServiceId service, NacosFields fields) {
+    return service.instance(id(fields));
+  }
+
+  static String id(NacosFields fields) {
     String cluster = cluster(fields);
-    return service.instance(
-        endpoint(fields)
-            + (cluster.equals(DEFAULT_CLUSTER) ? "" : "@" + ForeignNames.escape(cluster)));
+    return endpoint(fields)
+        + (cluster.equals(DEFAULT_CLUSTER) ? "" : "@" + ForeignNames.escape(cluster));
   }
 
   /** Returns {@code ip:port}, which begins the instance's id in any cluster. */
@@ -181,7 +184,16 @@ final class NacosInstances {
 
   /** Encodes an instance, whichever protocol registered it. A drained one is disabled. */
   static ObjectNode encode(ServiceId service, InstanceView view) {
-    Instance instance = view.instance();
+    return encode(
+        service, view.instance(), view.acceptsTraffic(), view.isDrained(), view.session() != null);
+  }
+
+  static ObjectNode encode(
+      ServiceId service,
+      Instance instance,
+      boolean acceptsTraffic,
+      boolean drained,
+      boolean ephemeral) {
     Map<String, String> stored = instance.metadata();
     String ip = stored.getOrDefault(IP, instance.address());
     String cluster = cluster(instance);
@@ -203,9 +215,9 @@ final class NacosInstances {
             .put("ip", ip)
             .put("port", instance.port())
             .put("weight", weight)
-            .put("healthy", healthy && view.acceptsTraffic())
-            .put("enabled", enabled && !view.isDrained())
-            .put("ephemeral", view.session() != null)
+            .put("healthy", healthy && acceptsTraffic)
+            .put("enabled", enabled && !drained)
+            .put("ephemeral", ephemeral)
             .put("clusterName", cluster)
             .put("serviceName", service.groupedName());
     ObjectNode metadata = json.putObject("metadata");

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.error.MusterException;
+import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceView;
 import java.util.List;
 import java.util.Map;
@@ -71,9 +72,7 @@ final class NacosServices {
             .put(v1 ? "name" : "serviceName", id.name())
             .put("groupName", id.group())
             .put("protectThreshold", protectThreshold(service.settings()).orElse(0f));
-    ObjectNode metadata = json.putObject("metadata");
-    service.settings().metadata().forEach(metadata::put);
-    metadata.remove(THRESHOLD_KEY);
+    json.set("metadata", metadata(service));
     json.putObject("selector").put("type", "none").put("contextType", "NONE");
     ContainerNode<?> clusters = v1 ? json.putArray("clusters") : json.putObject("clusterMap");
     for (String name : clusters(service)) {
@@ -102,6 +101,34 @@ final class NacosServices {
         "ipCount", service.size(),
         "healthyInstanceCount", healthy,
         "triggerFlag", "false");
+  }
+
+  /** Encodes a service for {@code /v1/ns/catalog/services?withInstances=true}. */
+  static ObjectNode withInstances(ServiceView service) {
+    ServiceId id = ServiceId.of(service);
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("serviceName", id.name())
+            .put("groupName", id.group());
+    json.set("metadata", metadata(service));
+    ObjectNode clusters = json.putObject("clusterMap");
+    for (InstanceView view : service.select(Selection.ALL).toList()) {
+      ObjectNode host = NacosInstances.encode(id, view);
+      clusters
+          .withObjectProperty(host.path("clusterName").asText())
+          .withArrayProperty("hosts")
+          .add(host);
+      host.set("valid", host.path("healthy"));
+      host.retain("ip", "port", "weight", "valid", "enabled", "metadata");
+    }
+    return json;
+  }
+
+  private static ObjectNode metadata(ServiceView service) {
+    ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+    service.settings().metadata().forEach(metadata::put);
+    return metadata.without(THRESHOLD_KEY);
   }
 
   private static List<String> clusters(ServiceView service) {

@@ -16,8 +16,11 @@ record ServiceId(String namespace, String group, String name) {
 
   /** Returns the id of a stored service. */
   static ServiceId of(ServiceView service) {
-    return parse(
-        service.namespace(), NacosItems.DEFAULT_GROUP, ForeignNames.unescape(service.name()));
+    return of(service.namespace(), service.name());
+  }
+
+  static ServiceId of(String namespace, String storedName) {
+    return parse(namespace, NacosItems.DEFAULT_GROUP, ForeignNames.unescape(storedName));
   }
 
   /** Parses a name that may include its group. */
@@ -37,8 +40,10 @@ record ServiceId(String namespace, String group, String name) {
   }
 
   ServiceKey key() {
-    return new ServiceKey(
-        namespace,
-        ForeignNames.escape(group.equals(NacosItems.DEFAULT_GROUP) ? name : groupedName()));
+    return new ServiceKey(namespace, storedName());
+  }
+
+  String storedName() {
+    return ForeignNames.escape(group.equals(NacosItems.DEFAULT_GROUP) ? name : groupedName());
   }
 }

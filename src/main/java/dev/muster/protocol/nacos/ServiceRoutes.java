@@ -109,9 +109,7 @@ class ServiceRoutes {
 
   private Uni<HttpResult> catalog(Exchange exchange) {
     NacosFields fields = NacosFields.of(exchange);
-    if (fields.flag("withInstances", false)) {
-      throw MusterException.invalidParameter("withInstances", "is not supported");
-    }
+    boolean withInstances = fields.flag("withInstances", false);
     NacosPage page = NacosPage.of(fields);
     String name = fields.text("serviceNameParam");
     String group = fields.text("groupNameParam");
@@ -130,6 +128,9 @@ class ServiceRoutes {
             fields.namespace(),
             all -> {
               List<ServiceView> found = all.stream().filter(matches).toList();
+              if (withInstances) {
+                return page.slice(found).stream().map(NacosServices::withInstances).toList();
+              }
               return Map.of(
                   "count", found.size(),
                   "serviceList", page.slice(found).stream().map(NacosServices::summary).toList());

@@ -1,12 +1,9 @@
 package dev.muster.service.agent;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.access.permission.Address;
-import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
-import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.service.discovery.InstanceView;
@@ -24,30 +21,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An instance in Consul's terms, or one of the {@link NodeRecords}. An instance from another
- * protocol is on a node named after its address.
- */
-public final class ServiceEntry {
+/** A stored instance with its Consul node and checks, or one of the {@link NodeRecords}. */
+public final class ServiceEntry extends ConsulService {
 
   private final ServiceView service;
   private final InstanceView view;
-  private final Instance instance;
-  private final Extras extras;
-  private final String node;
-  private final String id;
   private @Nullable List<ServiceEntry> records;
 
   public ServiceEntry(ServiceView service, InstanceView view) {
+    super(service.name(), view.id(), view.instance());
     this.service = service;
     this.view = view;
-    this.instance = view.instance();
-    this.extras = new Extras(instance.metadata());
-    this.node = extras.text(Extras.Key.NODE, instance.address());
-    this.id =
-        extras.has(Extras.Key.NODE)
-            ? extras.text(Extras.Key.ID, view.id().substring(view.id().indexOf(':') + 1))
-            : view.id();
   }
 
   /** Returns a service's instances by node and ID, with weight rules applied. */
@@ -134,18 +118,6 @@ public final class ServiceEntry {
     return new InstanceKey(service.namespace(), service.name(), view.id());
   }
 
-  public String name() {
-    return ForeignNames.unescape(service.name());
-  }
-
-  public String id() {
-    return id;
-  }
-
-  public String node() {
-    return node;
-  }
-
   public InstanceStatus status() {
     return view.status();
   }
@@ -162,52 +134,8 @@ public final class ServiceEntry {
     return meta;
   }
 
-  public boolean hasAgent() {
-    return !extras.has(Extras.Key.NODE_ADDRESS);
-  }
-
-  public String address() {
-    return extras.has(Extras.Key.NO_ADDRESS) ? "" : instance.address();
-  }
-
-  public int port() {
-    return extras.has(Extras.Key.NO_PORT) ? 0 : instance.port();
-  }
-
-  public int weight() {
-    return instance.weight();
-  }
-
-  public Extras extras() {
-    return extras;
-  }
-
   public Stat stat() {
     return view.stat();
-  }
-
-  public List<String> tags() {
-    JsonNode stored = extras.json(Extras.Key.TAGS);
-    return stored.isEmpty()
-        ? List.copyOf(instance.tags())
-        : stored.valueStream().map(JsonNode::asText).toList();
-  }
-
-  /** Returns the user's metadata, and the fields that Consul clients conventionally find there. */
-  public Map<String, String> meta() {
-    Map<String, String> meta = new TreeMap<>(instance.metadata());
-    meta.keySet().removeIf(name -> name.startsWith(Extras.PREFIX));
-    meta.computeIfAbsent("zone", name -> instance.zone());
-    meta.computeIfAbsent("region", name -> instance.region());
-    meta.computeIfAbsent("version", name -> instance.version());
-    if (instance.ports().stream()
-        .anyMatch(
-            port ->
-                port.number() == instance.port()
-                    && (port.name().equals("https") || "https".equals(port.protocol())))) {
-      meta.putIfAbsent("secure", "true");
-    }
-    return meta;
   }
 
   public List<HealthCheck> nodeChecks() {

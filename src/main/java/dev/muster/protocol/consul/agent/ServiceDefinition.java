@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A service in a request body. The agent endpoints name it with {@code Name}, the catalog with
  * {@code Service}.
  */
-record ServiceDefinition(
+public record ServiceDefinition(
     @Nullable String id,
     @Nullable String name,
     @Nullable String service,
@@ -56,7 +56,7 @@ record ServiceDefinition(
     return or(id, serviceName());
   }
 
-  Instance toInstance(String node, String nodeAddress) {
+  public Instance toInstance(String node, String nodeAddress) {
     if (!or(kind, "typical").equals("typical")
         || (connect != null && connect.sidecarService != null)) {
       throw new MusterException(

@@ -3,6 +3,7 @@ package dev.muster.protocol.consul.catalog;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.protocol.consul.ConsulConfig;
+import dev.muster.service.agent.ConsulService;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.HealthCheck;
 import dev.muster.service.agent.InstanceIds;
@@ -59,7 +60,7 @@ public class ConsulDocuments {
     return withIndexes(json, entry.stat().createdRevision(), entry.stat().createdRevision());
   }
 
-  public ObjectNode agentService(ServiceEntry entry) {
+  public ObjectNode agentService(ConsulService entry) {
     Extras extras = entry.extras();
     ObjectNode json =
         object()
@@ -80,7 +81,7 @@ public class ConsulDocuments {
     return json;
   }
 
-  private static ObjectNode taggedAddresses(ServiceEntry entry) {
+  private static ObjectNode taggedAddresses(ConsulService entry) {
     ObjectNode json = object();
     if (entry.hasAgent() && NetUtil.createByteArrayFromIpAddressString(entry.address()) != null) {
       String family = entry.address().contains(":") ? "_ipv6" : "_ipv4";

@@ -1,0 +1,196 @@
+package dev.muster.protocol.eureka;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.muster.discovery.bridge.BridgeSettings;
+import dev.muster.discovery.bridge.RemoteInstance;
+import dev.muster.discovery.bridge.RemoteRegistry;
+import dev.muster.discovery.bridge.remote.CopyWrites;
+import dev.muster.discovery.bridge.remote.ListingBuilder;
+import dev.muster.discovery.bridge.remote.ListingCache;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.OriginMark;
+import dev.muster.outbound.OutboundHttp;
+import dev.muster.outbound.RemoteResponse;
+import dev.muster.outbound.RemoteServer;
+import dev.muster.protocol.http.Json;
+import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A bridge's client for Eureka. An instance that registers under a copy's id must replace the copy
+ * entirely. Eureka keeps the registration with the later {@code lastDirtyTimestamp}, an override
+ * and the status {@code OUT_OF_SERVICE}, so a copy has the earliest timestamp and is only ever
+ * {@code UP} or {@code DOWN}.
+ */
+final class EurekaRemote implements RemoteRegistry {
+  private static final long COPY_DIRTY_MILLIS = 1;
+
+  /** Self-preservation expects this interval from every instance, whatever its lease says. */
+  private static final int RENEWAL_SECONDS = 30;
+
+  /** Eureka's response cache is refreshed every 30 seconds by default. */
+  private static final long STALE_MILLIS = 35_000;
+
+  private static final Pattern MARKED_PORT = Pattern.compile(":([0-9]{1,5})$");
+
+  @Singleton
+  static class Clients implements Factory {
+    private final OutboundHttp http;
+
+    Clients(OutboundHttp http) {
+      this.http = http;
+    }
+
+    @Override
+    public BridgeSettings.Type type() {
+      return BridgeSettings.Type.EUREKA;
+    }
+
+    @Override
+    public RemoteRegistry open(BridgeSettings settings, String credential) {
+      return new EurekaRemote(
+          RemoteServer.eureka(http, settings.url(), credential),
+          Math.max(3 * RENEWAL_SECONDS, settings.retainSeconds()));
+    }
+  }
+
+  private final RemoteServer server;
+  private final int leaseSeconds;
+  private final ListingCache cache = new ListingCache();
+
+  private EurekaRemote(RemoteServer server, int leaseSeconds) {
+    this.server = server;
+    this.leaseSeconds = leaseSeconds;
+  }
+
+  @Override
+  public Listing list() {
+    return cache.convert(
+        server.get("/apps"),
+        response ->
+            convert(
+                elements(response.json("/applications").path("application")).stream()
+                    .flatMap(app -> elements(app.path("instance")).stream())
+                    .toList()));
+  }
+
+  /** Old servers write a list of one element as that element. */
+  private static List<JsonNode> elements(JsonNode json) {
+    return json.isObject() ? List.of(json) : json.valueStream().toList();
+  }
+
+  private static Listing convert(List<JsonNode> instances) {
+    var listing = new ListingBuilder();
+    for (JsonNode json : instances) {
+      String app = json.path("app").asText();
+      listing.add(
+          InstanceMapping.service(app),
+          json.path("instanceId").asText(),
+          () ->
+              convert(
+                  app,
+                  InstanceInfo.parse(
+                      app, JsonNodeFactory.instance.objectNode().set("instance", json))));
+    }
+    return listing.build();
+  }
+
+  private static RemoteInstance convert(String app, InstanceInfo info) {
+    String service = InstanceMapping.service(app);
+    String eurekaId = info.text(EurekaField.INSTANCE_ID);
+    String id = InstanceMapping.id(eurekaId);
+    Instance instance = InstanceMapping.toMuster(service, id, info, null);
+    // Eureka shows the named ports http and https, which need not include the original's main port.
+    Matcher marked = MARKED_PORT.matcher(info.metadata().getOrDefault(OriginMark.KEY, ""));
+    if (info.dirtyMillis() == COPY_DIRTY_MILLIS && marked.find()) {
+      instance =
+          Instance.of(instance.address(), Integer.parseInt(marked.group(1)))
+              .withMetadata(instance.metadata());
+    }
+    boolean up = info.status(EurekaField.STATUS) == EurekaStatus.UP;
+    return new RemoteInstance(
+        service, id, instance, up ? Health.PASSING : Health.CRITICAL, eurekaId);
+  }
+
+  @Override
+  public void put(RemoteInstance copy) {
+    InstanceInfo shown = InstanceMapping.toEureka(copy.service(), copy.id(), copy.instance(), null);
+    EurekaStatus status = copy.health() == Health.CRITICAL ? EurekaStatus.DOWN : EurekaStatus.UP;
+    Map<EurekaField, String> fields = new EnumMap<>(shown.fields());
+    fields.put(EurekaField.STATUS, status.name());
+    fields.put(EurekaField.OVERRIDE, EurekaStatus.UNKNOWN.name());
+    fields.put(EurekaField.DIRTY_MILLIS, Long.toString(COPY_DIRTY_MILLIS));
+    fields.put(EurekaField.RENEWAL_SECONDS, Integer.toString(RENEWAL_SECONDS));
+    fields.put(EurekaField.LEASE_SECONDS, Integer.toString(leaseSeconds));
+    String app = InstanceMapping.app(copy.service());
+    String json =
+        ListedInstance.encode(
+            app, new InstanceInfo(fields, shown.metadata(), shown.dataCenter()), 0, 0);
+    CopyWrites.requireRecognizable(
+        convert(List.of(Json.decode(json.getBytes(StandardCharsets.UTF_8), JsonNode.class))), copy);
+
+    RemoteResponse current =
+        server.send("GET", path(copy, shown.text(EurekaField.INSTANCE_ID)), "");
+    if (current.isMissing() || isCopy(current, copy)) {
+      CopyWrites.requireAccepted(
+          server.send("POST", RemoteServer.encode("/apps/%s", app), "{\"instance\":" + json + "}"));
+    }
+  }
+
+  @Override
+  public void remove(RemoteInstance copy) {
+    RemoteResponse current = server.send("GET", path(copy, copy.handle()), "");
+    if (!current.isMissing() && isCopy(current, copy)) {
+      sendUnlessGone("DELETE", path(copy, copy.handle()));
+    }
+  }
+
+  @Override
+  public void renew(RemoteInstance copy) {
+    sendUnlessGone("PUT", path(copy, copy.handle()) + "?lastDirtyTimestamp=" + COPY_DIRTY_MILLIS);
+  }
+
+  private void sendUnlessGone(String method, String path) {
+    RemoteResponse response = server.send(method, path, "");
+    if (!response.isMissing()) {
+      CopyWrites.requireAccepted(response);
+    }
+  }
+
+  /** Examines a single instance, which Eureka serves without its response cache. */
+  private static boolean isCopy(RemoteResponse current, RemoteInstance copy) {
+    return CopyWrites.contains(
+        convert(List.of(CopyWrites.requireAccepted(current).json("/instance"))), copy);
+  }
+
+  private static String path(RemoteInstance copy, String eurekaId) {
+    return RemoteServer.encode("/apps/%s/%s", InstanceMapping.app(copy.service()), eurekaId);
+  }
+
+  @Override
+  public long renewMillis() {
+    return RENEWAL_SECONDS * 1_000L;
+  }
+
+  @Override
+  public long staleMillis() {
+    return STALE_MILLIS;
+  }
+
+  @Override
+  public String serviceName(String service) {
+    return InstanceMapping.service(InstanceMapping.app(service));
+  }
+
+  @Override
+  public List<String> copyIds(String id, Instance instance) {
+    return RemoteRegistry.super.copyIds(id, instance).stream().map(InstanceMapping::id).toList();
+  }
+}

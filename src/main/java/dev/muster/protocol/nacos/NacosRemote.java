@@ -1,0 +1,201 @@
+package dev.muster.protocol.nacos;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.discovery.bridge.BridgeSettings;
+import dev.muster.discovery.bridge.RemoteInstance;
+import dev.muster.discovery.bridge.RemoteRegistry;
+import dev.muster.discovery.bridge.remote.CopyWrites;
+import dev.muster.discovery.bridge.remote.ListingBuilder;
+import dev.muster.discovery.bridge.remote.ListingCache;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.OriginMark;
+import dev.muster.discovery.instance.Safeguards;
+import dev.muster.outbound.OutboundHttp;
+import dev.muster.outbound.RemoteResponse;
+import dev.muster.outbound.RemoteServer;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A bridge's client for Nacos's v1 HTTP API. A copy is ephemeral unless its service is persistent.
+ * A critical copy is disabled, because any heartbeat or probe would make it healthy again.
+ */
+final class NacosRemote implements RemoteRegistry {
+  private static final String INSTANCE = "/v1/ns/instance";
+
+  /** The only list that includes disabled instances. Pages have no stable order, so it has one. */
+  private static final String CATALOG =
+      "/v1/ns/catalog/services?withInstances=true&pageNo=1&pageSize=1000000&namespaceId=%s";
+
+  /** Nacos rebuilds a service's list half a second after a write, and then replicates it. */
+  private static final long STALE_MILLIS = 3_000;
+
+  private static final long LEASE_MILLIS_MIN = 30_000;
+
+  @Singleton
+  static class Clients implements Factory {
+    private final OutboundHttp http;
+
+    Clients(OutboundHttp http) {
+      this.http = http;
+    }
+
+    @Override
+    public BridgeSettings.Type type() {
+      return BridgeSettings.Type.NACOS;
+    }
+
+    @Override
+    public RemoteRegistry open(BridgeSettings settings, String credential) {
+      return new NacosRemote(
+          RemoteServer.nacos(http, settings.url(), credential),
+          settings.remoteNamespace().isEmpty() ? "public" : settings.remoteNamespace(),
+          Math.max(LEASE_MILLIS_MIN, settings.retainSeconds() * 1_000L));
+    }
+  }
+
+  private final RemoteServer server;
+  private final String namespace;
+  private final long leaseMillis;
+  private final ListingCache cache = new ListingCache();
+
+  private NacosRemote(RemoteServer server, String namespace, long leaseMillis) {
+    this.server = server;
+    this.namespace = namespace;
+    this.leaseMillis = leaseMillis;
+  }
+
+  @Override
+  public Listing list() {
+    return cache.convert(server.get(CATALOG, namespace), this::convert);
+  }
+
+  private Listing convert(RemoteResponse response) {
+    JsonNode services = response.json("");
+    if (!services.isArray()) {
+      throw response.failure("an unexpected response: check the URL and the type");
+    }
+    var listing = new ListingBuilder();
+    for (JsonNode json : services) {
+      var service =
+          ServiceId.parse(
+              namespace, json.path("groupName").asText(), json.path("serviceName").asText());
+      for (var cluster : json.path("clusterMap").properties()) {
+        for (JsonNode host : cluster.getValue().path("hosts")) {
+          if (host instanceof ObjectNode fields) {
+            fields.put("clusterName", cluster.getKey()).set("healthy", host.path("valid"));
+            listing.addAll(convert(service, fields));
+          }
+        }
+      }
+    }
+    return listing.build();
+  }
+
+  private static Listing convert(ServiceId service, JsonNode host) {
+    var listing = new ListingBuilder();
+    var fields = new NacosFields(host, service.namespace());
+    listing.add(
+        service.storedName(),
+        host.path("ip").asText() + ":" + host.path("port").asText(),
+        () -> {
+          Instance instance = NacosInstances.decode(fields, Safeguards.ALL).withOverride(Map.of());
+          boolean usable =
+              fields.flag("enabled", true)
+                  && (fields.flag("healthy", true) || OriginMark.of(instance) != null);
+          return new RemoteInstance(
+              service.storedName(),
+              NacosInstances.id(fields),
+              instance,
+              usable ? Health.PASSING : Health.CRITICAL,
+              "");
+        });
+    return listing.build();
+  }
+
+  @Override
+  public void put(RemoteInstance copy) {
+    ServiceId service = ServiceId.of(namespace, copy.service());
+    ObjectNode host = host(copy.service(), copy.instance());
+    CopyWrites.requireRecognizable(convert(service, host), copy);
+    RemoteResponse current = server.send("GET", path("", copy), "");
+    if (!current.isMissing() && !isCopy(current, copy)) {
+      return;
+    }
+    ObjectNode metadata =
+        host.withObjectProperty("metadata")
+            .put("preserved.heart.beat.timeout", Long.toString(leaseMillis))
+            .put("preserved.ip.delete.timeout", Long.toString(leaseMillis))
+            .without("preserved.heart.beat.interval");
+    String form =
+        RemoteServer.encode(
+            "weight=%s&enabled=%s&metadata=%s&ephemeral=",
+            host.path("weight").asText(), copy.health() != Health.CRITICAL, metadata);
+    RemoteResponse response = server.sendForm("POST", path("", copy), form + true);
+    if (response.status() == 400) { // As in a persistent service.
+      response = server.sendForm("POST", path("", copy), form + false);
+    }
+    CopyWrites.requireAccepted(response);
+  }
+
+  @Override
+  public void remove(RemoteInstance copy) {
+    RemoteResponse current = server.send("GET", path("", copy), "");
+    // An instance that registered over gRPC is listed beside the copy, and may be returned instead.
+    if (!current.isMissing() && (isCopy(current, copy) || CopyWrites.contains(list(), copy))) {
+      for (boolean ephemeral : List.of(true, false)) {
+        CopyWrites.requireAccepted(
+            server.send("DELETE", path("", copy) + "&ephemeral=" + ephemeral, ""));
+      }
+    }
+  }
+
+  @Override
+  public void renew(RemoteInstance copy) {
+    // Without a description of the instance, a heartbeat cannot register it again.
+    CopyWrites.requireAccepted(server.send("PUT", path("/beat", copy), ""));
+  }
+
+  private boolean isCopy(RemoteResponse current, RemoteInstance copy) {
+    JsonNode host = CopyWrites.requireAccepted(current).json("");
+    return CopyWrites.contains(convert(ServiceId.of(namespace, copy.service()), host), copy);
+  }
+
+  private ObjectNode host(String service, Instance instance) {
+    return NacosInstances.encode(ServiceId.of(namespace, service), instance, true, false, true);
+  }
+
+  private String path(String suffix, RemoteInstance copy) {
+    ObjectNode host = host(copy.service(), copy.instance());
+    return RemoteServer.encode(
+        INSTANCE + suffix + "?namespaceId=%s&serviceName=%s&clusterName=%s&ip=%s&port=%s",
+        namespace,
+        host.path("serviceName").asText(),
+        host.path("clusterName").asText(),
+        host.path("ip").asText(),
+        host.path("port").asText());
+  }
+
+  @Override
+  public long renewMillis() {
+    return Math.min(leaseMillis / 3, 30_000);
+  }
+
+  @Override
+  public long staleMillis() {
+    return STALE_MILLIS;
+  }
+
+  @Override
+  public String serviceName(String service) {
+    return ServiceId.of(namespace, service).storedName();
+  }
+
+  @Override
+  public List<String> copyIds(String id, Instance instance) {
+    return List.of(NacosInstances.id(new NacosFields(host("", instance), namespace)));
+  }
+}
