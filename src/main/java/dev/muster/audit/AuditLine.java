@@ -50,12 +50,21 @@ final class AuditLine {
 
   /** Encodes a record without a newline, given the preceding line's hash (empty for the first). */
   static String encode(AuditPosition position, AuditEntry entry, String previous) {
+    return encode(position, formatTime(position.atMillis()), entry, previous);
+  }
+
+  static String formatTime(long millis) {
+    return TIME.format(Instant.ofEpochMilli(millis));
+  }
+
+  /** Encodes a record whose time is already formatted. The records of a batch share their time. */
+  static String encode(AuditPosition position, String time, AuditEntry entry, String previous) {
     StringWriter text = new StringWriter(512);
     try (JsonGenerator json = JSON.createGenerator(text)) {
       json.writeStartObject();
       json.writeStringField("node", position.node());
       json.writeNumberField("number", position.number());
-      json.writeStringField("at", TIME.format(Instant.ofEpochMilli(position.atMillis())));
+      json.writeStringField("at", time);
       writeIfPresent(json, AuditFilter.WHO, entry.who());
       writeIfPresent(json, AuditFilter.KIND, entry.kind());
       writeIfPresent(json, AuditFilter.AUTHOR, entry.author());

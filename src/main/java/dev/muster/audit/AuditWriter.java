@@ -96,10 +96,11 @@ final class AuditWriter {
 
     AuditPosition position = last;
     String hash = lastHash;
+    String time = AuditLine.formatTime(atMillis);
     List<String> lines = new ArrayList<>(all.size());
     for (AuditEntry entry : all) {
       position = new AuditPosition(atMillis, position.node(), position.number() + 1);
-      String line = AuditLine.encode(position, entry, hash);
+      String line = AuditLine.encode(position, time, entry, hash);
       hash = AuditLine.hash(line);
       lines.add(line);
     }

@@ -24,7 +24,10 @@ public record ChangeSet(
     ReviewStatus reviewStatus) {
 
   public ChangeSet {
-    changes = changes.stream().sorted(Comparator.comparing(ItemChange::item)).toList();
+    changes =
+        changes.size() == 1
+            ? List.copyOf(changes)
+            : changes.stream().sorted(Comparator.comparing(ItemChange::item)).toList();
   }
 
   public ChangeSet(String namespace, List<ItemChange> changes, Publication publication) {

@@ -6,6 +6,7 @@ import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Publication;
 import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.secret.SecretException;
@@ -37,7 +38,7 @@ public final class Planner {
     this.secrets = secrets;
   }
 
-  /** Plans a change set and collects the problems of all its items. Too slow for an event loop. */
+  /** Plans a change set and collects the problems of all its items. It parses their content. */
   public Plan plan(State state, ChangeSet changeSet) {
     List<Step> steps = new ArrayList<>();
     List<Blocker> problems = new ArrayList<>();
@@ -53,14 +54,22 @@ public final class Planner {
   CompletableFuture<PlannedWrite> planOne(State state, ChangeSet changeSet) {
     Preconditions.requireNamespace(state, changeSet.namespace());
     ItemChange change = changeSet.changes().get(0);
-    boolean isSlow =
-        change.edit().isSlow(new CurrentItem(state, changeSet, secrets, change.item()));
+    CurrentItem current = new CurrentItem(state, changeSet, secrets, change.item());
     return ParseExecutor.run(
-        isSlow,
+        change.edit().isSlow(current),
         () -> {
-          Plan plan = plan(state, changeSet);
+          List<Step> steps = new ArrayList<>(1);
+          List<Blocker> problems =
+              Blocker.from(change.item(), () -> steps.add(step(current, change)));
+          Plan plan = new Plan(this, state, changeSet, steps, problems);
           return plan.toWrite().withResult(done -> plan.steps().get(0).result(done));
         });
+  }
+
+  /** Returns whether publishing an item needs a schema check or encryption, and so a worker. */
+  public boolean isSlowToPublish(State state, String namespace, String item) {
+    ChangeSet none = new ChangeSet(namespace, List.of(), Publication.ANONYMOUS);
+    return new CurrentItem(state, none, secrets, item).isSlowToPublish();
   }
 
   private Step step(CurrentItem current, ItemChange change) {

@@ -134,6 +134,9 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   /** Returns the releases to prune, oldest first, stopping at {@code firstRetained} if given. */
   private List<String> selectPrunable(
       Node history, Surplus surplus, @Nullable String firstRetained, long nowMillis, int atMost) {
+    if (days == 0 && surplus.releases <= 0 && surplus.bytes <= 0) {
+      return List.of();
+    }
     long cutoffMillis = days == 0 ? Long.MIN_VALUE : nowMillis - TimeUnit.DAYS.toMillis(days);
     List<String> pruned = new ArrayList<>();
     int releases = surplus.releases;

@@ -70,7 +70,9 @@ public final class Configs {
 
   /** Returns the name of the item at this path. */
   public static String name(Path path) {
-    return String.join("/", path.segments().subList(2, path.depth()));
+    return path.depth() == 3
+        ? path.name()
+        : String.join("/", path.segments().subList(2, path.depth()));
   }
 
   /** The effect of a tree event on an item. */

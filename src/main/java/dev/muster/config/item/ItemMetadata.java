@@ -42,7 +42,10 @@ public record ItemMetadata(
       Pattern.compile("[A-Za-z0-9._/:@-]{0," + ConfigLimits.LABEL_VALUE_CHARS_MAX + "}");
 
   public ItemMetadata {
-    labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    labels =
+        labels.isEmpty()
+            ? Collections.emptySortedMap()
+            : Collections.unmodifiableSortedMap(new TreeMap<>(labels));
   }
 
   public ItemMetadata(String owner, String description, SortedMap<String, String> labels) {
@@ -78,7 +81,7 @@ public record ItemMetadata(
     checkText(OWNER, owner, ConfigLimits.OWNER_BYTES_MAX);
     checkText(
         DESCRIPTION,
-        description.replaceAll("[\\t\\r\\n]", " "),
+        description.replace('\t', ' ').replace('\r', ' ').replace('\n', ' '),
         ConfigLimits.DESCRIPTION_BYTES_MAX);
     Limits.requireAtMost("item.labels", labels.size(), ConfigLimits.LABELS_MAX, "labels");
     long bytes = 0;

@@ -120,10 +120,13 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   private static List<Freeze> freezesIn(PSortedMap<String, String> attributes) {
-    return attributes.tailMap(FREEZE).entrySet().stream()
-        .takeWhile(entry -> entry.getKey().startsWith(FREEZE))
-        .map(entry -> Freeze.decode(entry.getValue()))
-        .toList();
+    List<Freeze> freezes = new ArrayList<>();
+    for (var entry = attributes.ceilingEntry(FREEZE);
+        entry != null && entry.getKey().startsWith(FREEZE);
+        entry = attributes.higherEntry(entry.getKey())) {
+      freezes.add(Freeze.decode(entry.getValue()));
+    }
+    return freezes;
   }
 
   /** Returns the error for a write at that time, or null if the namespace is not frozen then. */

@@ -16,13 +16,18 @@ import org.pcollections.PSortedMap;
  * @param reported the self-reported health: initial for a leased instance, fixed for any other
  * @param removeAfterMillis by status component, how long it may stay critical before {@link
  *     CriticalReaper} removes the instance
+ * @param nodeStamp the initial value of {@link #NODE_STAMP}; empty leaves the attribute alone
  */
-public record AgentOptions(String host, Health reported, Map<String, Long> removeAfterMillis) {
+public record AgentOptions(
+    String host, Health reported, Map<String, Long> removeAfterMillis, String nodeStamp) {
   /**
    * The service in which each namespace stores its agents' nodes and standalone checks, so that
    * leases and probes work for them as for instances. Clients do not discover it.
    */
   public static final String NODES_SERVICE = "consul:nodes";
+
+  /** The attribute that names the version of its node's records that an instance reflects. */
+  public static final String NODE_STAMP = "node-records";
 
   private static final String PREFIX = "agent.";
   private static final String HOST = PREFIX + "host";
@@ -31,6 +36,10 @@ public record AgentOptions(String host, Health reported, Map<String, Long> remov
   public AgentOptions {
     host = InstanceAddresses.canonical(InstanceAddresses.check(host));
     removeAfterMillis = Map.copyOf(removeAfterMillis);
+  }
+
+  public AgentOptions(String host, Health reported, Map<String, Long> removeAfterMillis) {
+    this(host, reported, removeAfterMillis, "");
   }
 
   public static @Nullable String agentHost(Node instance) {
@@ -61,6 +70,9 @@ public record AgentOptions(String host, Health reported, Map<String, Long> remov
     }
     for (var delay : options.removeAfterMillis.entrySet()) {
       result = result.plus(REMOVE_AFTER + delay.getKey(), delay.getValue().toString());
+    }
+    if (!options.nodeStamp.isEmpty()) {
+      result = result.plus(NODE_STAMP, options.nodeStamp);
     }
     return result.plus(HOST, options.host);
   }

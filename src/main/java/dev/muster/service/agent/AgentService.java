@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Serves Consul's agent and catalog APIs, which address instances by node and id alone. */
@@ -87,6 +88,16 @@ public class AgentService {
    */
   public <T> Uni<Versioned<T>> locate(
       Call call, String namespace, ReadOptions options, Function<NamespaceView, T> search) {
+    return locate(call, namespace, options, NamespaceView::isLarge, search);
+  }
+
+  /** Searches on a worker only if the test finds the search too slow for an event loop. */
+  public <T> Uni<Versioned<T>> locate(
+      Call call,
+      String namespace,
+      ReadOptions options,
+      Predicate<NamespaceView> isSlow,
+      Function<NamespaceView, T> search) {
     return call.perform(Action.INSTANCE_PUT)
         .requiring(null, Addresses.services(namespace))
         .run(
@@ -98,7 +109,7 @@ public class AgentService {
                     options,
                     view ->
                         Observation.of(view.version(), () -> search.apply(view))
-                            .slowIf(view.isLarge())));
+                            .slowIf(isSlow.test(view))));
   }
 
   /** Creates or changes a registration as {@link InstanceRegistry#upsert} does. */

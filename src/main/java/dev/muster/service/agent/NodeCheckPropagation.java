@@ -10,6 +10,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
@@ -35,7 +36,6 @@ import java.util.stream.Stream;
  * probe results, and removes the checks of deleted services.
  */
 public final class NodeCheckPropagation implements LeaderTask {
-  private static final String STAMP = "node-records";
   private static final int COMPONENTS_MAX = 16;
   private static final long SWEEP_INTERVAL_MILLIS = 60_000;
 
@@ -55,7 +55,17 @@ public final class NodeCheckPropagation implements LeaderTask {
   /** Updates the instances on one Consul node. The leader completes any updates that remain. */
   public static CompletableFuture<?> update(ReplicatedStore store, String namespace, String node) {
     State state = store.local();
-    return submit(store, state, List.of(), updates(state, namespace, InstanceIds.prefix(node), 0));
+    Stream<Path> instances =
+        state.tree().instances().withIdPrefix(namespace, InstanceIds.prefix(node));
+    return submit(store, state, List.of(), updates(state, namespace, instances));
+  }
+
+  /**
+   * Returns the stamp with which a new instance needs no update, or an empty one if the node has
+   * standalone checks, whose results must be copied.
+   */
+  public static String initialStamp(NodeView node) {
+    return node.soleRecord().map(record -> stamp(1, record.stat().modifiedRevision())).orElse("");
   }
 
   @Override
@@ -89,7 +99,7 @@ public final class NodeCheckPropagation implements LeaderTask {
               List<Change> changes =
                   services.stat().subtreeRevision() <= since
                       ? List.of()
-                      : updates(state, namespace, "", since);
+                      : updates(state, namespace, changedSince(since, namespace, services));
               if (changes.isEmpty()) {
                 upToDateAt.put(namespace, state.revision());
               }
@@ -103,66 +113,65 @@ public final class NodeCheckPropagation implements LeaderTask {
     inFlight = CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
   }
 
-  /**
-   * Returns a batch of updates for the instances with an id prefix that changed after a revision.
-   */
-  private static List<Change> updates(State state, String namespace, String prefix, long since) {
-    Node services = state.tree().find(InstanceKey.namespacePath(namespace));
-    Node records = services == null ? null : services.child(AgentOptions.NODES_SERVICE);
-    if (services == null || records == null) {
+  /** Returns the instances that changed after a revision, or all of them if any record did. */
+  private static Stream<Path> changedSince(long revision, String namespace, Node services) {
+    Node records = Objects.requireNonNull(services.child(AgentOptions.NODES_SERVICE));
+    long after = records.stat().subtreeRevision() > revision ? 0 : revision;
+    Path parent = InstanceKey.SERVICES.trustedChild(namespace);
+    return services.children().entrySet().stream()
+        .filter(service -> service.getValue().stat().subtreeRevision() > after)
+        .flatMap(
+            service ->
+                InstanceKey.instances(service.getValue()).entrySet().stream()
+                    .filter(instance -> instance.getValue().stat().modifiedRevision() > after)
+                    .map(
+                        instance ->
+                            parent.trustedChild(service.getKey()).trustedChild(instance.getKey())));
+  }
+
+  /** Returns a batch of updates for those of the instances whose stamp is outdated. */
+  private static List<Change> updates(State state, String namespace, Stream<Path> instances) {
+    Node records =
+        state.tree().find(InstanceKey.servicePath(namespace, AgentOptions.NODES_SERVICE));
+    if (records == null) {
       return List.of();
     }
-    long changedAfter = records.stat().subtreeRevision() > since ? 0 : since;
     Map<String, String> stamps = new HashMap<>();
-    List<Change> changes = new ArrayList<>();
-    services
-        .children()
-        .forEach(
-            (name, service) -> {
-              if (name.equals(AgentOptions.NODES_SERVICE)
-                  || service.stat().subtreeRevision() <= changedAfter) {
-                return;
-              }
-              withPrefix(service, prefix)
-                  .takeWhile(each -> changes.size() < Limits.BATCH_CHANGES_MAX)
-                  .forEach(
-                      instance -> {
-                        String id = instance.getKey();
-                        String stamp =
-                            stamps.computeIfAbsent(
-                                id.substring(0, id.indexOf(':') + 1), node -> stamp(records, node));
-                        if (!stamp.equals(
-                            instance.getValue().attributes().getOrDefault(STAMP, ""))) {
-                          ServiceEntry.find(ServiceView.at(state, namespace, name), id)
-                              .filter(entry -> entry.extras().has(Extras.Key.NODE))
-                              .ifPresent(
-                                  entry ->
-                                      changes.add(
-                                          change(
-                                              entry,
-                                              instance.getValue(),
-                                              stamp,
-                                              state.timeMillis())));
-                        }
-                      });
-            });
-    return changes;
+    return instances
+        .filter(path -> !path.parent().name().equals(AgentOptions.NODES_SERVICE))
+        .flatMap(
+            path -> {
+              String id = path.name();
+              String stamp =
+                  stamps.computeIfAbsent(
+                      id.substring(0, id.indexOf(':') + 1), node -> stamp(records, node));
+              Node stored = Objects.requireNonNull(state.tree().find(path));
+              return stamp.equals(stored.attributes().getOrDefault(AgentOptions.NODE_STAMP, ""))
+                  ? Stream.empty()
+                  : ServiceEntry.find(ServiceView.at(state, namespace, path.parent().name()), id)
+                      .filter(entry -> entry.extras().has(Extras.Key.NODE))
+                      .map(entry -> change(entry, stored, stamp, state.timeMillis()))
+                      .stream();
+            })
+        .limit(Limits.BATCH_CHANGES_MAX)
+        .toList();
   }
 
   /** Fingerprints records: a write raises the highest revision, a removal lowers the count. */
   private static String stamp(Node records, String nodePrefix) {
+    if (nodePrefix.isEmpty()) {
+      return "";
+    }
     var revisions =
-        withPrefix(records, nodePrefix)
+        InstanceKey.instances(records, nodePrefix).entrySet().stream()
+            .takeWhile(record -> record.getKey().startsWith(nodePrefix))
             .mapToLong(record -> record.getValue().stat().modifiedRevision())
             .summaryStatistics();
-    return nodePrefix.isEmpty() || revisions.getCount() == 0
-        ? ""
-        : revisions.getCount() + "@" + revisions.getMax();
+    return stamp(revisions.getCount(), revisions.getMax());
   }
 
-  private static Stream<Map.Entry<String, Node>> withPrefix(Node service, String prefix) {
-    return InstanceKey.instances(service, prefix).entrySet().stream()
-        .takeWhile(child -> child.getKey().startsWith(prefix));
+  private static String stamp(long records, long newestRevision) {
+    return records == 0 ? "" : records + "@" + newestRevision;
   }
 
   private static Change change(ServiceEntry entry, Node stored, String stamp, long nowMillis) {
@@ -196,7 +205,9 @@ public final class NodeCheckPropagation implements LeaderTask {
             .writeTo(stored.attributes());
     return new Change.SetAttributes(
         entry.key().path(),
-        stamp.isEmpty() ? attributes.minus(STAMP) : attributes.plus(STAMP, stamp));
+        stamp.isEmpty()
+            ? attributes.minus(AgentOptions.NODE_STAMP)
+            : attributes.plus(AgentOptions.NODE_STAMP, stamp));
   }
 
   /** Returns deletions for the checks of instances that were removed without their agent. */

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeView(
     List<ServiceEntry> services, List<ServiceEntry> records, int recordCount, boolean extended) {
+  private static final int INLINE_ENTRIES_MAX = 16;
+
   public static NodeView of(NamespaceView namespace, String node) {
     return of(namespace, node, null);
   }
@@ -35,6 +37,21 @@ public record NodeView(
             .toList(),
         records.size(),
         namespace.supportsExtendedCatalog());
+  }
+
+  /** Returns whether {@link #of} has too much to decode for an event loop. */
+  public static boolean isLarge(NamespaceView namespace, String node, @Nullable String serviceId) {
+    String prefix = InstanceIds.prefix(node);
+    return serviceId == null
+        ? namespace.hasMoreIdsThan(INLINE_ENTRIES_MAX, prefix)
+        : namespace.nodeRecords().withIdPrefix(prefix).count() > INLINE_ENTRIES_MAX;
+  }
+
+  /** Returns the node's own record if it is the only one: the node has no standalone checks. */
+  public Optional<ServiceEntry> soleRecord() {
+    return recordCount == 1 && !records.isEmpty() && records.get(0).id().equals(NodeRecords.NODE_ID)
+        ? Optional.of(records.get(0))
+        : Optional.empty();
   }
 
   public Optional<ServiceEntry> service(String id) {

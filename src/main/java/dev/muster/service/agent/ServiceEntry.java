@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,27 +48,23 @@ public final class ServiceEntry extends ConsulService {
    */
   public static Stream<ServiceEntry> registeredOn(
       NamespaceView namespace, String node, @Nullable String serviceId) {
-    Function<ServiceView, Stream<InstanceView>> candidates = candidates(node, serviceId);
-    return namespace
-        .services(service -> candidates.apply(service).findAny().isPresent())
-        .flatMap(service -> registeredOn(service, node, serviceId));
+    Stream<ServiceView> services =
+        serviceId == null
+            ? namespace.servicesWithIdPrefix(InstanceIds.prefix(node))
+            : namespace.servicesWithId(InstanceIds.of(node, serviceId));
+    return services.flatMap(service -> registeredOn(service, node, serviceId));
   }
 
   /** Like {@link #registeredOn(NamespaceView, String, String)}, within one service. */
   public static Stream<ServiceEntry> registeredOn(
       ServiceView service, String node, @Nullable String serviceId) {
-    return candidates(node, serviceId)
-        .apply(service)
+    Stream<InstanceView> candidates =
+        serviceId == null
+            ? service.withIdPrefix(InstanceIds.prefix(node))
+            : service.instance(InstanceIds.of(node, serviceId)).stream();
+    return candidates
         .map(view -> new ServiceEntry(service, view))
         .filter(entry -> entry.extras.has(Extras.Key.NODE));
-  }
-
-  private static Function<ServiceView, Stream<InstanceView>> candidates(
-      String node, @Nullable String serviceId) {
-    String prefix = InstanceIds.prefix(node);
-    String instanceId = serviceId == null ? null : InstanceIds.of(node, serviceId);
-    return service ->
-        instanceId == null ? service.withIdPrefix(prefix) : service.instance(instanceId).stream();
   }
 
   public static Optional<ServiceEntry> find(ServiceView service, String instanceId) {

@@ -9,9 +9,9 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.store.core.Feature;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,20 +37,39 @@ public final class NamespaceView extends CatalogView {
 
   /** Returns the visible services that have instances, sorted by name. */
   public Stream<ServiceView> services() {
-    return services(service -> service.size() > 0);
-  }
-
-  /**
-   * Returns the visible services that pass a test, which runs before the slower permission check.
-   */
-  public Stream<ServiceView> services(Predicate<ServiceView> test) {
     return node == null
         ? Stream.empty()
         : node.children().entrySet().stream()
             .map(child -> new ServiceView(state, namespace, child.getKey(), child.getValue()))
             .filter(service -> !service.name().equals(AgentOptions.NODES_SERVICE))
-            .filter(test)
+            .filter(service -> service.size() > 0)
             .filter(this::isVisible);
+  }
+
+  /** Returns the visible services that have an instance with a {@code host:name} id, by name. */
+  public Stream<ServiceView> servicesWithId(String id) {
+    return servicesOf(state.tree().instances().withId(namespace, id));
+  }
+
+  /** Like {@link #servicesWithId}, for all ids that start with {@code host:}. */
+  public Stream<ServiceView> servicesWithIdPrefix(String prefix) {
+    return servicesOf(state.tree().instances().withIdPrefix(namespace, prefix));
+  }
+
+  /** Returns whether more than so many instances and node records have an id with the prefix. */
+  public boolean hasMoreIdsThan(int count, String prefix) {
+    return state.tree().instances().withIdPrefix(namespace, prefix).limit(count + 1L).count()
+        > count;
+  }
+
+  private Stream<ServiceView> servicesOf(Stream<Path> instances) {
+    return instances
+        .map(instance -> instance.parent().name())
+        .filter(name -> !name.equals(AgentOptions.NODES_SERVICE))
+        .sorted()
+        .distinct()
+        .map(name -> ServiceView.at(state, namespace, name))
+        .filter(this::isVisible);
   }
 
   /** Returns the visible services whose names differ from the text at most in case. */

@@ -33,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.pcollections.TreePMap;
 
 /**
@@ -50,7 +50,6 @@ final class KeyWrites {
   KeyWrites(State state, String namespace) {
     this.state = state;
     this.namespace = namespace;
-    guards.add(ChangeRule.unchanged(state, namespace));
   }
 
   void require(List<Guard> additional) {
@@ -100,6 +99,9 @@ final class KeyWrites {
 
   /** Returns the transaction, or throws a {@link MusterException} that names the blocked item. */
   Command.Transact build(Planner planner, Publication publication) {
+    if (items.isEmpty()) { // A plan guards the namespace only if it has items.
+      guards.add(ChangeRule.unchanged(state, namespace));
+    }
     Plan plan = planner.plan(state, new ChangeSet(namespace, items, publication));
     try {
       Command.Transact command = plan.toWrite().with(guards, changes).toCommand(state);
@@ -144,16 +146,18 @@ final class KeyWrites {
   private static Content content(StoredKey stored, Bytes value, boolean hasSchema) {
     String name = stored.id().name();
     Node item = stored.item();
-    Content inferred = new Content(ContentTypes.of(name, value.array()), value);
+    Supplier<Content> inferred = () -> new Content(ContentTypes.of(name, value.array()), value);
     String type = item == null ? Content.TYPE_OPAQUE_VALUE : Configs.contentType(item);
     boolean untyped = type.equals(Content.TYPE_OPAQUE_VALUE) || type.equals(Content.TYPE_DEFAULT);
-    Content preferred = untyped ? inferred : new Content(type, value);
+    Content preferred = untyped ? inferred.get() : new Content(type, value);
     if (preferred.format(name).isStructured() && hasSchema) {
       return preferred;
     }
-    return Stream.of(preferred, inferred)
-        .filter(content -> ContentValidator.checkSyntaxUnlessBlank(name, content) == null)
-        .findFirst()
-        .orElse(new Content(Content.TYPE_OPAQUE_VALUE, value));
+    if (ContentValidator.checkSyntaxUnlessBlank(name, preferred) == null) {
+      return preferred;
+    }
+    return !untyped && ContentValidator.checkSyntaxUnlessBlank(name, inferred.get()) == null
+        ? inferred.get()
+        : new Content(Content.TYPE_OPAQUE_VALUE, value);
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.service.kv;
 
 import dev.muster.access.permission.Verb;
+import dev.muster.config.ParseExecutor;
 import dev.muster.config.change.Planner;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
@@ -147,11 +148,16 @@ public class KvService {
     if (writes.size() > 1 || writes.stream().anyMatch(write -> write.verb().isTree())) {
       auditKeys(call, operation.action(), namespace, writes);
     }
-    String firstKey = operations.isEmpty() ? "" : operations.get(0).key();
+    String firstItem = KeyNames.item(operations.isEmpty() ? "" : operations.get(0).key());
+    boolean setsSmallValue =
+        operations.size() == 1
+            && operations.get(0).verb().isSet()
+            && !ParseExecutor.isLarge(operations.get(0).value().length());
     return operation.submit(
         () ->
             writer.run(
-                Configs.path(namespace, KeyNames.item(firstKey)),
+                Configs.path(namespace, firstItem),
+                state -> !setsSmallValue || planner.isSlowToPublish(state, namespace, firstItem),
                 Infrastructure.getDefaultWorkerPool(),
                 state -> {
                   NamespaceChecks.requireExists(state, namespace);

@@ -43,12 +43,14 @@ final class KvTransaction {
   /** A key's state after the operations evaluated so far. */
   private static final class Draft {
     final StoredKey stored;
+    final @Nullable KvEntry storedEntry;
     @Nullable KvEntry entry;
     boolean written;
 
     Draft(StoredKey stored) {
       this.stored = stored;
-      this.entry = stored.entry();
+      this.storedEntry = stored.entry();
+      this.entry = storedEntry;
     }
 
     /** Sets the entry, or deletes the key if it is null. */
@@ -242,7 +244,9 @@ final class KvTransaction {
     }
     Set<String> unchanged = new HashSet<>();
     for (Draft draft : drafts.values()) {
-      if (draft.written && draft.entry != null && !put(draft.stored, draft.entry)) {
+      if (draft.written
+          && draft.entry != null
+          && !put(draft.stored, draft.storedEntry, draft.entry)) {
         unchanged.add(draft.stored.key());
       }
     }
@@ -250,8 +254,7 @@ final class KvTransaction {
   }
 
   /** Returns whether anything changes. */
-  private boolean put(StoredKey stored, KvEntry after) {
-    KvEntry before = stored.entry();
+  private boolean put(StoredKey stored, @Nullable KvEntry before, KvEntry after) {
     boolean publishes =
         before == null || before.flags() != after.flags() || !hasValue(stored, after.value());
     if (publishes) {

@@ -1,7 +1,9 @@
 package dev.muster.store.codec;
 
+import static dev.muster.store.codec.CoreWire.ATTRIBUTES;
 import static dev.muster.store.codec.CoreWire.FEATURE;
 import static dev.muster.store.codec.CoreWire.LIFETIME;
+import static dev.muster.store.codec.CoreWire.PATH;
 import static dev.muster.store.codec.CoreWire.SESSION_ID;
 import static dev.muster.store.codec.Wire.BOOL;
 import static dev.muster.store.codec.Wire.BYTES;
@@ -18,17 +20,10 @@ import dev.muster.store.core.Acl;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Path;
-import org.pcollections.PSortedMap;
 
 /** The encoding of the commands in log entries. These tables define the format. */
 final class CommandWire {
   private CommandWire() {}
-
-  private static final Wire<Path> PATH = new Interner<>(CoreWire.PATH);
-
-  private static final Wire<PSortedMap<String, String>> ATTRIBUTES =
-      new Interner<>(CoreWire.ATTRIBUTES);
 
   private static final Wire<Acl.Principal> PRINCIPAL =
       record(Acl.Principal::new, TEXT.from(Acl.Principal::scheme), TEXT.from(Acl.Principal::id));

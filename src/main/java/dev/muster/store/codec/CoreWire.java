@@ -11,7 +11,6 @@ import static dev.muster.store.codec.Wire.row;
 import static dev.muster.store.codec.Wire.sortedMap;
 
 import dev.muster.store.core.Feature;
-import dev.muster.store.core.InvalidPathException;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
@@ -21,18 +20,19 @@ import org.pcollections.PSortedMap;
 final class CoreWire {
   private CoreWire() {}
 
-  static final Wire<Path> PATH =
-      Wire.of(
-          (out, path) -> out.text(path.toString()),
-          in -> {
-            try {
-              return Path.trusted(in.text());
-            } catch (InvalidPathException invalid) {
-              throw in.damaged(String.valueOf(invalid.getMessage()), invalid);
-            }
-          });
+  private static final Interner<Path> PATHS = new Interner<>();
 
-  static final Wire<PSortedMap<String, String>> ATTRIBUTES = sortedMap(TEXT, TEXT);
+  /** Separate, so that the many paths that occur once do not displace their parents. */
+  private static final Interner<Path> PARENTS = new Interner<>();
+
+  static final Wire<Path> PATH =
+      Wire.of((out, path) -> out.text(path.toString()), in -> in.path(PATHS, PARENTS));
+
+  private static final Wire<PSortedMap<String, String>> TEXT_MAP = sortedMap(TEXT, TEXT);
+  private static final Interner<PSortedMap<String, String>> TEXT_MAPS = new Interner<>();
+
+  static final Wire<PSortedMap<String, String>> ATTRIBUTES =
+      Wire.of(TEXT_MAP::write, in -> in.textMap(TEXT_MAP, TEXT_MAPS));
 
   static final Wire<Long> SESSION_ID = FIXED;
 

@@ -1,6 +1,8 @@
 package dev.muster.store.codec;
 
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.InvalidPathException;
+import dev.muster.store.core.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -130,12 +132,63 @@ final class Input {
 
   String text() {
     int length = count();
-    String value = Utf8.decode(buffer, position, length);
+    String value = text(position, position + length);
+    position += length;
+    return value;
+  }
+
+  private String text(int from, int to) {
+    String value = Utf8.decode(buffer, from, to - from);
     if (value == null) {
       throw damaged("a string is not valid UTF-8");
     }
-    position += length;
     return value;
+  }
+
+  /** Reads a path. It is an equal one that was read earlier, or at least shares its parent. */
+  Path path(Interner<Path> paths, Interner<Path> parents) {
+    int length = count();
+    int from = position;
+    position += length;
+    try {
+      return paths.get(buffer, from, position, () -> path(from, position, parents));
+    } catch (InvalidPathException invalid) {
+      throw damaged(String.valueOf(invalid.getMessage()), invalid);
+    }
+  }
+
+  private Path path(int from, int to, Interner<Path> parents) {
+    int slash = lastSlash(from, to);
+    return slash <= from || buffer[slash - 1] == '/'
+        ? Path.trusted(text(from, to))
+        : parents
+            .get(buffer, from, slash, () -> Path.trusted(text(from, slash)))
+            .trustedChild(text(slash + 1, to));
+  }
+
+  private int lastSlash(int from, int to) {
+    int index = to - 1;
+    while (index >= from && buffer[index] != '/') {
+      index--;
+    }
+    return index;
+  }
+
+  /** Reads a map of strings, or returns an equal one that was read earlier. */
+  <T> T textMap(Wire<T> wire, Interner<T> known) {
+    int from = position;
+    for (long texts = 2L * count(); texts > 0; texts--) {
+      int length = count();
+      position += length;
+    }
+    return known.get(
+        buffer,
+        from,
+        position,
+        () -> {
+          position = from;
+          return wire.read(this);
+        });
   }
 
   void expectEnd() {

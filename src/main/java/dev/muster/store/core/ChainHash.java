@@ -88,7 +88,7 @@ final class ChainHash {
   private static long mixEvent(long chain, Event event) {
     Node node = event.node();
     long hash = mix(mix(chain, event.revision()), event.type().number());
-    hash = mix(hash, event.path().toString().hashCode());
+    hash = mix(hash, event.path().hashCode());
     hash = mixStat(hash, node.stat());
     for (Map.Entry<String, String> attribute : node.attributes().entrySet()) {
       hash = mix(mix(hash, attribute.getKey().hashCode()), attribute.getValue().hashCode());

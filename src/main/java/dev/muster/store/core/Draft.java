@@ -3,7 +3,6 @@ package dev.muster.store.core;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,10 +70,8 @@ public final class Draft {
     }
     Path path = create.path();
     if (create.sequential()) {
-      String name =
-          path.name() + String.format(Locale.ROOT, "%010d", parent.stat().childrenCreated());
-      path = parentPath.trustedChild(name);
-      int bytes = Limits.utf8Length(path.toString());
+      path = parentPath.trustedChild(path.name() + suffix(parent.stat().childrenCreated()));
+      int bytes = path.utf8Length();
       if (bytes > Limits.PATH_BYTES_MAX) {
         return Reply.Rejected.of(
             RejectionReason.PATH_TOO_LONG,
@@ -104,6 +101,13 @@ public final class Draft {
     replace(path, node, Event.Type.CREATED);
     resultPaths.add(path);
     return null;
+  }
+
+  /** Formats a sequential node's number as {@code %010d} does, but much faster. */
+  private static String suffix(int number) {
+    return number < 0
+        ? String.format(Locale.ROOT, "%010d", number)
+        : Long.toString(10_000_000_000L + number).substring(1);
   }
 
   Reply.@Nullable Rejected ensure(Path path, NodeLifetime lifetime) {
@@ -284,10 +288,11 @@ public final class Draft {
 
   /** Removes children first, so that a watcher never sees a node whose parent is gone. */
   private void remove(Path path, Node node) {
-    for (Map.Entry<String, Node> child : node.children().entrySet()) {
-      remove(path.trustedChild(child.getKey()), child.getValue());
+    Node last = node;
+    if (!node.children().isEmpty()) {
+      node.children().forEach((name, child) -> remove(path.trustedChild(name), child));
+      last = Objects.requireNonNull(find(path));
     }
-    Node last = Objects.requireNonNull(find(path));
     if (last.stat().lifetime() instanceof NodeLifetime.Ephemeral ephemeral) {
       Session owner = sessions.get(ephemeral.session());
       if (owner != null) {

@@ -105,7 +105,7 @@ public final class Limits {
       bytes += bytes(guard);
     }
     for (Change change : transact.changes()) {
-      bytes += change instanceof Change.Require ? 0 : utf8Length(change.path().toString());
+      bytes += change instanceof Change.Require ? 0 : change.path().utf8Length();
       Bytes data = change.data();
       if (data != null) {
         requireAtMost("node.data", data.length(), NODE_DATA_BYTES_MAX, "bytes");
@@ -120,7 +120,7 @@ public final class Limits {
       } else if (change instanceof Change.Require require) {
         bytes += bytes(require.guard());
       } else if (change instanceof Change.Move move) {
-        bytes += utf8Length(move.source().toString());
+        bytes += move.source().utf8Length();
       }
       if (change.lifetime() instanceof NodeLifetime.Ttl ttl) {
         requireBetween("node.ttl", ttl.ttlMillis(), NODE_TTL_MILLIS_MIN, NODE_TTL_MILLIS_MAX, "ms");
@@ -135,10 +135,10 @@ public final class Limits {
   /** Returns a guard's approximate size in the log. */
   private static long bytes(Guard guard) {
     Path path = guard.path();
-    long bytes = path == null ? 0 : utf8Length(path.toString());
+    long bytes = path == null ? 0 : path.utf8Length();
     if (guard instanceof Guard.SubtreeBytesBelow sizeGuard) {
       for (Path each : sizeGuard.paths()) {
-        bytes += utf8Length(each.toString());
+        bytes += each.utf8Length();
       }
     } else if (guard instanceof Guard.Permitted permitted) {
       for (Acl.Principal principal : permitted.principals()) {
@@ -171,6 +171,11 @@ public final class Limits {
   }
 
   static int utf8Length(String text) {
-    return text.getBytes(StandardCharsets.UTF_8).length;
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) >= 0x80) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+      }
+    }
+    return text.length();
   }
 }

@@ -22,11 +22,14 @@ public record Node(
     long subtreeBytes,
     long subtreeDataBytes) {
 
+  /** Shared by all leaves, because {@link TreePMap#empty} allocates. */
+  private static final PSortedMap<String, Node> NO_CHILDREN = TreePMap.empty();
+
   static final Node EMPTY_ROOT = leaf(Bytes.EMPTY, TreePMap.empty(), Stat.ROOT);
 
   static Node leaf(Bytes data, PSortedMap<String, String> attributes, Stat stat) {
     return new Node(
-        data, attributes, stat, TreePMap.empty(), 1, ownBytes(data, attributes), data.length());
+        data, attributes, stat, NO_CHILDREN, 1, ownBytes(data, attributes), data.length());
   }
 
   /** Rebuilds a node from a snapshot, and recomputes its subtree totals. */
@@ -35,6 +38,9 @@ public record Node(
       PSortedMap<String, String> attributes,
       Stat stat,
       PSortedMap<String, Node> children) {
+    if (children.isEmpty()) {
+      return leaf(data, attributes, stat);
+    }
     long nodes = 1;
     long bytes = ownBytes(data, attributes);
     long dataBytes = data.length();
@@ -66,7 +72,10 @@ public record Node(
   }
 
   Node withContent(Bytes newData, PSortedMap<String, String> newAttributes, Stat newStat) {
-    long difference = ownBytes(newData, newAttributes) - ownBytes(data, attributes);
+    long difference =
+        newAttributes == attributes
+            ? newData.length() - data.length()
+            : ownBytes(newData, newAttributes) - ownBytes(data, attributes);
     return new Node(
         newData,
         newAttributes,

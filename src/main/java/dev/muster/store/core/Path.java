@@ -1,27 +1,53 @@
 package dev.muster.store.core;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The path of a node: {@code /}, or segments that each follow a slash. A segment cannot be empty,
  * {@code .} or {@code ..}. It cannot contain control characters, unpaired surrogates or
  * noncharacters, so every client, log and terminal can display it. A path has at most {@link
  * Limits#PATH_BYTES_MAX} UTF-8 bytes and {@link Limits#PATH_DEPTH_MAX} segments.
+ *
+ * <p>A path links to its parent, so siblings share their ancestors and neither {@link #child} nor
+ * {@link #parent} copies anything. The text is built only when it is needed.
  */
 public final class Path implements Comparable<Path> {
-  public static final Path ROOT = new Path("/", List.of());
+  public static final Path ROOT = new Path("/", null);
 
   /** The empty {@link #sequentialPrefix} under the root. */
-  private static final Path EMPTY_ROOT_PREFIX = new Path("//", List.of(""));
+  private static final Path EMPTY_ROOT_PREFIX = new Path("//", ROOT);
 
-  private final String text;
-  private final List<String> segments;
+  private final Path parent;
+  private final String name;
+  private final int depth;
+  private final int utf8Length;
+  private final int hash;
 
-  private Path(String text, List<String> segments) {
+  /** Cached without synchronization, which is safe because strings are immutable. */
+  private @Nullable String text;
+
+  private Path(String text, @Nullable Path parent) {
+    this.parent = parent == null ? this : parent;
+    this.name = "";
+    this.depth = parent == null ? 0 : 1;
+    this.utf8Length = text.length();
+    this.hash = text.hashCode();
     this.text = text;
-    this.segments = segments;
+  }
+
+  private Path(Path parent, String name) {
+    int textHash = parent.isRoot() ? parent.hash : 31 * parent.hash + '/';
+    for (int i = 0; i < name.length(); i++) {
+      textHash = 31 * textHash + name.charAt(i);
+    }
+    this.parent = parent;
+    this.name = name;
+    this.depth = parent.depth + 1;
+    this.utf8Length = parent.childOffset() + Limits.utf8Length(name);
+    this.hash = textHash;
   }
 
   /**
@@ -31,10 +57,8 @@ public final class Path implements Comparable<Path> {
    * @throws LimitExceededException if it is too long or too deep
    */
   public static Path of(String text) {
-    checkLength(text); // Checked first, to bound the work below.
-    Path path = trusted(text);
-    path.segments.forEach(Path::checkSegment);
-    return checkDepth(path);
+    checkLength(Limits.utf8Length(text)); // Checked first, to bound the work below.
+    return trusted(text).validatedBelow(ROOT);
   }
 
   /**
@@ -54,29 +78,26 @@ public final class Path implements Comparable<Path> {
     if (!text.startsWith("/")) {
       throw new InvalidPathException("A path must start with '/': " + printable(text));
     }
-    List<String> segments = new ArrayList<>();
-    int start = 1;
-    while (start <= text.length()) {
-      int end = text.indexOf('/', start);
-      if (end < 0) {
-        end = text.length();
-      }
-      String segment = text.substring(start, end);
-      segments.add(
-          end == text.length()
-              ? segment
-              : checkNotEmpty(
-                  segment)); // Only the last segment may be empty, as a sequential prefix.
-      start = end + 1;
+    Path path = ROOT.append(text, 1);
+    path.text = text;
+    return path;
+  }
+
+  /** Appends a text's segments. Only the last one may be empty, as a sequential prefix. */
+  private Path append(String segments, int offset) {
+    Path path = this;
+    int start = offset;
+    for (int end; (end = segments.indexOf('/', start)) >= 0; start = end + 1) {
+      path = new Path(path, checkNotEmpty(segments.substring(start, end)));
     }
-    return new Path(text, List.copyOf(segments));
+    return new Path(path, segments.substring(start));
   }
 
   /** Returns the path of a child, and validates its name. */
   public Path child(String name) {
-    Path child = trustedChild(checkSegment(name));
-    checkLength(child.text);
-    return checkDepth(child);
+    Path child = new Path(this, name).validatedBelow(this);
+    checkLength(child.utf8Length);
+    return child;
   }
 
   /**
@@ -89,23 +110,34 @@ public final class Path implements Comparable<Path> {
 
   /** Returns the path of a child whose name comes from the tree, without validating it. */
   public Path trustedChild(String name) {
-    String[] longer = segments.toArray(new String[depth() + 1]);
-    longer[depth()] = name;
-    return new Path(isRoot() ? "/" + name : text + "/" + name, List.of(longer));
+    return new Path(this, name);
   }
 
   /** Returns the path of a descendant, as in {@code resolve("a/b")}. */
   public Path resolve(String relative) {
-    return of(isRoot() ? "/" + relative : text + "/" + relative);
+    if (isRoot()) {
+      return of("/" + relative);
+    }
+    checkLength(childOffset() + Limits.utf8Length(relative));
+    return append(relative, 0).validatedBelow(this);
   }
 
-  private static Path checkDepth(Path path) {
-    Limits.requireAtMost("path.depth", path.depth(), Limits.PATH_DEPTH_MAX, "segments");
-    return path;
+  /** Returns the bytes that precede a child's name in its path. */
+  private int childOffset() {
+    return isRoot() ? 1 : utf8Length + 1;
   }
 
-  private static void checkLength(String text) {
-    Limits.requireAtMost("path.bytes", Limits.utf8Length(text), Limits.PATH_BYTES_MAX, "bytes");
+  /** Checks the segments below an ancestor, and the depth. */
+  private Path validatedBelow(Path ancestor) {
+    for (Path path = this; path.depth > ancestor.depth; path = path.parent) {
+      checkSegment(path.name);
+    }
+    Limits.requireAtMost("path.depth", depth, Limits.PATH_DEPTH_MAX, "segments");
+    return this;
+  }
+
+  private static void checkLength(int bytes) {
+    Limits.requireAtMost("path.bytes", bytes, Limits.PATH_BYTES_MAX, "bytes");
   }
 
   /** Returns a single segment, or throws {@link InvalidPathException} if it is invalid. */
@@ -146,70 +178,83 @@ public final class Path implements Comparable<Path> {
   }
 
   public boolean isRoot() {
-    return segments.isEmpty();
+    return depth == 0;
   }
 
   public int depth() {
-    return segments.size();
+    return depth;
   }
 
-  public String segment(int depth) {
-    return segments.get(depth);
+  public String segment(int index) {
+    return ancestor(Objects.checkIndex(index, depth) + 1).name;
   }
 
   public List<String> segments() {
-    return segments;
+    String[] segments = new String[depth];
+    for (Path path = this; !path.isRoot(); path = path.parent) {
+      segments[path.depth - 1] = path.name;
+    }
+    return List.of(segments);
   }
 
   /** Returns the last segment, or an empty string for the root. */
   public String name() {
-    return isRoot() ? "" : segments.get(segments.size() - 1);
+    return name;
   }
 
   /** Returns the parent's path. The root is its own parent. */
   public Path parent() {
-    return depth() <= 1 ? ROOT : ancestor(depth() - 1);
+    return parent;
   }
 
-  /** Returns the path of the first {@code depth} segments. */
-  public Path ancestor(int depth) {
-    if (depth == depth()) {
-      return this;
+  /** Returns the path of the first {@code segments} segments. */
+  public Path ancestor(int segments) {
+    Objects.checkIndex(segments, depth + 1);
+    Path path = this;
+    while (path.depth > segments) {
+      path = path.parent;
     }
-    if (depth == 0) {
-      return ROOT;
-    }
-    int length = 0;
-    for (int i = 0; i < depth; i++) {
-      length += 1 + segments.get(i).length();
-    }
-    return new Path(text.substring(0, length), segments.subList(0, depth));
+    return path;
   }
 
   public boolean isAtOrUnder(Path prefix) {
-    return prefix.isRoot()
-        || (text.startsWith(prefix.text)
-            && (text.length() == prefix.text.length() || text.charAt(prefix.text.length()) == '/'));
+    return depth >= prefix.depth && ancestor(prefix.depth).equals(prefix);
+  }
+
+  /** Returns the length of the text in UTF-8. */
+  public int utf8Length() {
+    return utf8Length;
   }
 
   /** Compares UTF-16 code units, so the order is the same on every platform. */
   @Override
   public int compareTo(Path other) {
-    return text.compareTo(other.text);
+    return toString().compareTo(other.toString());
   }
 
   @Override
   public boolean equals(Object other) {
-    return this == other || (other instanceof Path path && text.equals(path.text));
+    return this == other
+        || (other instanceof Path path
+            && hash == path.hash
+            && depth == path.depth
+            && name.equals(path.name)
+            && parent.equals(path.parent));
   }
 
+  /** Returns the hash code of the text. The {@link ChainHash} depends on it. */
   @Override
   public int hashCode() {
-    return text.hashCode();
+    return hash;
   }
 
   @Override
   public String toString() {
-    return text;
+    String result = text;
+    if (result == null) {
+      result = parent.isRoot() ? "/" + name : parent + "/" + name;
+      text = result;
+    }
+    return result;
   }
 }

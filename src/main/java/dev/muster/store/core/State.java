@@ -103,7 +103,7 @@ public record State(
         position,
         firstRevision,
         timeMillis,
-        new Tree(marked, draft.tree().expirable()),
+        new Tree(marked, draft.tree().expirable(), draft.tree().instances()),
         TreePMap.empty(),
         TreePMap.empty(),
         settings,

@@ -9,16 +9,21 @@ import org.pcollections.TreePSet;
  * An immutable tree. A change copies the nodes on the path to the root and shares the rest.
  *
  * @param expirable the paths of the TTL and container nodes, which the leader checks for expiry
+ * @param instances derived from the nodes, like {@code expirable}, and never stored
  */
-public record Tree(Node root, PSortedSet<Path> expirable) {
+public record Tree(Node root, PSortedSet<Path> expirable, InstanceIndex instances) {
   static final Tree EMPTY = new Tree(Node.EMPTY_ROOT, TreePSet.empty());
 
+  public Tree(Node root, PSortedSet<Path> expirable) {
+    this(root, expirable, InstanceIndex.of(root));
+  }
+
   public @Nullable Node find(Path path) {
-    Node node = root;
-    for (int depth = 0; node != null && depth < path.depth(); depth++) {
-      node = node.child(path.segment(depth));
+    if (path.isRoot()) {
+      return root;
     }
-    return node;
+    Node parent = find(path.parent());
+    return parent == null ? null : parent.child(path.name());
   }
 
   /**
@@ -43,13 +48,15 @@ public record Tree(Node root, PSortedSet<Path> expirable) {
         path.isRoot()
             ? Objects.requireNonNull(replacement)
             : rebuild(root, path, 0, replacement, revision, timeMillis);
+    Node changed = replacement != null ? replacement : Objects.requireNonNull(find(path));
     PSortedSet<Path> newExpirable = expirable;
-    if (replacement == null) {
-      newExpirable = expirable.minus(path);
-    } else if (replacement.stat().lifetime().isExpirable()) {
-      newExpirable = expirable.plus(path);
+    if (changed.stat().lifetime().isExpirable()) {
+      newExpirable = replacement == null ? expirable.minus(path) : expirable.plus(path);
     }
-    return new Tree(newRoot, newExpirable);
+    return new Tree(
+        newRoot,
+        newExpirable,
+        replacement == null ? instances.without(path) : instances.with(path));
   }
 
   private static Node rebuild(

@@ -174,6 +174,6 @@ final class EventHistory {
   /** Estimates an event's memory. The node's children are shared with the tree and do not count. */
   private static long estimateBytes(Event event) {
     Node node = event.node();
-    return Node.ownBytes(node.data(), node.attributes()) + event.path().toString().length();
+    return Node.ownBytes(node.data(), node.attributes()) + event.path().utf8Length();
   }
 }

@@ -2,6 +2,7 @@ package dev.muster.store.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -161,5 +162,25 @@ class PathTest {
   })
   void isAtOrUnder(String path, String prefix, boolean expected) {
     assertEquals(expected, Path.of(path).isAtOrUnder(Path.of(prefix)));
+  }
+
+  @Test
+  void builtPathMatchesItsText() {
+    for (String text : List.of("/a", "/a/bc/d", "/gr\u00fc\u00df/\ud83d\ude00/x")) {
+      Path built = Path.ROOT;
+      for (String segment : text.substring(1).split("/", -1)) {
+        built = built.child(segment);
+      }
+      assertEquals(text.hashCode(), built.hashCode()); // Older members hash the text.
+      assertEquals(Bytes.utf8(text).length(), built.utf8Length());
+      assertEquals(Path.of(text), built);
+      assertEquals(text, built.toString());
+    }
+  }
+
+  @Test
+  void pathsWithTheSameHashDiffer() {
+    assertEquals(Path.of("/Aa/x").hashCode(), Path.of("/BB/x").hashCode());
+    assertNotEquals(Path.of("/Aa/x"), Path.of("/BB/x"));
   }
 }

@@ -11,6 +11,7 @@ import dev.muster.service.Action;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.NodeRecords;
 import dev.muster.service.agent.NodeView;
+import dev.muster.service.agent.ServiceEntry;
 import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -73,8 +74,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
             || !List.of("", serviceId).containsAll(groupChecksByService(body, "").keySet());
     return agent
         .view(affectsOtherServices ? null : serviceId)
-        .call(view -> register(agent, view, body))
-        .call(agent::propagateChecks);
+        .call(view -> register(agent, view, body));
   }
 
   private static Uni<Void> register(NodeAgent agent, NodeView view, Register body) {
@@ -99,8 +99,12 @@ class CatalogWriteRoutes implements ConsulRoutes {
       }
     }
 
+    boolean keepsNode =
+        existingAddress.isPresent() || (service != null && hasNodeFields(view, putNodeFields));
+    // Most requests only add a service to a known node, which takes a single transaction.
+    boolean keepsRecords = keepsNode && checks.isEmpty() && view.soleRecord().isPresent();
     Uni<Void> writes = Uni.createFrom().voidItem();
-    if (existingAddress.isEmpty() && (storesNode || (service == null && checks.isEmpty()))) {
+    if (!keepsNode && (storesNode || (service == null && checks.isEmpty()))) {
       writes = writes.chain(() -> agent.putNode(view, address, putNodeFields));
     }
     if (service != null) {
@@ -118,7 +122,19 @@ class CatalogWriteRoutes implements ConsulRoutes {
                       ? agent.putNodeChecks(batch)
                       : agent.putChecks(view.service(ownerChecks.getKey()).orElseThrow(), batch));
     }
-    return writes;
+    return writes.call(() -> keepsRecords ? agent.endFailedSessions() : agent.propagateChecks());
+  }
+
+  /** Returns whether the node's record exists and already has the fields. */
+  private static boolean hasNodeFields(NodeView view, Consumer<Extras> putNodeFields) {
+    for (ServiceEntry record : view.records()) {
+      if (record.id().equals(NodeRecords.NODE_ID)) {
+        Extras updated = new Extras(record.extras().metadata());
+        putNodeFields.accept(updated);
+        return updated.metadata().equals(record.extras().metadata());
+      }
+    }
+    return false;
   }
 
   /** Validates the checks and groups them by service ID. Node checks have an empty service ID. */

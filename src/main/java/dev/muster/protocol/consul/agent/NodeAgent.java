@@ -19,6 +19,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.agent.AgentService;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.InstanceIds;
+import dev.muster.service.agent.NodeCheckPropagation;
 import dev.muster.service.agent.NodeRecords;
 import dev.muster.service.agent.NodeView;
 import dev.muster.service.agent.ServiceEntry;
@@ -83,12 +84,12 @@ final class NodeAgent {
 
   /** Reads the node with the given service, or with all services if the ID is null. */
   Uni<NodeView> view(@Nullable String serviceId) {
-    return locate(ReadOptions.LINEARIZABLE, view -> NodeView.of(view, node, serviceId));
+    return locate(ReadOptions.LINEARIZABLE, serviceId, view -> NodeView.of(view, node, serviceId));
   }
 
   /** Reads the local replica, which already has every write made through this server. */
   private Uni<NodeView> localView(@Nullable String serviceId) {
-    return locate(ReadOptions.LOCAL, view -> NodeView.of(view, node, serviceId));
+    return locate(ReadOptions.LOCAL, serviceId, view -> NodeView.of(view, node, serviceId));
   }
 
   Uni<ServiceEntry> service(String id) {
@@ -113,12 +114,12 @@ final class NodeAgent {
                 .filter(entry -> entry.storesCheck(checkId))
                 .findFirst()
                 .or(() -> NodeView.of(view, node).holdersOf(checkId).findFirst());
-    return locate(ReadOptions.LOCAL, search)
+    return locate(ReadOptions.LOCAL, null, search)
         .flatMap(
             found ->
                 found.isPresent()
                     ? Uni.createFrom().item(found)
-                    : locate(ReadOptions.LINEARIZABLE, search))
+                    : locate(ReadOptions.LINEARIZABLE, null, search))
         .map(found -> found.orElseThrow(() -> unknownIdError("check", checkId, node)));
   }
 
@@ -150,7 +151,16 @@ final class NodeAgent {
               putNodeFields.accept(editor.extras());
             },
             checks)
-        .chain(() -> localView(id))
+        .chain(
+            written ->
+                written.services().stream().allMatch(each -> each.key().equals(key))
+                    ? Uni.createFrom().voidItem()
+                    : deregisterOthers(key, id));
+  }
+
+  /** Removes the services that have the ID under another name. */
+  private Uni<Void> deregisterOthers(InstanceKey key, String id) {
+    return localView(id)
         .chain(
             view ->
                 inSequence(
@@ -159,19 +169,21 @@ final class NodeAgent {
   }
 
   Uni<Void> putChecks(ServiceEntry service, CheckBatch checks) {
-    return write(service.key(), service.id(), null, editor -> {}, checks);
+    return write(service.key(), service.id(), null, editor -> {}, checks).replaceWithVoid();
   }
 
   Uni<Void> update(ServiceEntry service, Consumer<RegistrationEditor> edit) {
-    return write(service.key(), service.id(), null, edit, new CheckBatch(Map.of(), false, false));
+    return write(service.key(), service.id(), null, edit, new CheckBatch(Map.of(), false, false))
+        .replaceWithVoid();
   }
 
   /**
    * Writes an instance, and then the records of the checks that do not fit into it.
    *
    * @param initial the registration to start from if there is none, or null to fail
+   * @return the node right after the instance was written
    */
-  private Uni<Void> write(
+  private Uni<NodeView> write(
       InstanceKey key,
       String id,
       @Nullable Registration initial,
@@ -192,6 +204,9 @@ final class NodeAgent {
                       }
                       var editor =
                           new RegistrationEditor(key.service(), id, base, before.extended());
+                      if (current == null) {
+                        editor.setNodeStamp(NodeCheckPropagation.initialStamp(before));
+                      }
                       edit.accept(editor);
                       standalone.clear();
                       standalone.putAll(assignChecks(checks, editor, before));
@@ -209,14 +224,14 @@ final class NodeAgent {
         .chain(
             written ->
                 localView(id)
-                    .chain(
+                    .call(
                         view ->
                             replaceRecords(
                                 view,
                                 key,
                                 written.created(),
                                 new CheckBatch(standalone, checks.catalog(), checks.replace()))))
-        .chain(() -> removeDuplicates(newHolders));
+        .call(() -> removeDuplicates(newHolders));
   }
 
   /**
@@ -383,6 +398,7 @@ final class NodeAgent {
         check ->
             locate(
                     ReadOptions.LOCAL,
+                    null,
                     view ->
                         NodeView.of(view, node)
                             .holdersOf(check.getKey())
@@ -432,15 +448,21 @@ final class NodeAgent {
    * later.
    */
   Uni<Void> propagateChecks() {
-    return dependencies
-        .sessions
-        .endFailedOn(namespace, node)
+    return endFailedSessions()
         .chain(() -> dependencies.agents.applyNodeChecks(namespace, node))
         .onFailure()
         .recoverWithNull();
   }
 
+  /** The part of {@link #propagateChecks} that is needed even if no node record has changed. */
+  Uni<Void> endFailedSessions() {
+    return dependencies.sessions.endFailedOn(namespace, node).onFailure().recoverWithNull();
+  }
+
   static <T> Uni<Void> inSequence(List<T> items, Function<T, Uni<Void>> action) {
+    if (items.isEmpty()) {
+      return Uni.createFrom().voidItem();
+    }
     return Multi.createFrom()
         .iterable(items)
         .onItem()
@@ -449,7 +471,12 @@ final class NodeAgent {
         .ignoreAsUni();
   }
 
-  private <T> Uni<T> locate(ReadOptions options, Function<NamespaceView, T> search) {
-    return dependencies.agents.locate(call, namespace, options, search).map(Versioned::get);
+  /** Searches the node's records and one service, or all services if the ID is null. */
+  private <T> Uni<T> locate(
+      ReadOptions options, @Nullable String serviceId, Function<NamespaceView, T> search) {
+    return dependencies
+        .agents
+        .locate(call, namespace, options, view -> NodeView.isLarge(view, node, serviceId), search)
+        .map(Versioned::get);
   }
 }

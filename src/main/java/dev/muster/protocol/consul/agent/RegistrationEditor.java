@@ -45,6 +45,7 @@ final class RegistrationEditor {
   private Extras extras;
   private String host;
   private Presence presence;
+  private String nodeStamp = "";
   private Health initialTtlStatus = Health.CRITICAL;
 
   /**
@@ -86,6 +87,10 @@ final class RegistrationEditor {
     host = nodeAddress;
     extras = new Extras(definition.metadata());
     extras.put(Extras.Key.MAINTENANCE, maintenance);
+  }
+
+  void setNodeStamp(String stamp) {
+    nodeStamp = stamp;
   }
 
   void setNodeAddress(String address) {
@@ -220,7 +225,7 @@ final class RegistrationEditor {
             extras.metadata()),
         List.copyOf(specs.values()),
         presence,
-        new AgentOptions(host, reported, removeAfterMillis));
+        new AgentOptions(host, reported, removeAfterMillis, nodeStamp));
   }
 
   private String ownerName() {

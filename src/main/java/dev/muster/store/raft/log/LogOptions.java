@@ -26,7 +26,7 @@ public record LogOptions(
   public static final int SEGMENT_BYTES_DEFAULT = 16 << 20;
   public static final int SEGMENT_BYTES_MIN = 4 << 10;
   public static final int SEGMENT_BYTES_MAX = 1 << 30;
-  public static final int WINDOW_BYTES_DEFAULT = 16 << 20;
+  public static final int WINDOW_BYTES_DEFAULT = 4 << 20;
   public static final long RESERVE_BYTES_DEFAULT = 256L << 20;
 
   public LogOptions {

@@ -111,11 +111,11 @@ public final class Proposals implements AutoCloseable {
     synchronized (lock) {
       if (closed) {
         rejection = "This node is shutting down.";
-      } else if (queue.add(pending)) {
-        lock.notifyAll();
-      } else {
+      } else if (!queue.add(pending)) {
         rejection =
             "This node is overloaded: " + ProposalQueue.SIZE_MAX + " commands are already queued.";
+      } else if (queue.size() == 1 && !inFlight.isFull()) {
+        lock.notifyAll(); // Otherwise the sender is awake, or has to wait for an entry anyway.
       }
     }
     if (rejection != null) {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,24 +55,33 @@ public final class OptimisticWriter {
    * @param decide called at least once, on any thread; throws to reject the write
    */
   public <T> CompletableFuture<T> run(Path path, Function<State, WriteDecision<T>> decide) {
-    return run(path, Runnable::run, decide);
+    return run(path, state -> false, Runnable::run, decide);
   }
 
   /** Like {@link #run(Path, Function)}, for a decision that may block and runs on the executor. */
   public <T> CompletableFuture<T> run(
       Path path, Executor executor, Function<State, WriteDecision<T>> decide) {
+    return run(path, state -> true, executor, decide);
+  }
+
+  /** Like {@link #run(Path, Function)}, but decides on the executor in the states that are slow. */
+  public <T> CompletableFuture<T> run(
+      Path path,
+      Predicate<State> isSlow,
+      Executor executor,
+      Function<State, WriteDecision<T>> decide) {
     long queuedNanos = outages.now();
     Supplier<CompletableFuture<T>> write =
         () ->
             RetryLoop.run(
                 ATTEMPTS_MAX,
                 () -> new ContentionException(ATTEMPTS_MAX),
-                () -> attempt(executor, decide));
+                () -> attempt(isSlow, executor, decide));
     return queues.run(path, () -> outages.runUnlessTimedOut(queuedNanos, write));
   }
 
   private <T> CompletableFuture<@Nullable T> attempt(
-      Executor executor, Function<State, WriteDecision<T>> decide) {
+      Predicate<State> isSlow, Executor executor, Function<State, WriteDecision<T>> decide) {
     Function<State, CompletableFuture<WriteDecision<T>>> decideOrFail =
         state ->
             CompletableFuture.supplyAsync(
@@ -82,7 +92,7 @@ public final class OptimisticWriter {
                     return new WriteDecision.Fail<>(error);
                   }
                 },
-                executor);
+                isSlow.test(state) ? executor : Runnable::run);
     return RetryLoop.decide(store, decideOrFail, WriteDecision.Submit.class::isInstance)
         .thenCompose(
             decision -> {

@@ -4,23 +4,38 @@ import static dev.muster.protocol.consul.kv.ConsulApi.expect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Verb;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.protocol.rest.Http;
+import dev.muster.service.Call;
+import dev.muster.service.Caller;
+import dev.muster.service.Policy;
 import dev.muster.service.agent.NodeCheckPropagation;
+import dev.muster.service.agent.NodeView;
+import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.Reply;
+import dev.muster.store.core.Stat;
+import dev.muster.store.core.State;
+import dev.muster.store.core.Tree;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +47,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.pcollections.PSortedMap;
 
 /** Tests nodes, their checks, and the sessions that depend on them. */
 @QuarkusTest
@@ -43,6 +59,7 @@ class ConsulNodeTest {
   private static final String EXTERNAL = "{'Node':'db','Address':'127.0.0.9',";
 
   @Inject ReplicatedStore store;
+  @Inject Policy policy;
   private ConsulApi api;
 
   @BeforeEach
@@ -157,6 +174,91 @@ class ConsulNodeTest {
           .submit(new Command.Transact(List.of(), List.of(new Change.Delete(LeaderTerm.PATH))))
           .join();
     }
+  }
+
+  @Test
+  void aServiceOfAKnownNodeIsWrittenOnceAndStillFollowsTheNode() {
+    api.put("catalog/register", EXTERNAL + "'Service':{'Service':'other'}}");
+    api.put("catalog/register", EXTERNAL + "'Service':{'Service':'web'}}");
+    runLeaderTaskUntil("the leader has looked for updates", () -> true);
+    Stat stat =
+        ServiceView.at(store.local(), api.namespace(), "web")
+            .instance("db:web")
+            .orElseThrow()
+            .stat();
+    assertEquals(stat.createdRevision(), stat.modifiedRevision());
+
+    var blocked = api.startBlockingQuery("catalog/service/web?stale");
+    api.put(
+        "catalog/register", EXTERNAL + "'NodeMeta':{'rack':'r1'},'Service':{'Service':'other'}}");
+    assertEquals("r1", JsonPath.from(blocked.join().body()).getString("[0].NodeMeta.rack"));
+  }
+
+  @Test
+  void aNewServiceInheritsAFailingNodeCheck() {
+    api.put("catalog/register", EXTERNAL + "'Check':{'Name':'ping'}}");
+    api.put("catalog/register", EXTERNAL + "'Service':{'Service':'web'}}");
+    assertEquals(
+        "critical",
+        JsonPath.from(api.rest("GET", "/services/web/instances/db:web", "")).getString("health"));
+  }
+
+  @Test
+  void findsTheServicesOfANodeWithoutScanningTheCatalog() {
+    api.put("catalog/register", EXTERNAL + "'Service':{'Service':'web'}}");
+    State state = withUnlistableServices(store.local(), api.namespace());
+    var catalog =
+        new NamespaceView(
+            state,
+            api.namespace(),
+            new Call(policy, Caller.unauthenticated("", "")).authenticate(() -> Identity.ANYONE),
+            Set.of(Verb.READ));
+
+    assertThrows(UnsupportedOperationException.class, () -> catalog.services().count());
+    assertEquals(1, NodeView.of(catalog, "db", "web").services().size());
+    assertEquals(1, NodeView.of(catalog, "db").services().size());
+    ReplicatedStore frozen =
+        new ForwardingStore(store) {
+          @Override
+          public State local() {
+            return state;
+          }
+        };
+    NodeCheckPropagation.update(frozen, api.namespace(), "db").join();
+  }
+
+  /** Returns a state whose services can only be looked up by name. */
+  @SuppressWarnings("unchecked")
+  private static State withUnlistableServices(State state, String namespace) {
+    Node root = state.tree().root();
+    Node all = root.child("services");
+    Node services = all.child(namespace);
+    InvocationHandler lookupsOnly =
+        (proxy, method, arguments) -> {
+          if (!method.getName().equals("get")) {
+            throw new UnsupportedOperationException(method.getName());
+          }
+          return services.child((String) arguments[0]);
+        };
+    var unlistable =
+        (PSortedMap<String, Node>)
+            Proxy.newProxyInstance(
+                PSortedMap.class.getClassLoader(), new Class<?>[] {PSortedMap.class}, lookupsOnly);
+    all = withChildren(all, all.children().plus(namespace, withChildren(services, unlistable)));
+    root = withChildren(root, root.children().plus("services", all));
+    return new State(
+        state.applied(),
+        state.revision(),
+        state.timeMillis(),
+        new Tree(root, state.tree().expirable(), state.tree().instances()),
+        state.sessions(),
+        state.proposers(),
+        state.settings(),
+        state.chain());
+  }
+
+  private static Node withChildren(Node node, PSortedMap<String, Node> children) {
+    return new Node(node.data(), node.attributes(), node.stat(), children, 0, 0, 0);
   }
 
   @Test
