@@ -175,12 +175,12 @@ RevisionCounts:
 ClientStatus, Listener, Subscriber:
   client: The name in the client's `Muster-Client` header; absent if it sends none
   address: The client's network address
-  kind: "How the client watches: `poll` or `stream`"
   node: The node that the client last contacted
   connected: Whether the client has a waiting request or an open stream now
   heardSecondsAgo: The seconds since a request of the client last arrived or ended
 
 Listener, Subscriber:
+  kind: "How the client watches: `poll` or `stream`"
   userAgent: The client's `User-Agent` header
   query: Distinguishes the client's subscriptions to the same resource, for example by their filters
   confirmed: The revision that the client has confirmed it has; absent if it has confirmed none
@@ -191,15 +191,18 @@ Listener:
   prefix: The prefix through which the client watches the item; absent if it watches the item by name
 
 ClientStatus:
-  agent: The client's `User-Agent` header
-  follows: The number of items, prefixes and services that the client watches
+  kind: "How the client watches: `poll`, `stream`, or `read` if its requests do not wait for changes"
+  agent: The client's `User-Agent` header, or the version that a Nacos or Eureka client reports instead
+  protocol: "`rest`, `spring`, `eureka`, `consul`, `nacos`, `apollo` or `zookeeper`; absent if the client's node runs an earlier release"
+  library: The first product in `agent`, as `name/version`; absent if there is none
+  follows: The number of items, prefixes and services that the client watches or has recently read
   behind: The number of subscriptions in which the client has an older revision
   some: A sample of the client's subscriptions
 
 ClientSubscription:
   item: The watched item; absent for a prefix or a service
   prefix: The watched prefix of item names; absent for an item or a service
-  service: The watched service; absent for an item or a prefix
+  service: The watched service, or `*` for all in the namespace; absent for an item or a prefix
   revision: The revision that the client has
   current: The current revision of the item, prefix or service
   behind: Whether the client has an older revision

@@ -36,6 +36,7 @@ ServiceInstance, InstanceDetail:
   draining: True if the instance is being drained and gets no traffic; otherwise absent
   drainingSinceMillis: When the drain began, in Unix milliseconds; absent unless draining
   maintenance: The reason why the instance's host is in maintenance; absent if it is not
+  registeredBy: The client whose registration created or last changed the instance; absent for a bridge's copy, or if an earlier release stored it
   port: The default port; 0 if the instance has none
   graceSeconds: The seconds from lease expiry to removal; absent if the registration set none, in which case the TTL applies
 
@@ -227,3 +228,45 @@ MaintenanceChanged:
 PrometheusTarget:
   targets: The instance's `host:port`, with the requested port, else the one named `metrics`, else the default port
   labels: The instance's properties as `__meta_muster_*` labels, for relabeling
+
+Registrant:
+  protocol: "`rest`, `eureka`, `consul`, `nacos` or `zookeeper`"
+  address: The address that the registration came from; absent for ZooKeeper
+  library: The first product in the client's user agent, as `name/version`; absent if it sent none
+
+Migration:
+  totals: The counts for the whole namespace, regardless of `search` and paging
+  services: The services with instances on this page, by name
+  registryConsumers: The clients that read all services at once, as Eureka's do; the 50 largest groups
+  registryConsumersTotal: The number of those clients
+  notKept: The number of requests and consumers that are not included because a limit was reached
+
+MigrationTotals:
+  services: The number of services with instances
+  servicesMoved: The number of services whose instances are all registered with Muster
+  consumers: The number of clients that read services from Muster
+
+MigrationTotals, MigratingService:
+  onMuster: The number of instances that are registered with Muster
+  onlyRemote: The number of instances that are registered only with another registry, and copied by a bridge
+
+MigratingService:
+  name: The service's name
+  bridges: The number of copies by the name of their bridge
+  providers: The instances on Muster by protocol and library; the 50 largest groups
+  consumers: The clients that read this service from Muster, apart from `registryConsumers`; the 50 largest groups
+  consumersTotal: The number of those clients
+
+ProviderGroup:
+  protocol: The protocol that the instances registered through; absent if an earlier release stored them
+  instances: The number of instances
+
+ProviderGroup, ConsumerGroup:
+  library: The first product in the user agent, as `name/version`; absent if there is none
+
+ConsumerGroup:
+  client: The name or address of one of the clients
+  service: The service in the clients' names, or else the only one with an instance at their address; absent if there is none
+  protocol: The protocol that the clients use
+  clients: The number of clients
+  heardSecondsAgo: The seconds since the latest request of any of them; 0 while one is waiting

@@ -12,6 +12,7 @@ import dev.muster.service.znode.ZnodeAuthenticator;
 import dev.muster.service.znode.ZnodeService;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.Sessions;
+import dev.muster.subscription.SubscriptionRegistry;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -100,6 +101,7 @@ class ZooKeeperProducer {
       OptionalZooKeeperServer zooKeeper,
       HttpsTls tls,
       MusterConfig config,
+      SubscriptionRegistry subscriptions,
       MeterRegistry registry)
       throws InterruptedException {
     ZooKeeperServer server = zooKeeper.server;
@@ -131,6 +133,7 @@ class ZooKeeperProducer {
       server.close();
       return;
     }
+    subscriptions.listConnections(server::clients);
     Gauge.builder("muster.zookeeper.connections", server, ZooKeeperServer::connections)
         .description("ZooKeeper clients connected to this node")
         .register(registry);

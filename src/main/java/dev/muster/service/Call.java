@@ -8,9 +8,13 @@ import dev.muster.config.item.Publication;
 import dev.muster.coordination.sync.Fence;
 import dev.muster.coordination.sync.FencedStore;
 import dev.muster.coordination.sync.SyncKey;
+import dev.muster.discovery.Registrant;
 import dev.muster.error.MusterException;
 import dev.muster.store.memory.MemoryAccount;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.ClientIdentity;
+import dev.muster.subscription.Library;
+import dev.muster.subscription.Protocols;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +33,7 @@ public final class Call {
   private Supplier<Identity> credentials;
   private @Nullable Address auditSubject;
   private @Nullable MemoryAccount memory;
+  private String protocol = Protocols.REST;
   private String declaredAuthor = "";
   private String message = "";
   private List<Fence> fences = List.of();
@@ -64,6 +69,21 @@ public final class Call {
   public Call fromClient(@Nullable String clientId, Map<String, String> labels) {
     Caller before = caller;
     caller = new Caller(before.identity(), before.address(), before.userAgent(), clientId, labels);
+    return this;
+  }
+
+  /** Sets the protocol that the request arrived through. The default is the REST API. */
+  public Call via(String protocolName) {
+    protocol = protocolName;
+    return this;
+  }
+
+  /** Replaces the User-Agent, for a client that names its library in another header. */
+  public Call withUserAgent(String userAgent) {
+    Caller before = caller;
+    caller =
+        new Caller(
+            before.identity(), before.address(), userAgent, before.clientId(), before.labels());
     return this;
   }
 
@@ -116,6 +136,21 @@ public final class Call {
 
   public Caller caller() {
     return caller;
+  }
+
+  public String protocol() {
+    return protocol;
+  }
+
+  /** Returns the caller as client lists show it. */
+  public ClientIdentity client() {
+    Caller current = caller;
+    return new ClientIdentity(current.clientId(), current.address(), current.userAgent(), protocol);
+  }
+
+  /** Returns the caller as it is recorded with the instances that it registers. */
+  public Registrant registrant() {
+    return new Registrant(protocol, caller.address(), Library.text(caller.userAgent()));
   }
 
   public @Nullable MemoryAccount memory() {

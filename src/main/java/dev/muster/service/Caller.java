@@ -2,7 +2,6 @@ package dev.muster.service;
 
 import dev.muster.access.identity.Identity;
 import dev.muster.config.rollout.Audience;
-import dev.muster.subscription.ClientIdentity;
 import io.netty.util.NetUtil;
 import java.util.HexFormat;
 import java.util.List;
@@ -34,11 +33,6 @@ public record Caller(
   /** Returns the attributes that decide whether a canary rollout targets the caller. */
   public Audience.Recipient recipient() {
     return new Audience.Recipient(clientId, address, labels);
-  }
-
-  /** Returns the caller as subscriber lists show it. */
-  public ClientIdentity client() {
-    return new ClientIdentity(clientId, address, userAgent);
   }
 
   /** Returns the key for per-address limits: an IPv4 address, or an IPv6 address's /64 prefix. */

@@ -3,19 +3,19 @@ package dev.muster.subscription;
 import dev.muster.store.hash.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Identifies a client by its unique name (null if it is anonymous), address and User-Agent. */
-public record ClientIdentity(@Nullable String client, String address, String agent) {
+/**
+ * Identifies a client by its unique name (null if it is anonymous), address, User-Agent and
+ * {@linkplain Protocols protocol}.
+ */
+public record ClientIdentity(
+    @Nullable String client, String address, String agent, String protocol) {
   /** Describes valid names, for error messages. */
   public static final String NAME_RULE =
       "1 to "
           + SubscriberLimits.CLIENT_LENGTH_MAX
           + " printable ASCII characters, without spaces or slashes";
-
-  private static final Pattern NAME =
-      Pattern.compile("[!-.0-~]{1," + SubscriberLimits.CLIENT_LENGTH_MAX + "}");
 
   private static final int HASH_BYTES = 16;
 
@@ -27,8 +27,18 @@ public record ClientIdentity(@Nullable String client, String address, String age
     agent = shorten(agent);
   }
 
+  ClientIdentity(@Nullable String client, String address, String agent) {
+    this(client, address, agent, Protocols.UNKNOWN);
+  }
+
   public static boolean isName(String client) {
-    return NAME.matcher(client).matches();
+    for (int i = 0; i < client.length(); i++) {
+      char character = client.charAt(i);
+      if (character <= ' ' || character > '~' || character == '/') {
+        return false;
+      }
+    }
+    return !client.isEmpty() && client.length() <= SubscriberLimits.CLIENT_LENGTH_MAX;
   }
 
   /** Returns the value that identifies the client on all nodes: its name, if it has one. */

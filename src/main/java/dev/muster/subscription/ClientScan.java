@@ -5,15 +5,19 @@ import dev.muster.subscription.ClientSummary.ClientFilter;
 import dev.muster.subscription.ClientSummary.LastSeen;
 import dev.muster.subscription.ClientSummary.TargetType;
 import dev.muster.subscription.ClientSummary.Watch;
+import dev.muster.subscription.ReaderTable.Read;
+import dev.muster.subscription.ReaderTable.Target;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Groups this node's subscribers and listeners by client. */
+/** Groups this node's subscribers, listeners and readers by client. */
 final class ClientScan {
   /** A service subscriber that has been disconnected for this long is not listed. */
   private static final long IDLE_MILLIS_MAX = 5_000;
@@ -34,6 +38,8 @@ final class ClientScan {
     ClientScan scan = new ClientScan(view);
     registry.listeners.entries.forEach(scan::addListener);
     registry.forEachSubscriber(scan::addSubscriber);
+    registry.readers.clients.forEach(scan::addReader);
+    registry.connections.get().forEach(scan::addConnection);
     List<Group> matches =
         scan.groups.values().stream()
             .filter(group -> filter.matches(group.summary(List.of())))
@@ -45,7 +51,7 @@ final class ClientScan {
             .limit(filter.limit())
             .map(group -> group.summary(scan.sample(group)))
             .toList();
-    return SubscriptionListing.ofNode(clients, matches.size(), 0, registry.untracked());
+    return SubscriptionListing.ofNode(clients, matches.size(), 0, registry.untrackedClients());
   }
 
   private void addListener(ListenerEntry entry) {
@@ -67,9 +73,57 @@ final class ClientScan {
       if (held < current) {
         group.addBehind(held);
       }
-      group.services.add(
+      group.watches.add(
           new Watch(TargetType.SERVICE, service.toString(), held, current, held < current));
     }
+  }
+
+  /** Adds a client's reads, except those that its subscriptions or its reads of a prefix cover. */
+  private void addReader(ClientIdentity identity, Map<Target, Read> reads) {
+    Group known = groups.get(identity.key());
+    List<WatchTargets> covered = new ArrayList<>();
+    Set<String> services = new HashSet<>();
+    if (known != null) {
+      known.listeners.forEach(entry -> covered.add(entry.targets));
+      known.watches.forEach(watch -> services.add(watch.path()));
+    }
+    reads.keySet().stream()
+        .filter(target -> target.type() == TargetType.PREFIX)
+        .forEach(target -> covered.add(WatchTargets.prefix(target.path(), 0)));
+    reads.forEach(
+        (target, read) -> {
+          boolean isCovered =
+              target.type() == TargetType.ITEM
+                  ? covered.stream().anyMatch(targets -> targets.indexOf(target.path()) >= 0)
+                  : services.contains(target.path());
+          if (!isCovered) {
+            addRead(target, read.status(identity, view));
+          }
+        });
+  }
+
+  private void addRead(Target target, SubscriberStatus status) {
+    Group group = groups.computeIfAbsent(status.identity().key(), key -> new Group(status));
+    group.watching++;
+    group.connected |= status.connected();
+    group.latest = group.latest.newer(status);
+    long current = view.revision(target.type(), target.path());
+    long held = Math.max(0, status.sent());
+    // A waiting request would have returned if its target had changed.
+    boolean isBehind =
+        !status.connected()
+            && held < current
+            && !(target.type() == TargetType.ITEM && view.isCanary(target.path(), held));
+    if (isBehind) {
+      group.addBehind(held);
+    }
+    group.watches.add(new Watch(target.type(), target.path(), held, current, isBehind));
+  }
+
+  private void addConnection(ClientIdentity identity) {
+    long none = SubscriberStatus.NONE;
+    addRequest(
+        new SubscriberStatus(identity, WatchKind.STREAM, "", none, none, true, 0, view.node()), 0);
   }
 
   private Group addRequest(SubscriberStatus status, int targets) {
@@ -95,7 +149,7 @@ final class ClientScan {
   /** Samples the first targets of each request, and the first that are out of date. */
   private List<Watch> sample(Group group) {
     int max = SubscriberLimits.CLIENT_SAMPLE_MAX;
-    List<Watch> watches = new ArrayList<>(group.services);
+    List<Watch> watches = new ArrayList<>(group.watches);
     for (ListenerEntry entry : group.listeners) {
       WatchTargets targets = entry.targets;
       TargetType type = targets.isPrefix() ? TargetType.PREFIX : TargetType.ITEM;
@@ -117,7 +171,10 @@ final class ClientScan {
   /** The requests of one client. */
   private static final class Group {
     final List<ListenerEntry> listeners = new ArrayList<>(1);
-    final List<Watch> services = new ArrayList<>(0);
+
+    /** The services that the client subscribes to, and its reads. */
+    final List<Watch> watches = new ArrayList<>(0);
+
     SubscriberStatus latest;
     boolean connected;
     int watching;

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client and its subscriptions. Anonymous clients with the same address and user agent count as
- * one.
+ * A client and its subscriptions. Anonymous clients with the same address, user agent and protocol
+ * count as one.
  *
  * @param watching how many items, prefixes and services the client watches
  * @param behind how many of those are out of date at the client
@@ -45,7 +45,9 @@ public record ClientSummary(
    */
   public record Watch(TargetType type, String path, long revision, long current, boolean behind) {}
 
-  /** Selects clients by a case-insensitive substring of their name, address or user agent. */
+  /**
+   * Selects clients by a case-insensitive substring of their name, address, user agent or protocol.
+   */
   public record ClientFilter(@Nullable String search, boolean onlyBehind, int limit) {
     boolean matches(ClientSummary client) {
       ClientIdentity id = client.identity();
@@ -53,7 +55,8 @@ public record ClientSummary(
           && (search == null
               || contains(id.client(), search)
               || contains(id.address(), search)
-              || contains(id.agent(), search));
+              || contains(id.agent(), search)
+              || contains(id.protocol(), search));
     }
 
     private static boolean contains(@Nullable String text, String search) {
@@ -64,6 +67,13 @@ public record ClientSummary(
 
   public ClientIdentity identity() {
     return lastSeen.identity;
+  }
+
+  ClientSummary withProtocol(String protocol) {
+    ClientIdentity id = identity();
+    var identity = new ClientIdentity(id.client(), id.address(), id.agent(), protocol);
+    var seen = new LastSeen(identity, lastSeen.kind, lastSeen.node, lastSeen.idleMillis);
+    return new ClientSummary(seen, connected, watching, behind, oldestRevision, sample);
   }
 
   /** Merges two nodes' summaries of a client. Counts add up only if it is connected to both. */

@@ -134,6 +134,13 @@ public final class ClusterSubscriptions {
         .thenApply(distinct -> distinct.first(filter.limit(), ClientSummary.OLDEST_FIRST));
   }
 
+  /** Lists the clients that subscribe to or have recently read the services below a path. */
+  public CompletableFuture<SubscriptionListing<ServiceConsumer>> consumers(Path services) {
+    var request = SubscriptionCodec.consumers(services);
+    return collect(allNodes(), request, SubscriptionRegistry.SCAN_TIMEOUT_MILLIS)
+        .thenApply(all -> all.distinct(each -> each.identity().key(), ServiceConsumer::merge));
+  }
+
   /** Lists watched items and prefixes with their listener counts. */
   public CompletableFuture<ListenerCounts> listenerCounts(PageRequest page) {
     var request = SubscriptionCodec.counts(store.local().revision(), page);

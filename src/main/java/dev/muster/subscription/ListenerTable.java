@@ -75,8 +75,8 @@ final class ListenerTable {
       Heap.CLIENTS.unshare(previous.targets.sharedPaths());
     }
     boolean mayHaveMoved = previous == null || now - previous.lastSeenMillis >= SAME_NODE_MILLIS;
-    if (key.client != null && mayHaveMoved && arrivals.size() < SubscriberLimits.ARRIVALS_MAX) {
-      arrivals.add(key.client);
+    if (mayHaveMoved) {
+      addArrival(key.client);
     }
     return new Subscription() {
       @Override
@@ -173,6 +173,12 @@ final class ListenerTable {
           }
           return queue.isEmpty() ? null : queue;
         });
+  }
+
+  void addArrival(@Nullable String client) {
+    if (client != null && arrivals.size() < SubscriberLimits.ARRIVALS_MAX) {
+      arrivals.add(client);
+    }
   }
 
   /** Returns the named clients that may have moved here from another node since the last call. */

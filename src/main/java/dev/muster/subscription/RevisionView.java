@@ -3,6 +3,7 @@ package dev.muster.subscription;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.subscription.ClientSummary.TargetType;
 
 /**
  * The revisions on this node that a scan compares clients with. A missing target has revision 0.
@@ -13,6 +14,16 @@ record RevisionView(State state, ItemRevisions items, long nowMillis, String nod
     return isPrefix
         ? state.tree().subtreeRevision(Path.trusted(path.substring(0, path.lastIndexOf('/'))))
         : items.published(state, Path.trusted(path));
+  }
+
+  /** Returns the revision of the latest change to a target. */
+  long revision(TargetType type, String path) {
+    if (type != TargetType.SERVICE) {
+      return configRevision(path, type == TargetType.PREFIX);
+    }
+    Path service = Path.trusted(path);
+    boolean isAll = service.name().equals(SubscriptionRegistry.ALL_SERVICES);
+    return serviceRevision(isAll ? service.parent() : service);
   }
 
   long serviceRevision(Path path) {

@@ -30,6 +30,17 @@ public final class SubscriberLimits {
   /** The watches listed for one client. */
   static final int CLIENT_SAMPLE_MAX = 20;
 
+  /** The recent reads that are retained, one per client and target. Less on a small heap. */
+  static final int READS_MAX = 100_000;
+
+  static final int READS_PER_CLIENT_MAX = 1_000;
+
+  /** How long a read is retained. Clients repeat theirs about every 30 seconds. */
+  static final long READ_RETENTION_MILLIS = 5 * 60_000;
+
+  /** The same for a client that reads only at startup. Its delivery records last as long. */
+  static final long READ_ONCE_RETENTION_MILLIS = 24 * 60 * 60_000;
+
   /** The memory charged for a subscriber or listener: about 500 bytes plus its strings. */
   static final long ENTRY_BYTES = 1 << 10;
 

@@ -51,6 +51,7 @@ final class SubscriptionCodec {
   private static final int COUNTS = 2;
   private static final int CLIENTS = 3;
   private static final int ARRIVALS = 4;
+  private static final int CONSUMERS = 5;
 
   /** Encoded as 1, 2 and 3. */
   private static final List<TargetType> TARGET_TYPES =
@@ -173,6 +174,11 @@ final class SubscriptionCodec {
     return request(CLIENTS, minRevision, body, SubscriptionCodec::readClients);
   }
 
+  static Request<SubscriptionListing<ServiceConsumer>> consumers(Path services) {
+    PeerCodec.Writer body = out -> out.writeUTF(services + "/");
+    return request(CONSUMERS, 0, body, (in, node) -> ServiceConsumer.read(in));
+  }
+
   /** Announces clients that now poll the sender. The response is empty, without a version byte. */
   static Request<Boolean> arrivals(List<String> clients) {
     PeerCodec.Writer body =
@@ -211,6 +217,16 @@ final class SubscriptionCodec {
         var filter = new ClientFilter(readOptional(in), in.readBoolean(), in.readInt());
         yield registry.scan(
             minRevision, view -> encodeClients(ClientScan.clients(registry, view, filter)));
+      }
+      case CONSUMERS -> {
+        String prefix = in.readUTF();
+        yield registry.scan(
+            minRevision,
+            view ->
+                PeerCodec.write(
+                    VERSION,
+                    ServiceConsumer.writer(
+                        ServiceConsumer.scan(registry, view, prefix), TRUNCATE_BYTES)));
       }
       case ARRIVALS ->
           registry.removeMoved(readList(in, data -> in.readUTF())).thenApply(done -> new byte[0]);
@@ -344,6 +360,14 @@ final class SubscriptionCodec {
           for (int i = 0; i < size; i++) {
             writeClient(out, listing.entries().get(i), (long) TRUNCATE_BYTES * (i + 1) / size);
           }
+          // Pairs of index and protocol come last, where earlier releases ignore them.
+          for (int i = 0; i < size; i++) {
+            String protocol = listing.entries().get(i).identity().protocol();
+            if (!protocol.equals(Protocols.UNKNOWN)) {
+              out.writeInt(i);
+              out.writeUTF(protocol);
+            }
+          }
         });
   }
 
@@ -373,8 +397,12 @@ final class SubscriptionCodec {
       throws IOException {
     int total = in.readInt();
     int untracked = in.readInt();
-    return SubscriptionListing.ofNode(
-        readList(in, data -> readClient(in, node)), total, 0, untracked);
+    List<ClientSummary> clients = readList(in, data -> readClient(in, node));
+    while (in.available() > 0) {
+      int i = in.readInt();
+      clients.set(i, clients.get(i).withProtocol(in.readUTF()));
+    }
+    return SubscriptionListing.ofNode(clients, total, 0, untracked);
   }
 
   private static ClientSummary readClient(DataInputStream in, String node) throws IOException {
@@ -419,22 +447,30 @@ final class SubscriptionCodec {
   }
 
   private static void writeKind(DataOutputStream out, WatchKind kind) throws IOException {
-    out.writeByte(kind == WatchKind.STREAM ? 2 : 1);
+    out.writeByte(
+        switch (kind) {
+          case POLL -> 1;
+          case STREAM -> 2;
+          case READ -> 3;
+        });
   }
 
   private static WatchKind readKind(DataInputStream in) throws IOException {
-    return in.readByte() == 2 ? WatchKind.STREAM : WatchKind.POLL;
+    return switch (in.readByte()) {
+      case 2 -> WatchKind.STREAM;
+      case 3 -> WatchKind.READ;
+      default -> WatchKind.POLL;
+    };
   }
 
-  private static void writeOptional(DataOutputStream out, @Nullable String text)
-      throws IOException {
+  static void writeOptional(DataOutputStream out, @Nullable String text) throws IOException {
     out.writeBoolean(text != null);
     if (text != null) {
       out.writeUTF(text);
     }
   }
 
-  private static @Nullable String readOptional(DataInputStream in) throws IOException {
+  static @Nullable String readOptional(DataInputStream in) throws IOException {
     return in.readBoolean() ? in.readUTF() : null;
   }
 
@@ -444,8 +480,7 @@ final class SubscriptionCodec {
     }
   }
 
-  private static <T> List<T> readList(DataInputStream in, PeerCodec.Reader<T> element)
-      throws IOException {
+  static <T> List<T> readList(DataInputStream in, PeerCodec.Reader<T> element) throws IOException {
     List<T> list = new ArrayList<>();
     for (int remaining = in.readInt(); remaining > 0; remaining--) {
       list.add(element.read(in));

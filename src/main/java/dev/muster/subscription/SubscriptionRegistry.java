@@ -2,10 +2,14 @@ package dev.muster.subscription;
 
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.ClientSummary.TargetType;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -14,23 +18,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's service subscribers and configuration listeners. Thread-safe and non-blocking.
- * Callbacks on the returned futures must not block.
+ * This node's service subscribers, configuration listeners and recent readers. Thread-safe and
+ * non-blocking. Callbacks on the returned futures must not block.
  */
 public final class SubscriptionRegistry implements AutoCloseable {
+  /** Stands for a service's name in a read of a whole namespace. */
+  public static final String ALL_SERVICES = "*";
+
   /** The timeout of a query that scans all of a node's listeners. */
   static final long SCAN_TIMEOUT_MILLIS = 2_000;
 
   private static final Logger LOG = Logger.getLogger(SubscriptionRegistry.class);
 
   final ListenerTable listeners;
+  final ReaderTable readers;
+  volatile Supplier<List<ClientIdentity>> connections = List::of;
   private final ReplicatedStore store;
   private final String node;
   private final ItemRevisions items;
@@ -58,6 +69,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
     this.clockMillis = clockMillis;
     this.startedAtMillis = clockMillis.getAsLong();
     this.listeners = new ListenerTable(clockMillis);
+    this.readers = new ReaderTable(clockMillis);
     this.untracked = new UntrackedRequests(clockMillis);
   }
 
@@ -94,6 +106,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
       services.computeIfPresent(path, (same, table) -> table.expire() ? null : table);
     }
     listeners.expire();
+    readers.expire();
   }
 
   private void readStartRevision() {
@@ -128,6 +141,39 @@ public final class SubscriptionRegistry implements AutoCloseable {
     return listeners.subscribe(identity, kind, ClientIdentity.shorten(query), targets);
   }
 
+  /** Records a read by a client that does not subscribe. The response was current at a revision. */
+  public void recordRead(ClientIdentity identity, TargetType type, String path, long revision) {
+    ReaderTable.Read read = readers.find(identity, new ReaderTable.Target(type, path));
+    if (read != null) {
+      read.markSent(revision);
+    }
+    if (ReaderTable.readsOnce(identity)) {
+      listeners.addArrival(identity.client());
+    }
+  }
+
+  /** Like {@link #recordRead}, for a long poll. The caller must close the subscription. */
+  public Subscription beginWait(ClientIdentity identity, TargetType type, String path) {
+    ReaderTable.Read read = readers.find(identity, new ReaderTable.Target(type, path));
+    return read == null ? Subscription.NONE : read.beginWait();
+  }
+
+  /** Sets the source of the clients that are known only by their open connections. */
+  public void listConnections(Supplier<List<ClientIdentity>> source) {
+    connections = source;
+  }
+
+  /** Returns this node's clients, each once. Scans all of them, so call it on a worker. */
+  public Collection<ClientIdentity> clients() {
+    Map<ClientIdentity, ClientIdentity> all = new HashMap<>();
+    Consumer<ClientIdentity> add = identity -> all.putIfAbsent(identity.key(), identity);
+    listeners.entries.forEach(entry -> add.accept(entry.identity));
+    forEachSubscriber((service, status) -> add.accept(status.identity()));
+    readers.clients.keySet().forEach(add);
+    connections.get().forEach(add);
+    return all.values();
+  }
+
   /** Runs an action on a service's table, which {@link #tick} cannot remove in the meantime. */
   private <T> T update(Path service, Function<SubscriberTable, T> action) {
     List<T> result = new ArrayList<>(1);
@@ -159,6 +205,11 @@ public final class SubscriptionRegistry implements AutoCloseable {
   int untracked() {
     int perService = services.values().stream().mapToInt(table -> table.untracked.count()).sum();
     return untracked.count() + perService + listeners.untracked.count();
+  }
+
+  /** Like {@link #untracked}, but includes reads. */
+  int untrackedClients() {
+    return untracked() + readers.untracked.count();
   }
 
   void forEachSubscriber(BiConsumer<Path, SubscriberStatus> action) {
@@ -246,7 +297,13 @@ public final class SubscriptionRegistry implements AutoCloseable {
   }
 
   CompletableFuture<Void> removeMoved(List<String> clients) {
-    return CompletableFuture.runAsync(() -> listeners.removeMoved(new HashSet<>(clients)), scanner);
+    return CompletableFuture.runAsync(
+        () -> {
+          Set<String> names = new HashSet<>(clients);
+          listeners.removeMoved(names);
+          readers.removeMoved(names);
+        },
+        scanner);
   }
 
   @Override

@@ -26,6 +26,8 @@ class SubscriberLimitsPageTest {
         row(
             "Items tracked between polls (shared lists count once)",
             number(SubscriberLimits.IDLE_ITEMS_MAX)),
+        row("Recent reads, one per client and target", number(SubscriberLimits.READS_MAX)),
+        row("Recent reads per client", number(SubscriberLimits.READS_PER_CLIENT_MAX)),
         row("Watches listed per client", number(SubscriberLimits.CLIENT_SAMPLE_MAX)));
   }
 

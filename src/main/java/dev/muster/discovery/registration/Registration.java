@@ -2,6 +2,7 @@ package dev.muster.discovery.registration;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.Registrant;
 import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.instance.AgentOptions;
@@ -35,6 +36,7 @@ import org.pcollections.PSortedMap;
  * @param checks the active health checks that the cluster runs
  * @param agent null for an instance that registers itself
  * @param declared null if the status follows only from heartbeats, checks and drains
+ * @param registrant the client to record with the instance, or null to keep the recorded one
  */
 public record Registration(
     Instance instance,
@@ -42,7 +44,8 @@ public record Registration(
     Presence presence,
     @Nullable AgentOptions agent,
     @Nullable DeclaredStatus declared,
-    Safeguards safeguards) {
+    Safeguards safeguards,
+    @Nullable Registrant registrant) {
   /**
    * Validates the registration.
    *
@@ -63,7 +66,7 @@ public record Registration(
 
   public Registration(
       Instance instance, List<CheckSpec> checks, Presence presence, @Nullable AgentOptions agent) {
-    this(instance, checks, presence, agent, null, Safeguards.ALL);
+    this(instance, checks, presence, agent, null, Safeguards.ALL, null);
   }
 
   public Registration(Instance instance, List<CheckSpec> checks, Presence presence) {
@@ -80,19 +83,28 @@ public record Registration(
   }
 
   public Registration with(Presence other) {
-    return new Registration(instance, checks, other, agent, declared, safeguards);
+    return new Registration(instance, checks, other, agent, declared, safeguards, registrant);
   }
 
   public Registration with(List<CheckSpec> others) {
-    return new Registration(instance, others, presence, agent, declared, safeguards);
+    return new Registration(instance, others, presence, agent, declared, safeguards, registrant);
   }
 
   public Registration with(DeclaredStatus status) {
-    return new Registration(instance, checks, presence, agent, status, safeguards);
+    return new Registration(instance, checks, presence, agent, status, safeguards, registrant);
   }
 
   public Registration with(Safeguards others) {
-    return new Registration(instance, checks, presence, agent, declared, others);
+    return new Registration(instance, checks, presence, agent, declared, others, registrant);
+  }
+
+  public Registration by(Registrant client) {
+    return new Registration(instance, checks, presence, agent, declared, safeguards, client);
+  }
+
+  /** Adds the registrant to attributes that are about to be written. It is no change by itself. */
+  PSortedMap<String, String> withRegistrant(PSortedMap<String, String> attributes, State state) {
+    return registrant == null ? attributes : registrant.writeTo(attributes, state);
   }
 
   public Bytes encode() {

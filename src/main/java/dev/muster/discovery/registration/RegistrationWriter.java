@@ -99,7 +99,8 @@ final class RegistrationWriter {
           new Change.Create(
               key.path(),
               registration.encode(),
-              registration.attributes(before, lifetime.attributes(), state, nowMillis),
+              registration.withRegistrant(
+                  registration.attributes(before, lifetime.attributes(), state, nowMillis), state),
               lifetime.life(),
               false));
       return changes;
@@ -147,10 +148,11 @@ final class RegistrationWriter {
     }
     guards.addAll(registration.guards(key, node, state));
     guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
+    var written = registration.withRegistrant(attributes, state);
     Change change =
-        sameAttributes
+        written.equals(node.attributes())
             ? new Change.SetData(key.path(), data)
-            : new Change.Put(key.path(), data, attributes);
+            : new Change.Put(key.path(), data, written);
     return (renewal == null ? CompletableFuture.completedFuture(state) : renewal)
         .thenCompose(renewed -> GuardedWrites.commit(store, guards, List.of(change)))
         .thenApply(

@@ -3,12 +3,15 @@ package dev.muster.protocol.eureka;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.service.Action;
+import dev.muster.service.Call;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
 
 /** Routes the Eureka API at Spring Cloud's base path and at Netflix's, which adds {@code v2}. */
 @Singleton
@@ -41,6 +44,23 @@ class EurekaAdapter extends HttpAdapter {
           .put(instance + "/status", Action.DRAIN_PUT, registrations::setOverride)
           .delete(instance + "/status", Action.DRAIN_DELETE, registrations::removeOverride)
           .put(instance + "/metadata", Action.INSTANCE_PUT, registrations::updateMetadata);
+    }
+  }
+
+  /**
+   * Reads the identity headers of Netflix's transport, which Spring's transports do not send. Their
+   * version is the constant 1.4 by default, so the User-Agent takes precedence.
+   */
+  @Override
+  protected void identify(Exchange exchange) {
+    String name = exchange.header("DiscoveryIdentity-Name");
+    if (!name.isEmpty()) {
+      Call call = exchange.call();
+      String host = exchange.header("DiscoveryIdentity-Id");
+      exchange.identify(name, host.isEmpty() ? call.caller().address() : host, Map.of());
+      if (call.caller().userAgent().isEmpty()) {
+        call.withUserAgent(name + "/" + exchange.header("DiscoveryIdentity-Version"));
+      }
     }
   }
 

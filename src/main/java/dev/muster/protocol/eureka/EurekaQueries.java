@@ -10,6 +10,7 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Addresses;
+import dev.muster.service.ReaderTracker;
 import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceSet;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 class EurekaQueries {
   private final CatalogService catalog;
   private final ResponseCache responses;
+  private final ReaderTracker readers;
   private final long bytesMax = Math.min(Heap.EUREKA_REGISTRY_BYTES, 1 << 30);
   private final Cache<String, EurekaRegistry> registries =
       Caffeine.newBuilder()
@@ -46,9 +48,10 @@ class EurekaQueries {
           .weigher((String namespace, EurekaRegistry registry) -> (int) registry.bytes())
           .build();
 
-  EurekaQueries(CatalogService catalog, ResponseCache responses) {
+  EurekaQueries(CatalogService catalog, ResponseCache responses, ReaderTracker readers) {
     this.catalog = catalog;
     this.responses = responses;
+    this.readers = readers;
   }
 
   Uni<HttpResult> applications(Exchange exchange) {
@@ -85,7 +88,7 @@ class EurekaQueries {
     String app = InstanceMapping.app(exchange.path("app"));
     return read(
         exchange,
-        serviceToRead(exchange, app),
+        app,
         services -> {
           List<ServiceView> named = servicesOfApp(services, app).toList();
           if (named.isEmpty()) {
@@ -102,7 +105,7 @@ class EurekaQueries {
     String id = InstanceMapping.id(exchange.path("id"));
     return read(
         exchange,
-        serviceToRead(exchange, app),
+        app,
         services ->
             servicesOfApp(services, app)
                 .filter(service -> service.ids().contains(id))
@@ -179,16 +182,23 @@ class EurekaQueries {
         });
   }
 
+  /** Reads one application, or all if {@code app} is null. */
   private Uni<HttpResult> read(
-      Exchange exchange, @Nullable String service, Function<ServiceSet, byte[]> body) {
+      Exchange exchange, @Nullable String app, Function<ServiceSet, byte[]> body) {
     String type = EurekaEncoding.accepted(exchange).mediaType;
     return catalog
         .services(
             exchange.call(),
             exchange.namespace(),
-            service,
+            serviceToRead(exchange, app),
             ReadOptions.LOCAL,
             services -> Observation.of(services.version(), () -> body.apply(services)).slowIf(true))
-        .map(result -> HttpResult.of(200).withContent(type, Bytes.wrap(result.get())));
+        .map(
+            result -> {
+              String service = app == null ? null : InstanceMapping.service(app);
+              readers.serviceRead(
+                  exchange.call(), exchange.namespace(), service, result.revision());
+              return HttpResult.of(200).withContent(type, Bytes.wrap(result.get()));
+            });
   }
 }

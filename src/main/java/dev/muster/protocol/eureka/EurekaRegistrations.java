@@ -72,12 +72,13 @@ class EurekaRegistrations {
                   exchange.call(),
                   Action.INSTANCE_PUT,
                   key,
-                  current -> register(key, sent, current));
+                  current -> register(key, sent, current).by(exchange.call().registrant()));
             })
         .replaceWith(HttpResult.of(204));
   }
 
-  private Update register(InstanceKey key, InstanceInfo sent, @Nullable InstanceView current) {
+  private Update.Store register(
+      InstanceKey key, InstanceInfo sent, @Nullable InstanceView current) {
     if (current == null) {
       return store(key, sent, StatusRules.of(sent));
     }
@@ -178,7 +179,7 @@ class EurekaRegistrations {
         .replaceWith(OK);
   }
 
-  private Update store(InstanceKey key, InstanceInfo registration, StatusRules rules) {
+  private Update.Store store(InstanceKey key, InstanceInfo registration, StatusRules rules) {
     InstanceInfo info = rules.applyTo(registration);
     EurekaStatus status = rules.own();
     var declared =

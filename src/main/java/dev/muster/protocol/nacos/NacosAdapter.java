@@ -75,6 +75,18 @@ class NacosAdapter extends HttpAdapter {
         : super.credentials(exchange);
   }
 
+  /** Some clients leave the User-Agent to their HTTP library, and name only their version. */
+  @Override
+  protected void identify(Exchange exchange) {
+    String version = exchange.header("Client-Version");
+    if (!version.isEmpty() && !exchange.call().caller().userAgent().startsWith("Nacos-")) {
+      exchange
+          .call()
+          .withUserAgent(
+              Character.isDigit(version.charAt(0)) ? "Nacos-Client/" + version : version);
+    }
+  }
+
   @Override
   protected String namespace(Exchange exchange) {
     return NacosFields.of(exchange).namespace();

@@ -12,6 +12,7 @@ import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.memory.MemoryAccount;
 import dev.muster.subscription.ClientIdentity;
+import dev.muster.subscription.Protocols;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.vertx.core.Context;
@@ -208,6 +209,7 @@ final class NacosConnection {
 
   Call unauthenticatedCall() {
     return new Call(dependencies.policy, Caller.unauthenticated(address, clientVersion))
+        .via(Protocols.NACOS)
         .fromClient(clientId, labels);
   }
 

@@ -7,6 +7,8 @@ import dev.muster.service.znode.ZnodeService;
 import dev.muster.service.znode.ZnodeSession;
 import dev.muster.store.memory.ClientMemory.Use;
 import dev.muster.store.memory.Heap;
+import dev.muster.subscription.ClientIdentity;
+import dev.muster.subscription.Protocols;
 import io.micrometer.core.instrument.Timer;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
@@ -101,6 +103,14 @@ public final class ZooKeeperServer implements AutoCloseable {
 
   public int connections() {
     return serverContext.connections().size();
+  }
+
+  /** Returns a client for each session. The protocol carries neither a name nor a version. */
+  public List<ClientIdentity> clients() {
+    return serverContext.connections().stream()
+        .filter(connection -> connection.session() != null)
+        .map(connection -> new ClientIdentity(null, connection.address(), "", Protocols.ZOOKEEPER))
+        .toList();
   }
 
   /** Returns the number of requests since startup or the last reset, such as by {@code srst}. */

@@ -115,9 +115,17 @@ public class AgentService {
   /** Creates or changes a registration as {@link InstanceRegistry#upsert} does. */
   public Uni<Versioned<InstanceKey>> upsert(
       Call call, InstanceKey key, Function<@Nullable Registration, Registration> update) {
+    // An operator who only edits a check does not become the instance's registrant.
+    Function<@Nullable Registration, Registration> attributed =
+        current -> {
+          Registration updated = update.apply(current);
+          return current != null && current.instance().equals(updated.instance())
+              ? updated
+              : updated.by(call.registrant());
+        };
     return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
         .submit(
-            () -> registry.upsert(key, update),
+            () -> registry.upsert(key, attributed),
             done -> Versioned.at(done.revision(), key).createdIf(done.created()));
   }
 

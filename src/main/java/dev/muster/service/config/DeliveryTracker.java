@@ -5,6 +5,7 @@ import dev.muster.config.delivery.SharedPaths;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.item.Configs;
 import dev.muster.service.Call;
+import dev.muster.service.ReaderTracker;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.PlainText;
@@ -22,17 +23,21 @@ import org.jspecify.annotations.Nullable;
 public class DeliveryTracker {
   private final SubscriptionRegistry registry;
   private final DeliveryRecorder deliveries;
+  private final ReaderTracker readers;
   private final SharedPaths sharedPaths = new SharedPaths();
 
-  DeliveryTracker(SubscriptionRegistry registry, DeliveryRecorder deliveries) {
+  DeliveryTracker(
+      SubscriptionRegistry registry, DeliveryRecorder deliveries, ReaderTracker readers) {
     this.registry = registry;
     this.deliveries = deliveries;
+    this.readers = readers;
   }
 
   /**
    * Records that a named client received a revision, replacing {@code previous} unless that is 0.
    */
   public void delivered(Call call, String namespace, String item, long previous, long revision) {
+    readers.itemRead(call, namespace, item, revision);
     String client = call.caller().clientId();
     if (client != null) {
       deliveries.recordSent(namespace, item, client, previous, revision);
@@ -88,7 +93,7 @@ public class DeliveryTracker {
         && deliveries.isRenewalDue(client)) {
       renewReports(client, targets);
     }
-    return registry.watchConfig(call.caller().client(), kind, view, targets);
+    return registry.watchConfig(call.client(), kind, view, targets);
   }
 
   /** Keeps a client's reports from expiring while its items do not change. */

@@ -10,6 +10,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ReaderTracker;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ChangeStream;
@@ -24,6 +25,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.watch.Scope;
+import dev.muster.subscription.ClientSummary.TargetType;
 import dev.muster.subscription.Subscription;
 import dev.muster.subscription.SubscriptionRegistry;
 import dev.muster.subscription.WatchKind;
@@ -43,11 +45,17 @@ public class CatalogService {
   private final ReplicatedStore store;
   private final BlockingQueries queries;
   private final SubscriptionRegistry subscribers;
+  private final ReaderTracker readers;
 
-  CatalogService(ReplicatedStore store, BlockingQueries queries, SubscriptionRegistry subscribers) {
+  CatalogService(
+      ReplicatedStore store,
+      BlockingQueries queries,
+      SubscriptionRegistry subscribers,
+      ReaderTracker readers) {
     this.store = store;
     this.queries = queries;
     this.subscribers = subscribers;
+    this.readers = readers;
   }
 
   /**
@@ -124,20 +132,21 @@ public class CatalogService {
         };
     return call.perform(Action.READ, key.address())
         .run(
-            () ->
-                queries.poll(
-                    call,
-                    options,
-                    WatchPoint.subtree(path),
-                    track(call, path, options, view),
-                    query));
+            () -> {
+              Subscription subscription = track(call, path, options, view);
+              var read = queries.poll(call, options, WatchPoint.subtree(path), subscription, query);
+              boolean waits = !options.timeout().isZero();
+              return view == null
+                  ? readers.track(call, TargetType.SERVICE, path.toString(), waits, read)
+                  : read;
+            });
   }
 
   private Subscription track(Call call, Path path, ReadOptions options, @Nullable String view) {
     Long known = options.known().isEmpty() ? null : Collections.min(options.known());
     return view == null
         ? Subscription.NONE
-        : subscribers.watchService(path, call.caller().client(), WatchKind.POLL, view, known);
+        : subscribers.watchService(path, call.client(), WatchKind.POLL, view, known);
   }
 
   /** Streams changes to a tracked subscriber. An instance that stops matching counts as deleted. */
@@ -159,7 +168,7 @@ public class CatalogService {
                 stream
                     .trackedBy(
                         subscribers.watchService(
-                            point.path(), call.caller().client(), WatchKind.STREAM, view, known))
+                            point.path(), call.client(), WatchKind.STREAM, view, known))
                     .open(
                         options,
                         after,

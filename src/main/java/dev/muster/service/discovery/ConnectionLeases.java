@@ -83,7 +83,7 @@ public class ConnectionLeases {
                 var write =
                     lastWrite
                         .thenCompose(previous -> open(call))
-                        .thenCompose(presence -> write(presence, service, instances));
+                        .thenCompose(presence -> write(call, presence, service, instances));
                 lastWrite = write.exceptionally(failure -> null);
                 return write.thenApply(done -> instances.size());
               },
@@ -152,7 +152,10 @@ public class ConnectionLeases {
 
     /** Registers before it deregisters, so that consumers never see an empty service in between. */
     private CompletableFuture<Void> write(
-        Presence.Bound presence, ServiceKey service, Map<InstanceKey, Overridable> instances) {
+        Call call,
+        Presence.Bound presence,
+        ServiceKey service,
+        Map<InstanceKey, Overridable> instances) {
       Set<InstanceKey> keys =
           registered.computeIfAbsent(service, absent -> ConcurrentHashMap.newKeySet());
       List<InstanceKey> obsolete =
@@ -162,7 +165,8 @@ public class ConnectionLeases {
               entry ->
                   InstanceEdits.takeOver(store, entry.getKey(), presence.session(), owner)
                       .thenCompose(
-                          moved -> overrides.store(entry.getKey(), entry.getValue(), presence))
+                          moved ->
+                              overrides.store(call, entry.getKey(), entry.getValue(), presence))
                       .thenRun(() -> keys.add(entry.getKey())))
           .thenCompose(
               added ->

@@ -2,6 +2,7 @@ package dev.muster.service.discovery;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.Registrant;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.DeclaredStatus;
@@ -46,7 +47,11 @@ public class InstanceUpdateService {
 
   public sealed interface Update {
     /** Stores a leased or persistent registration and its status in one revision. */
-    record Store(Registration registration, DeclaredStatus status) implements Update {}
+    record Store(Registration registration, DeclaredStatus status) implements Update {
+      public Store by(Registrant registrant) {
+        return new Store(registration.by(registrant), status);
+      }
+    }
 
     /** Starts or cancels a drain, and leaves the rest alone. */
     record Drain(boolean draining) implements Update {}

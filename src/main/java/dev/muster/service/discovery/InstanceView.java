@@ -1,5 +1,6 @@
 package dev.muster.service.discovery;
 
+import dev.muster.discovery.Registrant;
 import dev.muster.discovery.catalog.Selection.SelectedInstance;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.health.check.CheckJson;
@@ -105,6 +106,11 @@ public final class InstanceView {
     Long owner = session();
     Session session = state == null || owner == null ? null : state.sessions().get(owner);
     return session == null ? null : session.ttlMillis();
+  }
+
+  /** Returns the client that registered the instance, if that is known. */
+  public @Nullable Registrant registrant() {
+    return Registrant.of(node);
   }
 
   public Health health() {

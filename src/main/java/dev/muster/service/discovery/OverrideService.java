@@ -61,7 +61,8 @@ public class OverrideService {
       Call call, InstanceKey key, Overridable instance, Presence presence) {
     return startRegistration(
             call, new ServiceKey(key.namespace(), key.service()), Map.of(key, instance))
-        .submit(() -> store(key, instance, presence), done -> Versioned.at(done.revision(), key));
+        .submit(
+            () -> store(call, key, instance, presence), done -> Versioned.at(done.revision(), key));
   }
 
   /** Starts an operation that is audited if it takes an instance out of traffic or puts it back. */
@@ -87,7 +88,8 @@ public class OverrideService {
    * Registers an instance, and retries if its override changed meanwhile. An override edit that
    * commits later updates the instance itself.
    */
-  CompletableFuture<Registered> store(InstanceKey key, Overridable instance, Presence presence) {
+  CompletableFuture<Registered> store(
+      Call call, InstanceKey key, Overridable instance, Presence presence) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
         InstanceUpdateService::contention,
@@ -97,7 +99,8 @@ public class OverrideService {
               .register(
                   key,
                   new Registration(instance.withOverride(override), presence)
-                      .with(instance.safeguards()))
+                      .with(instance.safeguards())
+                      .by(call.registrant()))
               .thenApply(
                   done ->
                       override.equals(InstanceOverrides.find(store.local(), key)) ? done : null);

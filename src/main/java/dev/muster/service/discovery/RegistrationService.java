@@ -86,7 +86,7 @@ public class RegistrationService {
   public Uni<Versioned<InstanceRegistered>> register(
       Call call, InstanceKey key, Registration registration) {
     return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
-        .submit(() -> store(key, registration), Function.identity());
+        .submit(() -> store(key, registration.by(call.registrant())), Function.identity());
   }
 
   /** Changes an instance's weight or labels, and keeps its lifetime. */
@@ -135,23 +135,24 @@ public class RegistrationService {
     return call.perform(Action.INSTANCE_PUT, Addresses.services(namespace))
         .submit(
             () -> {
-              var results = entries.stream().map(entry -> attempt(namespace, entry)).toList();
+              var results = entries.stream().map(entry -> attempt(call, namespace, entry)).toList();
               return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
                   .thenApply(done -> results.stream().map(CompletableFuture::join).toList());
             },
             outcomes -> Versioned.at(store.local().revision(), outcomes));
   }
 
-  private CompletableFuture<BulkOutcome> attempt(String namespace, Supplier<BulkEntry> entry) {
+  private CompletableFuture<BulkOutcome> attempt(
+      Call call, String namespace, Supplier<BulkEntry> entry) {
     return CompletableFuture.completedFuture(entry)
-        .thenCompose(decode -> apply(namespace, decode.get()))
+        .thenCompose(decode -> apply(call, namespace, decode.get()))
         .exceptionally(failure -> new BulkOutcome(false, null, null, null, Errors.of(failure)));
   }
 
-  private CompletableFuture<BulkOutcome> apply(String namespace, BulkEntry entry) {
+  private CompletableFuture<BulkOutcome> apply(Call call, String namespace, BulkEntry entry) {
     var key = new InstanceKey(namespace, entry.service(), entry.id());
     if (entry instanceof BulkEntry.Register register) {
-      return store(key, register.registration)
+      return store(key, register.registration.by(call.registrant()))
           .thenApply(
               done ->
                   new BulkOutcome(done.created(), done.version(), done.get().session, null, null));

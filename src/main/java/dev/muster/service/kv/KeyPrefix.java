@@ -31,6 +31,12 @@ record KeyPrefix(String namespace, String text) {
     return ConfigPages.folder(namespace, itemFolder());
   }
 
+  /** Returns the start of the keys' paths in the tree. */
+  String path() {
+    String partial = text.substring(keyFolder().length());
+    return folder() + "/" + (partial.isEmpty() ? "" : KeyNames.item(partial));
+  }
+
   Address address() {
     return Addresses.itemPrefix(namespace, itemFolder());
   }

@@ -13,6 +13,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ReaderTracker;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
@@ -28,6 +29,7 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.subscription.ClientSummary.TargetType;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
@@ -54,6 +56,7 @@ public class KvService {
   private final OptimisticWriter writer;
   private final SecretAccess secrets;
   private final DeliveryTracker tracker;
+  private final ReaderTracker readers;
   private final Planner planner;
 
   KvService(
@@ -61,11 +64,13 @@ public class KvService {
       OptimisticWriter writer,
       SecretAccess secrets,
       DeliveryTracker tracker,
+      ReaderTracker readers,
       Secrets encryption) {
     this.queries = queries;
     this.writer = writer;
     this.secrets = secrets;
     this.tracker = tracker;
+    this.readers = readers;
     this.planner = new Planner(encryption);
   }
 
@@ -107,7 +112,14 @@ public class KvService {
           }
         };
     return call.perform(Action.READ, id.address())
-        .run(() -> queries.poll(call, options, WatchPoint.node(id.path()), query));
+        .run(
+            () -> {
+              var read = queries.poll(call, options, WatchPoint.node(id.path()), query);
+              // ValueReader records a read that does not wait.
+              return options.timeout().isZero()
+                  ? read
+                  : readers.track(call, TargetType.ITEM, id.path().toString(), true, read);
+            });
   }
 
   /** Reads or watches the keys with a prefix. Those that the caller may not read are left out. */
@@ -224,7 +236,12 @@ public class KvService {
           }
         };
     return call.perform(Action.BROWSE, prefix.address())
-        .run(() -> queries.poll(call, options, WatchPoint.subtree(prefix.folder()), query));
+        .run(
+            () -> {
+              var read = queries.poll(call, options, WatchPoint.subtree(prefix.folder()), query);
+              return readers.track(
+                  call, TargetType.PREFIX, prefix.path(), !options.timeout().isZero(), read);
+            });
   }
 
   /**

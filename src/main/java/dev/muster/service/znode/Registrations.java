@@ -1,6 +1,7 @@
 package dev.muster.service.znode;
 
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Registrant;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.Admission;
@@ -10,6 +11,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.subscription.Protocols;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -46,8 +48,10 @@ final class Registrations {
       Path path, byte @Nullable [] data, NodeLifetime lifetime, boolean sequential) {
     CuratorInstances.Parsed parsed = CuratorInstances.read(data);
     String id = sequential ? path.name() + ZnodePaths.SEQUENCE_PLACEHOLDER : path.name();
-    return new Change.Create(
-        path, parsed.stored(), admit(path, id, parsed.instance()), lifetime, sequential);
+    var attributes =
+        new Registrant(Protocols.ZOOKEEPER, null, null)
+            .writeTo(admit(path, id, parsed.instance()), state);
+    return new Change.Create(path, parsed.stored(), attributes, lifetime, sequential);
   }
 
   /** Updates an instance. Its attributes update too if it has moved to another host. */

@@ -131,6 +131,7 @@ class StoreMetricsTest {
     documented.remove("muster_history_evictions_total"); // See FullClusterIT.
     documented.remove("muster_leader_task_rejections_total"); // See FullClusterIT.
     documented.removeIf(name -> name.startsWith("muster_clients_")); // See OverloadIT.
+    documented.remove("muster_instances_registered"); // See LibraryMetricsTest.
     documented.remove("muster_nacos_connections"); // See NacosGrpcTest.
     documented.removeIf(name -> name.startsWith("muster_zookeeper_")); // See ZooKeeperProducerTest.
     for (String name : documented) {

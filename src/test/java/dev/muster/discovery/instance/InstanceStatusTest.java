@@ -116,6 +116,7 @@ class InstanceStatusTest {
       bytes +=
           TextRules.utf8Length(attribute.getKey()) + TextRules.utf8Length(attribute.getValue());
     }
+    bytes += 256; // The registrant.
     assertTrue(bytes < Limits.NODE_ATTRIBUTES_BYTES_MAX, bytes + " bytes");
     assertNotNull(InstanceStatus.of(status.attributes()));
   }

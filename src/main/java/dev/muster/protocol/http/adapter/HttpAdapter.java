@@ -73,6 +73,9 @@ public abstract class HttpAdapter implements HttpProtocol {
     return "";
   }
 
+  /** Reads the client's name or library from the protocol's own headers, if it has any. */
+  protected void identify(Exchange exchange) {}
+
   /** Returns the namespace. Override this if the protocol has its own way to select one. */
   protected String namespace(Exchange exchange) {
     return exchange.namespace();
@@ -127,7 +130,11 @@ public abstract class HttpAdapter implements HttpProtocol {
   public final void dispatch(RoutingContext context) {
     Exchange exchange = context.get(EXCHANGE);
     exchange.selectNamespace(namespace(exchange));
-    exchange.call().fromClient(ClientHeaders.name(context), ClientHeaders.labels(context));
+    exchange
+        .call()
+        .via(name)
+        .fromClient(ClientHeaders.name(context), ClientHeaders.labels(context));
+    identify(exchange);
     RequestGate.tagMetrics(basePath + exchange.route().template());
     Uni<Void> prepared =
         exchange.namespace().equals(config.namespace())

@@ -104,6 +104,7 @@ final class InstanceJson {
       }
       field("maintenance", status.maintenance());
     }
+    field("registeredBy", instance.registrant());
   }
 
   /** Copies the registration's fields and its closing brace. */

@@ -5,6 +5,7 @@ import static dev.muster.discovery.DiscoveryLimits.TAG_BYTES_MAX;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.muster.discovery.Registrant;
 import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.instance.Health;
@@ -63,6 +64,7 @@ final class InstanceSchemas {
       @Nullable Boolean draining,
       @Nullable Long drainingSinceMillis,
       @Nullable String maintenance,
+      @Nullable Registrant registeredBy,
       String address,
       long port,
       @Nullable List<InstanceBody.PortBody> ports,

@@ -19,10 +19,12 @@ import dev.muster.subscription.ClientSummary.ClientFilter;
 import dev.muster.subscription.ClientSummary.TargetType;
 import dev.muster.subscription.ClientSummary.Watch;
 import dev.muster.subscription.ClusterSubscriptions;
+import dev.muster.subscription.Library;
 import dev.muster.subscription.ListenerCounts;
 import dev.muster.subscription.ListenerCounts.PageRequest;
 import dev.muster.subscription.ListenerCounts.Target;
 import dev.muster.subscription.ListenerStatus;
+import dev.muster.subscription.Protocols;
 import dev.muster.subscription.SubscriberStatus;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -139,12 +141,14 @@ public class ListenerService {
 
   /**
    * A client, with the number ({@code follows}) and a sample ({@code some}) of its subscriptions.
-   * Unnamed clients are grouped by address and user agent.
+   * Unnamed clients are grouped by address, user agent and protocol.
    */
   public record ClientStatus(
       @Nullable String client,
       String address,
       String agent,
+      @Nullable String protocol,
+      @Nullable String library,
       String node,
       String kind,
       boolean connected,
@@ -153,10 +157,13 @@ public class ListenerService {
       int behind,
       List<ClientSubscription> some) {
     static ClientStatus of(ClientSummary client, State state) {
+      String protocol = client.identity().protocol();
       return new ClientStatus(
           client.identity().client(),
           client.identity().address(),
           client.identity().agent(),
+          protocol.equals(Protocols.UNKNOWN) ? null : protocol,
+          Library.text(client.identity().agent()),
           client.lastSeen().node(),
           client.lastSeen().kind().text(),
           client.connected(),

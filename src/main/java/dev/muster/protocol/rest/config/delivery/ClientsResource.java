@@ -19,7 +19,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the clients that watch configuration or services. */
+/** Lists the clients that watch or read configuration or services. */
 @Path("/api/v1/clients")
 @Tag(name = "Cluster")
 public class ClientsResource {
@@ -32,7 +32,8 @@ public class ClientsResource {
   @GET
   @Operation(
       operationId = "listClients",
-      summary = "Lists clients that watch configuration or services, most out of date first",
+      summary =
+          "Lists clients that watch or read configuration or services, most out of date first",
       description =
           "Covers all nodes. Each client has a sample of its subscriptions, with outdated ones"
               + " first.")
@@ -44,7 +45,8 @@ public class ClientsResource {
           @DefaultValue("" + RequestLimits.PAGE_ITEMS_DEFAULT)
           int limit,
       @Parameter(
-              description = "Searches client names, addresses and user agents (case-insensitive)")
+              description =
+                  "Searches client names, addresses, user agents and protocols (case-insensitive)")
           @RestQuery
           @Schema(minLength = 1, maxLength = RequestLimits.SEARCH_CHARS_MAX)
           @Nullable String search,

@@ -1,0 +1,45 @@
+package dev.muster.discovery;
+
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+
+/**
+ * The client whose registration created or last changed an instance. It is an attribute of the
+ * instance's node, so other protocols do not see it. It is only written along with a change.
+ *
+ * @param address where the request came from, which may differ from the instance's address
+ * @param library such as {@code Nacos-Java-Client/2.5.1}
+ */
+public record Registrant(String protocol, @Nullable String address, @Nullable String library) {
+  /** Holds the three fields, separated by spaces. None of them can contain one. */
+  private static final String ATTRIBUTE = "registrant";
+
+  /** Returns null for a bridge's copy, and for an instance that an earlier release registered. */
+  public static @Nullable Registrant of(Node instance) {
+    String stored = instance.attributes().get(ATTRIBUTE);
+    if (stored == null) {
+      return null;
+    }
+    String[] fields = stored.split(" ", -1);
+    return new Registrant(fields[0], field(fields, 1), field(fields, 2));
+  }
+
+  private static @Nullable String field(String[] fields, int index) {
+    return index >= fields.length || fields[index].isEmpty() ? null : fields[index];
+  }
+
+  /** Adds this to an instance's attributes, once all members support it. */
+  public PSortedMap<String, String> writeTo(PSortedMap<String, String> attributes, State state) {
+    return state.settings().has(Feature.BRIDGES)
+        ? attributes.plus(
+            ATTRIBUTE,
+            protocol
+                + " "
+                + (address == null ? "" : address)
+                + (library == null ? "" : " " + library))
+        : attributes;
+  }
+}

@@ -1,0 +1,106 @@
+package dev.muster.subscription;
+
+import dev.muster.store.replicated.peer.PeerCodec;
+import dev.muster.subscription.ClientSummary.TargetType;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A client that subscribes to services of a namespace, or has recently read them.
+ *
+ * @param services their names, or {@link SubscriptionRegistry#ALL_SERVICES}
+ * @param idleMillis the time since its last request, or 0 while one is open
+ */
+public record ServiceConsumer(
+    ClientIdentity identity, SortedSet<String> services, long idleMillis) {
+
+  ServiceConsumer merge(ServiceConsumer other) {
+    SortedSet<String> all = new TreeSet<>(services);
+    all.addAll(other.services);
+    ServiceConsumer latest = idleMillis <= other.idleMillis ? this : other;
+    return new ServiceConsumer(latest.identity, all, latest.idleMillis);
+  }
+
+  /** Lists this node's consumers of the services whose paths start with a prefix. */
+  static SubscriptionListing<ServiceConsumer> scan(
+      SubscriptionRegistry registry, RevisionView view, String prefix) {
+    Map<ClientIdentity, ServiceConsumer> found = new HashMap<>();
+    registry.forEachSubscriber((path, status) -> add(found, prefix, path.toString(), status));
+    registry.readers.clients.forEach(
+        (identity, reads) ->
+            reads.forEach(
+                (target, read) -> {
+                  if (target.type() == TargetType.SERVICE) {
+                    add(found, prefix, target.path(), read.status(identity, view));
+                  }
+                }));
+    return SubscriptionListing.ofNode(
+        List.copyOf(found.values()), found.size(), 0, registry.untrackedClients());
+  }
+
+  private static void add(
+      Map<ClientIdentity, ServiceConsumer> found,
+      String prefix,
+      String path,
+      SubscriberStatus status) {
+    if (path.startsWith(prefix)) {
+      ServiceConsumer known = found.get(status.identity().key());
+      SortedSet<String> services = known == null ? new TreeSet<>() : known.services;
+      services.add(path.substring(prefix.length()));
+      long idleMillis = status.connected() ? 0 : status.idleMillis();
+      if (known == null || idleMillis < known.idleMillis) {
+        found.put(
+            status.identity().key(), new ServiceConsumer(status.identity(), services, idleMillis));
+      }
+    }
+  }
+
+  /** Writes consumers until the size limit is reached, and counts the others as untracked. */
+  static PeerCodec.Writer writer(SubscriptionListing<ServiceConsumer> listing, int truncateBytes) {
+    return out -> {
+      int omitted = 0;
+      for (ServiceConsumer consumer : listing.entries()) {
+        int bytes = consumer.services.stream().mapToInt(name -> name.length() + 2).sum();
+        if (out.size() + bytes > truncateBytes) {
+          omitted++;
+        } else {
+          out.writeBoolean(true);
+          consumer.write(out);
+        }
+      }
+      out.writeBoolean(false);
+      out.writeInt(listing.untracked() + omitted);
+    };
+  }
+
+  private void write(DataOutputStream out) throws IOException {
+    SubscriptionCodec.writeOptional(out, identity.client());
+    out.writeUTF(identity.address());
+    out.writeUTF(identity.agent());
+    out.writeUTF(identity.protocol());
+    out.writeInt(services.size());
+    for (String service : services) {
+      out.writeUTF(service);
+    }
+    out.writeLong(idleMillis);
+  }
+
+  static SubscriptionListing<ServiceConsumer> read(DataInputStream in) throws IOException {
+    List<ServiceConsumer> consumers = new ArrayList<>();
+    while (in.readBoolean()) {
+      var identity =
+          new ClientIdentity(
+              SubscriptionCodec.readOptional(in), in.readUTF(), in.readUTF(), in.readUTF());
+      var services = new TreeSet<>(SubscriptionCodec.readList(in, data -> in.readUTF()));
+      consumers.add(new ServiceConsumer(identity, services, in.readLong()));
+    }
+    return SubscriptionListing.ofNode(consumers, consumers.size(), 0, in.readInt());
+  }
+}

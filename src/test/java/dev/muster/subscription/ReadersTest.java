@@ -1,0 +1,209 @@
+package dev.muster.subscription;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.peer.MemoryPeers;
+import dev.muster.subscription.ClientSummary.ClientFilter;
+import dev.muster.subscription.ClientSummary.TargetType;
+import dev.muster.subscription.ClientSummary.Watch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.pcollections.TreePMap;
+
+/** Tests the clients that read without subscribing, on two nodes that share a store. */
+@Timeout(60)
+class ReadersTest {
+  private static final String ITEM = "/config/shop/cart.yaml";
+  private static final String ALL = "/services/shop/*";
+  private static final ClientIdentity SPRING =
+      new ClientIdentity("cart@10.0.0.1", "10.0.0.1", "Java/17", "spring");
+  private static final ClientIdentity EUREKA = new ClientIdentity(null, "10.0.0.1", "", "eureka");
+  private static final ClientIdentity CONSUL = new ClientIdentity(null, "10.0.0.1", "", "consul");
+
+  private final LocalStore store = new LocalStore();
+  private final AtomicLong clock = new AtomicLong(1_000);
+  private final MemoryPeers peers = new MemoryPeers("n1");
+  private final MemoryPeers secondPeers = peers.join("n2");
+  private final SubscriptionRegistry first =
+      new SubscriptionRegistry(store, "n1", ReadersTest::revision, clock::get);
+  private final SubscriptionRegistry second =
+      new SubscriptionRegistry(store, "n2", ReadersTest::revision, clock::get);
+  private final ClusterSubscriptions cluster =
+      new ClusterSubscriptions(store, peers, first, clock::get);
+
+  ReadersTest() {
+    var unused = new ClusterSubscriptions(store, secondPeers, second, clock::get);
+  }
+
+  @AfterEach
+  void close() {
+    advance(SubscriberLimits.READ_ONCE_RETENTION_MILLIS); // Releases the subscribers' memory.
+    first.close();
+    second.close();
+    store.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Apache-HttpClient/4.5.14 (Java/17.0.2), Apache-HttpClient/4.5.14",
+    "Java-EurekaClient/v2.0.6, Java-EurekaClient/2.0.6",
+    "Nacos-Java-Client:v2.5.1, Nacos-Java-Client/2.5.1",
+    "muster-cli, muster-cli",
+    "x\"<b>/1, x",
+    "1.4.2,",
+    "'',"
+  })
+  void parsesLibrary(String userAgent, String library) {
+    assertEquals(library, Library.text(userAgent));
+  }
+
+  @Test
+  void listsReaderOfAnotherNodeAndShowsWhenItIsBehind() {
+    long read = put(ITEM);
+    second.recordRead(SPRING, TargetType.ITEM, ITEM, read);
+    ClientSummary current = clients(false).get(0);
+    assertEquals(SPRING, current.identity());
+    assertEquals(WatchKind.READ, current.lastSeen().kind());
+    assertEquals(List.of(), clients(true));
+
+    long changed = put(ITEM);
+    assertEquals(
+        List.of(new Watch(TargetType.ITEM, ITEM, read, changed, true)),
+        clients(true).get(0).sample());
+  }
+
+  @Test
+  void readerOfAllServicesIsBehindWhenAnyChanges() {
+    first.recordRead(EUREKA, TargetType.SERVICE, ALL, put("/services/shop/cart/a"));
+    put("/services/other/cart/a");
+    assertEquals(List.of(), clients(true));
+    put("/services/shop/payment/a");
+    assertEquals(1, clients(true).size());
+  }
+
+  @Test
+  void waitingReaderIsConnectedAndCurrent() {
+    put(ITEM);
+    Subscription wait = first.beginWait(CONSUL, TargetType.PREFIX, "/config/shop/");
+    first.recordRead(CONSUL, TargetType.ITEM, ITEM, 0);
+    advance(SubscriberLimits.READ_RETENTION_MILLIS - 1);
+    ClientSummary waiting = clients(false).get(0);
+    assertTrue(waiting.connected());
+    assertEquals(1, waiting.watching(), "the prefix covers the item");
+    assertEquals(0, waiting.behind());
+    wait.close();
+    assertFalse(clients(false).get(0).connected());
+  }
+
+  @Test
+  void subscriptionSupersedesRead() {
+    long old = put(ITEM);
+    first.recordRead(SPRING, TargetType.ITEM, ITEM, old);
+    Subscription poll =
+        first.watchConfig(SPRING, WatchKind.POLL, "", WatchTargets.item(ITEM, put(ITEM)));
+    ClientSummary client = clients(false).get(0);
+    assertEquals(1, client.watching());
+    assertEquals(0, client.behind());
+    poll.close();
+  }
+
+  @Test
+  void retainsSpringClientsLonger() {
+    first.recordRead(SPRING, TargetType.ITEM, ITEM, 1);
+    first.recordRead(EUREKA, TargetType.SERVICE, ALL, 1);
+    advance(SubscriberLimits.READ_RETENTION_MILLIS);
+    assertEquals(List.of(SPRING), List.copyOf(first.clients()));
+    advance(SubscriberLimits.READ_ONCE_RETENTION_MILLIS);
+    assertEquals(List.of(), List.copyOf(first.clients()));
+  }
+
+  @Test
+  void refreshThroughAnotherNodeEndsBeingBehind() {
+    second.recordRead(SPRING, TargetType.ITEM, ITEM, put(ITEM));
+    cluster.announceArrivals();
+    first.recordRead(SPRING, TargetType.ITEM, ITEM, store.local().revision());
+    cluster.announceArrivals();
+    clients(false); // Runs after the announcement, on the same thread.
+    assertEquals(1, second.clients().size(), "a client may start up against several nodes");
+
+    advance(60_000);
+    first.recordRead(SPRING, TargetType.ITEM, ITEM, put(ITEM));
+    cluster.announceArrivals();
+    assertEquals(List.of(), clients(true));
+  }
+
+  @Test
+  void limitsReads() {
+    int max = Heap.scaled(SubscriberLimits.READS_MAX);
+    for (int i = 0; i < 2 * SubscriberLimits.READS_PER_CLIENT_MAX; i++) {
+      first.recordRead(CONSUL, TargetType.ITEM, ITEM + i, 1);
+    }
+    assertEquals(SubscriberLimits.READS_PER_CLIENT_MAX, clients(false).get(0).watching());
+    for (int i = SubscriberLimits.READS_PER_CLIENT_MAX; i < max + 3; i++) {
+      first.recordRead(new ClientIdentity("c" + i, "", "", "eureka"), TargetType.SERVICE, ALL, 1);
+    }
+    assertEquals(3, first.untrackedClients());
+    advance(SubscriberLimits.READ_RETENTION_MILLIS);
+    first.recordRead(EUREKA, TargetType.SERVICE, ALL, 1);
+    assertEquals(List.of(EUREKA), List.copyOf(first.clients()));
+  }
+
+  @Test
+  void mergesConsumersOfOneNamespaceAcrossNodes() {
+    first.recordRead(CONSUL, TargetType.SERVICE, "/services/shop/cart", 1);
+    first.recordRead(EUREKA, TargetType.SERVICE, "/services/shop2/*", 1);
+    first.recordRead(SPRING, TargetType.ITEM, ITEM, 1);
+    advance(1_000);
+    Subscription poll =
+        second.watchService(Path.of("/services/shop/payment"), CONSUL, WatchKind.POLL, "", 1L);
+    List<ServiceConsumer> found = cluster.consumers(Path.of("/services/shop")).join().entries();
+    poll.close();
+    assertEquals(List.of(CONSUL), found.stream().map(ServiceConsumer::identity).toList());
+    assertEquals(Set.of("cart", "payment"), found.get(0).services());
+    assertEquals(0, found.get(0).idleMillis());
+  }
+
+  private List<ClientSummary> clients(boolean onlyBehind) {
+    return cluster.clients(new ClientFilter(null, onlyBehind, 10)).join().entries();
+  }
+
+  private void advance(long millis) {
+    clock.addAndGet(millis);
+    first.tick();
+    second.tick();
+  }
+
+  private static long revision(State state, Path path) {
+    Node node = state.tree().find(path);
+    return node == null ? 0 : node.stat().modifiedRevision();
+  }
+
+  private long put(String text) {
+    Path path = Path.of(text);
+    List<Change> changes = new ArrayList<>();
+    for (int depth = 1; depth < path.depth(); depth++) {
+      changes.add(new Change.Ensure(path.ancestor(depth), NodeLifetime.persistent()));
+    }
+    changes.add(new Change.Put(path, Bytes.utf8("" + store.local().revision()), TreePMap.empty()));
+    return ((Reply.Done) store.submit(new Command.Transact(List.of(), changes)).join()).revision();
+  }
+}
