@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -64,8 +65,12 @@ final class ApiRequest {
   }
 
   ApiRequest json(Map<String, ?> fields) {
+    return json(ApiClient.JSON.<JsonNode>valueToTree(fields));
+  }
+
+  ApiRequest json(JsonNode object) {
     return header("Content-Type", "application/json")
-        .body(BodyPublishers.ofString(ApiClient.JSON.valueToTree(fields).toString()));
+        .body(BodyPublishers.ofString(object.toString()));
   }
 
   ApiRequest timeout(Duration timeout) {

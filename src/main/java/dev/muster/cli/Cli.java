@@ -77,6 +77,8 @@ public final class Cli {
             new ClusterCommand(connection, terminal),
             new BackupCommands(connection, terminal),
             new RestoreCommands(connection, terminal),
+            new MigrateCommands(connection, terminal),
+            new BridgeCommands(connection, terminal),
             new CompareCommands(connection, terminal),
             new ZooKeeperCommands(terminal),
             new DoctorCommand(connection, terminal));
@@ -123,7 +125,8 @@ public final class Cli {
         "restore cluster",
         "zookeeper",
         "zookeeper import",
-        "zookeeper verify");
+        "zookeeper verify",
+        "migrate zookeeper");
     removeOptions(terminal, "server", "completion");
   }
 

@@ -1,14 +1,10 @@
 package dev.muster.cli;
 
 import dev.muster.migration.compare.ApolloReader;
-import dev.muster.migration.compare.ComparedServer;
-import dev.muster.migration.compare.ComparisonPlan;
 import dev.muster.migration.compare.ComparisonReport;
 import dev.muster.migration.compare.ConsulReader;
 import dev.muster.migration.compare.EurekaReader;
-import dev.muster.migration.compare.MusterNamespace;
 import dev.muster.migration.compare.NacosReader;
-import dev.muster.migration.compare.ServerComparison;
 import dev.muster.migration.compare.SpringReader;
 import java.io.IOException;
 import java.util.List;
@@ -28,10 +24,6 @@ import picocli.CommandLine.Option;
 record CompareCommands(ConnectionOptions connection, Terminal terminal) {
   private static final int DIFFERENT = 1;
   private static final int INCOMPLETE = 2;
-
-  private interface Planner {
-    ComparisonPlan plan(ComparedServer old, String credentials, MusterNamespace muster);
-  }
 
   @Command(description = "Compare applications with a Spring Cloud Config Server.")
   int spring(
@@ -72,11 +64,11 @@ record CompareCommands(ConnectionOptions connection, Terminal terminal) {
               paramLabel = "ID",
               description = "Default: Muster's namespace, or 'public' for 'default'.")
           @Nullable String tenant) {
-    String sameName = connection.namespace().equals("default") ? "public" : connection.namespace();
     return compare(
         options,
         (old, credentials, muster) ->
-            NacosReader.plan(old, credentials, muster, tenant == null ? sameName : tenant));
+            NacosReader.plan(
+                old, credentials, muster, tenant == null ? nacosNamespace(connection) : tenant));
   }
 
   @Command(description = "Compare namespaces with an Apollo config service.")
@@ -98,17 +90,10 @@ record CompareCommands(ConnectionOptions connection, Terminal terminal) {
                 old, credentials, muster, orEmpty(apps), orEmpty(clusters), orEmpty(namespaces)));
   }
 
-  private int compare(CompareOptions options, Planner planner) {
+  private int compare(CompareOptions options, CompareOptions.Planner planner) {
     ComparisonReport report;
     try {
-      ComparisonPlan plan =
-          planner.plan(options.old(), options.credentials(connection), options.muster(connection));
-      report =
-          ServerComparison.run(
-              plan,
-              options.exclusions(),
-              options.showSecrets,
-              (done, total) -> terminal.progress("Comparing", done, total));
+      report = options.compare(connection, terminal, planner);
     } catch (IOException | RuntimeException failure) {
       // The usual exit code of a failure means a difference here.
       terminal.error(Cli.describe(failure));
@@ -116,6 +101,11 @@ record CompareCommands(ConnectionOptions connection, Terminal terminal) {
     }
     terminal.result(CompareOutput.json(report), CompareOutput.text(report));
     return !report.isComplete() ? INCOMPLETE : report.differences().isEmpty() ? 0 : DIFFERENT;
+  }
+
+  /** Returns the ID of the Nacos namespace that has the name of Muster's. */
+  static String nacosNamespace(ConnectionOptions connection) {
+    return connection.namespace().equals("default") ? "public" : connection.namespace();
   }
 
   private static List<String> orEmpty(@Nullable List<String> values) {

@@ -3,7 +3,10 @@ package dev.muster.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.migration.compare.ComparedServer;
+import dev.muster.migration.compare.ComparisonPlan;
+import dev.muster.migration.compare.ComparisonReport;
 import dev.muster.migration.compare.MusterNamespace;
+import dev.muster.migration.compare.ServerComparison;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -61,16 +64,26 @@ final class CompareOptions {
   @Option(names = "--show-secrets", description = "Do not mask values.")
   boolean showSecrets;
 
-  ComparedServer old() {
+  /** The option that gave the URL, for messages. */
+  String urlOption = "--with";
+
+  /** Returns the old server's URL without credentials. */
+  URI baseUrl() {
     URI given = parseUrl();
-    URI base =
-        URI.create(
-            given.getScheme()
-                + "://"
-                + given.getRawAuthority().replaceFirst(".*@", "")
-                + given.getRawPath());
+    return URI.create(
+        given.getScheme()
+            + "://"
+            + given.getRawAuthority().replaceFirst(".*@", "")
+            + given.getRawPath());
+  }
+
+  ComparedServer old() {
     return new ComparedServer(
-        "The old server", List.of(base), ApiClient.client(caFile), timeout(), unused -> Map.of());
+        "The old server",
+        List.of(baseUrl()),
+        ApiClient.client(caFile),
+        timeout(),
+        unused -> Map.of());
   }
 
   /** Returns the old server's credentials from the file, the URL or the environment. */
@@ -96,7 +109,21 @@ final class CompareOptions {
         connection.namespace());
   }
 
-  Predicate<String> exclusions() {
+  /** Plans a comparison of the two servers. */
+  interface Planner {
+    ComparisonPlan plan(ComparedServer old, String credentials, MusterNamespace muster);
+  }
+
+  ComparisonReport compare(ConnectionOptions connection, Terminal terminal, Planner planner)
+      throws IOException {
+    return ServerComparison.run(
+        planner.plan(old(), credentials(connection), muster(connection)),
+        exclusions(),
+        showSecrets,
+        (done, total) -> terminal.progress("Comparing", done, total));
+  }
+
+  private Predicate<String> exclusions() {
     return only.isEmpty() ? anyOf(excluded) : anyOf(excluded).or(anyOf(only).negate());
   }
 
@@ -118,7 +145,8 @@ final class CompareOptions {
   private URI parseUrl() {
     var invalid =
         new CliException(
-            "--with must be one URL such as http://127.0.0.1:8888, without a query."
+            urlOption
+                + " must be one URL such as http://127.0.0.1:8888, without a query."
                 + " Percent-encode any credentials in it.");
     try {
       URI parsed = new URI(url);

@@ -208,7 +208,7 @@ public final class SourceScheduler implements LeaderTask {
   }
 
   private static void log(String namespace, RuntimeException failure) {
-    if (SourceSync.isInterruption(failure)) {
+    if (GuardedStore.isInterruption(failure)) {
       LOG.debugf(failure, "The Git sync of namespace '%s' was interrupted", namespace);
     } else {
       LOG.warnf(failure, "The Git sync of namespace '%s' could not record its result", namespace);

@@ -19,8 +19,6 @@ import dev.muster.config.source.git.Checkout;
 import dev.muster.config.source.git.Commit;
 import dev.muster.config.source.git.GitClient;
 import dev.muster.config.source.git.Remote;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.notification.Outbox;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -29,14 +27,12 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -84,28 +80,11 @@ final class SourceSync {
     try {
       fetchAndApply(progress);
     } catch (IOException | RuntimeException thrown) {
-      if (thrown instanceof RuntimeException unchecked && isInterruption(unchecked)) {
+      if (thrown instanceof RuntimeException unchecked && GuardedStore.isInterruption(unchecked)) {
         throw unchecked;
       }
-      recordFailure(unwrap(thrown));
+      recordFailure(GuardedStore.unwrap(thrown));
     }
-  }
-
-  /** Returns whether a failure says nothing about the repository or the commit. */
-  static boolean isInterruption(RuntimeException failure) {
-    Throwable cause = unwrap(failure);
-    return cause instanceof ObsoleteSyncException
-        || cause instanceof UnavailableException
-        || (cause instanceof MusterException error
-            && (error.code() == ErrorCode.CONTENTION
-                || error.code() == ErrorCode.REVISION_CONFLICT
-                || error.code() == ErrorCode.ALREADY_EXISTS));
-  }
-
-  private static Throwable unwrap(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
   }
 
   private SourceProgress progress(State state) {

@@ -196,6 +196,10 @@ public record ComparedServer(
       this.body = body;
     }
 
+    boolean isSuccess() {
+      return status == 200;
+    }
+
     boolean isMissing() {
       return status == 404;
     }

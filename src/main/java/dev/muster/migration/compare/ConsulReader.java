@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.migration.compare.ComparedServer.Response;
 import dev.muster.migration.compare.ComparisonPlan.Query;
 import dev.muster.migration.compare.MusterNamespace.Item;
+import dev.muster.service.kv.KvLocks;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -41,10 +42,11 @@ public final class ConsulReader {
             .filter(Item::secret)
             .flatMap(item -> Stream.of(item.name(), key(item)))
             .collect(Collectors.toSet());
+    boolean skipsLocks = muster.hasBridge("consul");
     List<Query> queries = new ArrayList<>();
     for (String key : keys) {
       boolean secret = secrets.contains(key) || SecretDetector.isSensitiveName(key);
-      queries.add(Query.of("key " + key, server -> entry(server, key, secret)));
+      queries.add(Query.of("key " + key, server -> entry(server, key, secret, skipsLocks)));
     }
     services.forEach(
         name -> queries.add(new Query("service " + name, server -> instances(server, name))));
@@ -54,17 +56,21 @@ public final class ConsulReader {
         queries,
         List.of(
             "Every key and service instance that the tokens may read, except the service 'consul'.",
-            "Nodes, individual checks and sessions are not compared."));
+            "Nodes, individual checks%s and sessions are not compared."
+                .formatted(skipsLocks ? ", the keys of locks" : "")));
   }
 
   private static Optional<Map<String, ComparedValue>> entry(
-      ComparedServer server, String key, boolean secret) {
+      ComparedServer server, String key, boolean secret, boolean skipsLocks) {
     String[] segments = key.split("/", -1);
     Response response = get(server, "/kv" + "/%s".repeat(segments.length), (Object[]) segments);
     if (response.isMissing()) {
       return Optional.empty();
     }
     JsonNode entry = response.json("/0");
+    if (skipsLocks && KvLocks.isLock(entry)) {
+      return Optional.empty();
+    }
     return Optional.of(
         Map.of(
             "Value",
@@ -94,12 +100,11 @@ public final class ConsulReader {
       fields.put("Health", ComparedValue.of(health, false));
       // An ID is unique only on its node, and Muster names nodes differently.
       String address = service.path("Address").asText("");
+      String host = address.isEmpty() ? entry.at("/Node/Address").asText() : address;
+      BridgeCopies.describe(
+          fields, host + ":" + service.path("Port").asInt(), !health.equals("critical"));
       String subject =
-          "service %s instance %s at %s"
-              .formatted(
-                  name,
-                  service.path("ID").asText(),
-                  address.isEmpty() ? entry.at("/Node/Address").asText() : address);
+          "service %s instance %s at %s".formatted(name, service.path("ID").asText(), host);
       while (instances.putIfAbsent(subject, fields) != null) {
         subject += " again";
       }

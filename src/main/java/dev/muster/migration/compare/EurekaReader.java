@@ -29,7 +29,10 @@ public final class EurekaReader {
       ComparedServer eureka, String credentials, MusterNamespace muster) {
     ComparedServer old = eureka.authenticated(credentials);
     ComparedServer adapter = muster.adapter("/eureka");
-    var registries = Map.of(old, instances(old), adapter, instances(adapter));
+    var ofOld = instances(old);
+    var ofMuster = instances(adapter);
+    BridgeCopies.pair(ofOld, ofMuster);
+    var registries = Map.of(old, ofOld, adapter, ofMuster);
     return new ComparisonPlan(
         old,
         adapter,
@@ -53,6 +56,15 @@ public final class EurekaReader {
       for (JsonNode instance : list(app.path("instance"))) {
         Map<String, ComparedValue> fields = ComparedValue.fields(instance, false);
         fields.keySet().removeAll(IGNORED);
+        boolean isSecure = instance.at("/securePort/@enabled").asBoolean();
+        BridgeCopies.describe(
+            fields,
+            "%s/%s:%s"
+                .formatted(
+                    app.path("name").asText(),
+                    instance.path("ipAddr").asText(),
+                    instance.at(isSecure ? "/securePort/$" : "/port/$").asText()),
+            instance.path("status").asText().equals("UP"));
         // Clients before 1.2 have no instance ID.
         JsonNode awsId = instance.at("/dataCenterInfo/metadata/instance-id");
         String id =

@@ -26,6 +26,12 @@ public record MusterNamespace(ComparedServer server, String namespace) {
     return server.withBasePath(ComparedServer.encode("/ns/%s", namespace) + path);
   }
 
+  /** Returns whether the namespace has a bridge of a type that the token may see. */
+  boolean hasBridge(String type) {
+    var list = server.get("/api/v1/namespaces/%s/bridges", namespace);
+    return list.isSuccess() && list.json("/bridges").findValuesAsText("type").contains(type);
+  }
+
   List<Item> items(boolean withContent) {
     List<Item> items = new ArrayList<>();
     String cursor = "";

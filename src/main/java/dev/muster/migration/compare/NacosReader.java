@@ -137,6 +137,10 @@ public final class NacosReader {
       fields
           .keySet()
           .removeIf(key -> !key.matches("weight|healthy|enabled|ephemeral|metadata\\..*"));
+      BridgeCopies.describe(
+          fields,
+          host.path("ip").asText() + ":" + host.path("port").asText(),
+          host.path("healthy").asBoolean() && host.path("weight").asDouble() > 0);
       instances.put(
           "service %s instance %s:%s in %s"
               .formatted(

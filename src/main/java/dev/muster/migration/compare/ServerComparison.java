@@ -95,6 +95,7 @@ public final class ServerComparison {
               SecretDetector.withoutUserInfo(query.name()), String.valueOf(failure.getMessage())));
       return;
     }
+    BridgeCopies.pair(responses.old, responses.muster);
     for (String subject : union(responses.old, responses.muster)) {
       compare(
           SecretDetector.withoutUserInfo(subject),

@@ -14,18 +14,18 @@ import java.util.stream.Collectors;
  * path. Such a segment becomes {@code ~} followed by its URL encoding, so {@code a//b} is the item
  * {@code a/~/b}. A segment that looks like such an encoding is encoded too.
  */
-final class KeyNames {
+public final class KeyNames {
   static final String ESCAPE = "~";
 
   private KeyNames() {}
 
-  static String item(String key) {
+  public static String item(String key) {
     return Arrays.stream(key.split("/", -1))
         .map(segment -> needsEscape(segment) ? escape(segment) : segment)
         .collect(Collectors.joining("/"));
   }
 
-  static String key(String item) {
+  public static String key(String item) {
     return Arrays.stream(item.split("/"))
         .map(KeyNames::keySegment)
         .collect(Collectors.joining("/"));

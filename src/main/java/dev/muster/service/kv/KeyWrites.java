@@ -75,15 +75,17 @@ final class KeyWrites {
 
   /** Publishes a value. The item keeps its metadata, and a secret stays secret. */
   void put(StoredKey stored, Bytes value, long flags) {
-    String name = stored.id().name();
+    items.add(new ItemChange(stored.id().name(), edit(stored, value, flags)));
+  }
+
+  static ItemEdit edit(StoredKey stored, Bytes value, long flags) {
     // Without a schema, the type is chosen so that the value is valid.
-    boolean hasSchema = !Schemas.covering(state, namespace, name).isEmpty();
-    ItemEdit edit =
-        ItemEdits.put(
-            content(stored, value, hasSchema),
-            new MetadataChange(null, null, labels(stored, flags), null),
-            hasSchema ? Validation.STRICT : Validation.SCHEMAS);
-    items.add(new ItemChange(name, edit));
+    boolean hasSchema =
+        !Schemas.covering(stored.state(), stored.id().namespace(), stored.id().name()).isEmpty();
+    return ItemEdits.put(
+        content(stored, value, hasSchema),
+        new MetadataChange(null, null, labels(stored, flags), null),
+        hasSchema ? Validation.STRICT : Validation.SCHEMAS);
   }
 
   /** Gives the lock to a session, or releases it if the session is empty. */

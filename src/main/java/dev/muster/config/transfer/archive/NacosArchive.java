@@ -1,9 +1,6 @@
 package dev.muster.config.transfer.archive;
 
-import dev.muster.config.item.Content;
-import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.Bundle;
-import dev.muster.store.core.Bytes;
 import java.util.regex.Pattern;
 
 /**
@@ -48,7 +45,6 @@ final class NacosArchive {
       Bundle.Builder bundle, String path, byte[] content, NacosMetadata.Entry entry) {
     int slash = path.indexOf('/');
     String group = path.substring(0, slash);
-    String name = NacosItems.name(group, path.substring(slash + 1));
     if (!group.equals(NacosItems.DEFAULT_GROUP)) {
       bundle.warn(
           "A Nacos group becomes the folder '%s/'. Applications can load its items with muster.include."
@@ -56,15 +52,12 @@ final class NacosArchive {
     }
     bundle.add(
         path,
-        new Bundle.Item(
-            name,
-            new Content(NacosItems.contentType(entry.type(), name, content), Bytes.wrap(content)),
-            new MetadataChange(
-                entry.application().isEmpty() ? null : entry.application(),
-                entry.description().isEmpty() ? null : entry.description(),
-                null,
-                NacosItems.isEncrypted(path) ? true : null),
-            entry.type().isEmpty()));
+        NacosItems.item(
+            NacosItems.name(group, path.substring(slash + 1)),
+            content,
+            entry.type(),
+            entry.application(),
+            entry.description()));
   }
 
   /** Removes the enclosing folder of an export that was extracted and zipped again. */

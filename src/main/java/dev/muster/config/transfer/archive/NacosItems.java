@@ -1,7 +1,9 @@
 package dev.muster.config.transfer.archive;
 
 import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.schema.ContentValidator;
+import dev.muster.config.transfer.Bundle;
 import dev.muster.format.Format;
 import dev.muster.store.core.Bytes;
 import java.util.Locale;
@@ -33,6 +35,20 @@ public final class NacosItems {
   /** Returns the item name. Every group but the default one is a folder. */
   public static String name(String group, String dataId) {
     return group.equals(DEFAULT_GROUP) ? dataId : group + "/" + dataId;
+  }
+
+  /** Returns a configuration as an item to import. Empty text fields count as unspecified. */
+  public static Bundle.Item item(
+      String name, byte[] content, String type, String application, String description) {
+    return new Bundle.Item(
+        name,
+        new Content(contentType(type, name, content), Bytes.wrap(content)),
+        new MetadataChange(
+            application.isEmpty() ? null : application,
+            description.isEmpty() ? null : description,
+            null,
+            isEncrypted(name) ? true : null),
+        type.isEmpty());
   }
 
   /** Returns whether Nacos stores this data ID encrypted, in which case the item is a secret. */

@@ -1,0 +1,192 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes one bridge, and describes its status. */
+final class BridgeClient {
+  private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(2);
+  private static final long POLL_MILLIS = 200;
+  private static final List<String> SPEC_FIELDS =
+      List.of(
+          "type",
+          "url",
+          "direction",
+          "services",
+          "retainSeconds",
+          "datacenter",
+          "remoteNamespace",
+          "group",
+          "config");
+
+  private final ConnectionOptions connection;
+  private final ApiClient api;
+  private final String name;
+
+  BridgeClient(ConnectionOptions connection, String name) throws IOException {
+    this.connection = connection;
+    this.api = connection.open();
+    this.name = name;
+  }
+
+  JsonNode get() {
+    return api.json(request("GET").linearizable());
+  }
+
+  /** Returns the bridge, or null if it or its namespace does not exist. */
+  @Nullable JsonNode find() {
+    try {
+      return get();
+    } catch (CliException failure) {
+      if (failure.hasCode("unknown-bridge") || failure.hasCode("unknown-namespace")) {
+        return null;
+      }
+      throw failure;
+    }
+  }
+
+  /** Returns the body of a PUT that leaves a bridge as it is. */
+  static ObjectNode spec(JsonNode bridge) {
+    return bridge.<ObjectNode>deepCopy().retain(SPEC_FIELDS);
+  }
+
+  JsonNode put(JsonNode spec) {
+    return api.json(request("PUT").json(spec));
+  }
+
+  JsonNode preview(JsonNode spec, boolean force) {
+    return api.json(
+        request("POST")
+            .appendPath("preview")
+            .param("force", force)
+            .json(spec)
+            .timeout(SYNC_TIMEOUT));
+  }
+
+  JsonNode delete(boolean force) {
+    return api.json(request("DELETE").param("force", force));
+  }
+
+  /** Reads the old server's configuration now, and returns the bridge with the result. */
+  JsonNode sync(boolean force) {
+    api.json(request("POST").appendPath("sync").param("force", force));
+    return awaitResult();
+  }
+
+  /** Returns the bridge once its current settings and triggers have a result. */
+  JsonNode awaitResult() {
+    long startNanos = System.nanoTime();
+    while (System.nanoTime() - startNanos < SYNC_TIMEOUT.toNanos()) {
+      try {
+        JsonNode bridge = get();
+        if (!state(bridge).equals("starting") && !configState(bridge).equals("syncing")) {
+          return bridge;
+        }
+      } catch (CliException failure) {
+        if (!failure.isTransient()) {
+          throw failure;
+        }
+      }
+      try {
+        Thread.sleep(POLL_MILLIS);
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+        throw new CliException("Interrupted.");
+      }
+    }
+    throw new CliException(
+        "Bridge %s has no result after %d s. The sync goes on: see 'muster bridge status %s'."
+            .formatted(name, SYNC_TIMEOUT.toSeconds(), name));
+  }
+
+  static String state(JsonNode bridge) {
+    return bridge.at("/status/state").asText();
+  }
+
+  /** Returns an empty string if the bridge follows no configuration. */
+  static String configState(JsonNode bridge) {
+    return bridge.at("/status/config/state").asText("");
+  }
+
+  /** Returns whether every selected instance and key has been copied. */
+  static boolean isSynced(JsonNode bridge) {
+    return state(bridge).equals("synced")
+        && bridge.at("/status/problemsTotal").asInt() == 0
+        && List.of("", "synced").contains(configState(bridge));
+  }
+
+  static String describe(JsonNode bridge) {
+    JsonNode status = bridge.path("status");
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Bridge %s to %s at %s"
+            .formatted(
+                bridge.path("name").asText(),
+                bridge.path("type").asText(),
+                bridge.path("url").asText()));
+    lines.add(
+        "Instances: %s. Copies in Muster: %d. Copies on the old server: %d."
+            .formatted(
+                state(bridge), status.path("imported").asInt(), status.path("exported").asInt()));
+    addError(lines, status);
+    for (JsonNode problem : status.path("problems")) {
+      lines.add(
+          "  %s/%s: %s"
+              .formatted(
+                  problem.path("service").asText(),
+                  problem.path("id").asText(),
+                  problem.path("detail").asText()));
+    }
+    addRest(lines, status.path("problemsTotal").asInt() - status.path("problems").size());
+    if (status.hasNonNull("config")) {
+      lines.add(describeConfig(status.path("config")));
+    } else if (!bridge.path("type").asText().equals("eureka")) {
+      lines.add("Configuration: not followed.");
+    }
+    return String.join("\n", lines);
+  }
+
+  static String describeConfig(JsonNode status) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Configuration: %s. Keys: %d. Pending changes: %d. Problems: %d.%s"
+            .formatted(
+                status.path("state").asText(),
+                status.path("keys").asInt(),
+                status.path("pending").asInt(),
+                status.path("problemCount").asInt(),
+                status.path("locks").asInt() == 0
+                    ? ""
+                    : " Keys of locks, which are not followed: " + status.path("locks") + "."));
+    addError(lines, status);
+    if (status.hasNonNull("request")) {
+      lines.add("  See 'muster request show " + status.path("request") + "'.");
+    }
+    for (JsonNode problem : status.path("problems")) {
+      lines.add("  " + problem.path("item").asText() + ": " + problem.path("reason").asText());
+    }
+    addRest(lines, status.path("problemCount").asInt() - status.path("problems").size());
+    return String.join("\n", lines);
+  }
+
+  static void addRest(List<String> lines, int count) {
+    if (count > 0) {
+      lines.add("  and " + count + " more");
+    }
+  }
+
+  private static void addError(List<String> lines, JsonNode status) {
+    if (!status.path("error").asText("").isEmpty()) {
+      lines.add("  " + status.path("error").asText());
+    }
+  }
+
+  private ApiRequest request(String method) {
+    return connection.request(method, "bridges", name);
+  }
+}

@@ -1,0 +1,97 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "bridge", description = "Check, cut over and delete the bridges of a migration.")
+record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
+  @Command(description = "List the namespace's bridges.")
+  void list() throws IOException {
+    JsonNode all = connection.open().json(connection.request("GET", "bridges")).path("bridges");
+    ArrayNode rows = ApiClient.JSON.createArrayNode();
+    for (JsonNode bridge : all) {
+      String config = BridgeClient.configState(bridge);
+      rows.add(
+          BridgeClient.spec(bridge)
+              .put("name", bridge.path("name").asText())
+              .put("instances", BridgeClient.state(bridge))
+              .put("config", config.isEmpty() ? "off" : config));
+    }
+    terminal.result(all, Terminal.table(rows, "name", "type", "url", "instances", "config"));
+  }
+
+  @Command(description = "Show a bridge's status. Exits with 3 unless everything is synced.")
+  int status(@Parameters(paramLabel = "NAME") String name) throws IOException {
+    return print(new BridgeClient(connection, name).get());
+  }
+
+  @Command(description = "Read the old server's configuration now, and show the status.")
+  int sync(
+      @Parameters(paramLabel = "NAME") String name,
+      @Option(
+              names = "--force",
+              description = "Overwrite edits made on Muster, and confirm a mass deletion.")
+          boolean force)
+      throws IOException {
+    return print(new BridgeClient(connection, name).sync(force));
+  }
+
+  @Command(
+      name = "cut-over",
+      description = {
+        "Sync the configuration a last time, and stop following it.",
+        "The items stay, and instances are still copied."
+      })
+  int cutOver(
+      @Parameters(paramLabel = "NAME") String name,
+      @Option(names = "--anyway", description = "Cut over even if some keys are not synced.")
+          boolean anyway)
+      throws IOException {
+    var client = new BridgeClient(connection, name);
+    JsonNode bridge = client.get();
+    if (!bridge.hasNonNull("config")) {
+      terminal.result(bridge, "Bridge " + name + " does not follow any configuration.");
+      return 0;
+    }
+    bridge = client.sync(false);
+    String last = BridgeClient.describeConfig(bridge.at("/status/config"));
+    if (!anyway && !BridgeClient.configState(bridge).equals("synced")) {
+      terminal.result(
+          bridge,
+          last + "\nNot cut over. Resolve this, or keep the items as they are with --anyway.");
+      return Cli.EXIT_CHECK_FAILED;
+    }
+    terminal.result(
+        client.put(BridgeClient.spec(bridge).without("config")),
+        last
+            + "\nCut over: edit the configuration on Muster from now on. Instances are still copied.");
+    return 0;
+  }
+
+  @Command(description = "Delete a bridge and its copies of instances on both sides. Items stay.")
+  int delete(
+      @Parameters(paramLabel = "NAME") String name,
+      @Option(names = "--force", description = "Leave the copies on an unreachable old server.")
+          boolean force)
+      throws IOException {
+    var client = new BridgeClient(connection, name);
+    JsonNode result = client.delete(force);
+    boolean isGone = client.find() == null;
+    terminal.result(
+        result,
+        isGone
+            ? "Deleted bridge " + name + "."
+            : "Bridge %s is still removing its copies. If the old server is gone, use --force."
+                .formatted(name));
+    return isGone ? 0 : Cli.EXIT_CHECK_FAILED;
+  }
+
+  private int print(JsonNode bridge) {
+    terminal.result(bridge, BridgeClient.describe(bridge));
+    return BridgeClient.isSynced(bridge) ? 0 : Cli.EXIT_CHECK_FAILED;
+  }
+}
