@@ -99,6 +99,18 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "A webhook's queue was full in the last hour, so events were dropped."
+        - alert: MusterBridgeFailing
+          expr: max by (namespace, job) (muster_bridges{state=~"failing|paused"}) > 0
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: "A bridge is failing or paused, so its copies are going stale. Its status has the error."
+        - alert: MusterBridgeIncomplete
+          expr: max by (namespace, job) (muster_bridge_problems + muster_bridge_cleanups) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "A bridge cannot copy some instances, or cannot remove its copies. Its status lists them."
         - alert: MusterClockBehind
           expr: muster_clock_behind_seconds > 30
           for: 5m

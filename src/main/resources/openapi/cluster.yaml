@@ -14,8 +14,8 @@ Pong:
 Deleted:
   name: The name of the deleted resource
   revision: The revision of the deletion
-  result: Always `deleted`
-  warnings: The effective configurations that fail after an item's deletion; absent if there are none
+  result: "`deleted`, or `deleting` for a bridge that is still removing its copies"
+  warnings: The effective configurations that fail after an item's deletion, or the copies that remain after a bridge's; absent if there are none
 
 ChangedMember:
   name: The member that the change applied to

@@ -33,6 +33,12 @@ tests:
         values: 2x10 60+60x60
       - series: 'muster_webhook_dropped{job="muster"}'
         values: 3x10 4x60
+      - series: 'muster_bridges{job="muster",state="failing"}'
+        values: 0x10 1x60
+      - series: 'muster_bridge_problems{job="muster"}'
+        values: 0x10 2x60
+      - series: 'muster_bridge_cleanups{job="muster"}'
+        values: 0x70
       - series: 'muster_clock_behind_seconds{job="muster"}'
         values: 0x10 90x60
       - series: 'muster_backup_failures_total{job="muster"}'
@@ -65,6 +71,8 @@ tests:
           - {labels: '{alertname="MusterRolloutHalted"}', value: 1}
           - {labels: '{alertname="MusterWebhookFailing"}', value: 1}
           - {labels: '{alertname="MusterWebhookDropping"}', value: 1}
+          - {labels: '{alertname="MusterBridgeFailing"}', value: 1}
+          - {labels: '{alertname="MusterBridgeIncomplete"}', value: 1}
           - {labels: '{alertname="MusterClockBehind"}', value: 1}
           - {labels: '{alertname="MusterBackupFailing"}', value: 1}
           - {labels: '{alertname="MusterBackupStale"}', value: 1}

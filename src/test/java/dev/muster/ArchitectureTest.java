@@ -72,8 +72,8 @@ class ArchitectureTest {
       store.namespace store.replicated store.watch store.hash
       coordination store.core store.leader store.namespace store.replicated store.session \
       store.watch
-      discovery format.selector outbound store.core store.leader store.namespace store.replicated \
-      store.session store.watch
+      discovery format.selector notification outbound store.core store.leader store.namespace \
+      store.replicated store.session store.watch store.hash
       backup config store.codec store.core store.namespace store.raft store.hash
       service access audit backup config coordination discovery format notification outbound subscription \
       store.codec store.core store.leader store.memory store.namespace store.replicated store.session \

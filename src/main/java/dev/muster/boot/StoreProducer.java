@@ -2,6 +2,7 @@ package dev.muster.boot;
 
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.AuditOutbox;
+import dev.muster.boot.observe.BridgeMetrics;
 import dev.muster.boot.observe.CapacityMetrics;
 import dev.muster.boot.observe.NotificationMetrics;
 import dev.muster.boot.observe.ProtectionMetrics;
@@ -15,15 +16,18 @@ import dev.muster.config.secret.Secrets;
 import dev.muster.config.source.SourceScheduler;
 import dev.muster.config.source.git.GitClient;
 import dev.muster.coordination.sync.HandoverTask;
+import dev.muster.discovery.bridge.BridgeScheduler;
 import dev.muster.discovery.health.CriticalReaper;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.protection.LeaseMonitor;
 import dev.muster.discovery.registration.OverrideReaper;
 import dev.muster.notification.Dispatcher;
 import dev.muster.notification.Sender;
 import dev.muster.service.agent.NodeCheckPropagation;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.service.discovery.bridge.BridgeConnector;
 import dev.muster.service.kv.SessionReaper;
 import dev.muster.service.notification.NotifyingStore;
 import dev.muster.service.notification.ServiceMonitor;
@@ -85,6 +89,8 @@ class StoreProducer {
         MasterKeys masterKeys,
         Supplier<GitClient> git,
         Sender webhookSender,
+        BridgeScheduler.Connector bridgeConnector,
+        InstanceLimits instanceLimits,
         Supplier<AuditLog> auditLog) {
       this.raftStore = raft;
       this.store = new EvictingStore(new NotifyingStore(raft), ForkJoinPool.commonPool());
@@ -126,6 +132,7 @@ class StoreProducer {
                         var unused = auditLog.get().record(entry);
                       }),
                   new SourceScheduler(taskStore, new Secrets(masterKeys), git),
+                  new BridgeScheduler(taskStore, bridgeConnector, instanceLimits),
                   new MasterKeyRotation(taskStore, masterKeys),
                   new ScheduledRequests(
                       taskStore,
@@ -151,6 +158,8 @@ class StoreProducer {
       MasterKeys masterKeys,
       Instance<GitClient> git,
       Sender webhookSender,
+      BridgeConnector bridgeConnector,
+      InstanceLimits instanceLimits,
       Instance<AuditLog> auditLog) { // Lazy: it depends on this bean.
     RaftConfig raft;
     try {
@@ -195,9 +204,12 @@ class StoreProducer {
               masterKeys,
               git::get,
               webhookSender,
+              bridgeConnector,
+              instanceLimits,
               auditLog::get);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
       CapacityMetrics.register(registry, node.store, node.taskStore);
+      BridgeMetrics.register(registry, node.store);
       NotificationMetrics.register(registry, node.store, node.webhooks);
       var unused = node.raftStore.removed().thenRun(StoreProducer::exitAfterRemoval);
       return node;

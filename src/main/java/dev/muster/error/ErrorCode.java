@@ -117,6 +117,7 @@ public enum ErrorCode {
   UNKNOWN_TOKEN(404, "Unknown token"),
   UNKNOWN_USER(404, "Unknown user"),
   UNKNOWN_ROLE(404, "Unknown role"),
+  UNKNOWN_BRIDGE(404, "Unknown bridge"),
   UNKNOWN_WEBHOOK(404, "Unknown webhook"),
   QUEUE_EMPTY(404, "Queue empty"),
   METHOD_NOT_ALLOWED(405, "Method not allowed"),
@@ -124,6 +125,7 @@ public enum ErrorCode {
 
   // Conflicts
   NAMESPACE_NOT_EMPTY(409, "Namespace not empty"),
+  NAMESPACE_HAS_BRIDGES(409, "Namespace has bridges"),
   NAMESPACE_NOT_GONE(409, "Namespace deletion in progress"),
   ITEMS_VIOLATE_SCHEMA(409, "Existing items violate the schema"),
   MEMBERSHIP_REJECTED(409, "Membership change rejected"),

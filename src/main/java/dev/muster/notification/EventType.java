@@ -19,6 +19,8 @@ public enum EventType {
   SOURCE_FAILED,
   SERVICE_DOWN,
   SERVICE_RECOVERED,
+  BRIDGE_FAILED,
+  BRIDGE_RECOVERED,
   WEBHOOK_TEST;
 
   /** Returns the name in payloads and filters, such as {@code review.schedule_failed}. */

@@ -53,6 +53,10 @@ public enum Action {
   CHANGE_REQUEST_PUBLISH("change-request.publish", null, Audit.ALWAYS),
   CHANGE_REQUEST_FORCE_PUBLISH("change-request.force-publish", Verb.ADMIN, Audit.ALWAYS),
 
+  // Bridges
+  BRIDGE_PUT("bridge.put", Verb.ADMIN, Audit.ALWAYS),
+  BRIDGE_DELETE("bridge.delete", Verb.ADMIN, Audit.ALWAYS),
+
   // Webhooks
   WEBHOOK_PUT("webhook.put", Verb.ADMIN, Audit.ALWAYS),
   WEBHOOK_DELETE("webhook.delete", Verb.ADMIN, Audit.ALWAYS),

@@ -2,6 +2,7 @@ package dev.muster.config.namespace;
 
 import static dev.muster.store.namespace.NamespaceNodes.ALL;
 import static dev.muster.store.namespace.NamespaceNodes.INSTANCES_MAX;
+import static dev.muster.store.namespace.NamespaceNodes.bridges;
 import static dev.muster.store.namespace.NamespaceNodes.configs;
 import static dev.muster.store.namespace.NamespaceNodes.coordination;
 import static dev.muster.store.namespace.NamespaceNodes.path;
@@ -25,6 +26,7 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
@@ -268,7 +270,16 @@ public class Namespaces {
           "Namespace '%s' has %d locks, elections, counters or other coordination objects in use. Use ?force=true to delete them too."
               .formatted(name, coordinationObjects));
     }
+    // A bridge needs the namespace's data keys to remove its copies from the other registry.
+    Node bridges = state.tree().find(bridges(name));
+    if (bridges != null) {
+      throw new MusterException(
+          ErrorCode.NAMESPACE_HAS_BRIDGES,
+          "Namespace '%s' has the bridges %s. Delete them first, or use ?force=true."
+              .formatted(name, bridges.children().keySet()));
+    }
     List<Guard> guards = new ArrayList<>();
+    guards.add(new Guard.Absent(bridges(name)));
     guards.add(new Guard.Modified(path, existing.stat().modifiedRevision()));
     deleteCoordination(state, name, force, guards, changes);
     List<Path> relatedBranches =

@@ -2,12 +2,15 @@ package dev.muster.discovery.bridge;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.discovery.instance.OriginMark;
+import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.hash.Sha256;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,9 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bridge in one state. The node {@code /muster/bridges/{namespace}/{name}} holds the {@link
- * Definition}, and its children hold what the leader has recorded.
+ * Definition}. Its children are {@code status}, and {@code retired-{generation}} for each {@link
+ * Retired} target.
  */
 public record Bridge(String namespace, String name, Node node, Definition definition) {
+  private static final String MUSTER = "muster";
+  private static final String STATUS = "status";
+  private static final String RETIRED = "retired-";
+  private static final int DIGEST_CHARS = 16;
   private static final ObjectMapper JSON =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -31,8 +39,12 @@ public record Bridge(String namespace, String name, Node node, Definition defini
    */
   public record Target(BridgeSettings settings, String credential, int generation) {}
 
-  /** An earlier target that may still have copies. */
-  public record Retired(Target target, long sinceMillis) {}
+  /**
+   * An earlier target that may still have copies.
+   *
+   * @param error why they could not be removed yet; empty before the first attempt has failed
+   */
+  public record Retired(Target target, long sinceMillis, String error) {}
 
   /**
    * The stored definition.
@@ -40,7 +52,7 @@ public record Bridge(String namespace, String name, Node node, Definition defini
    * @param id the random id in the marks of the bridge's copies
    * @param deleted whether the bridge exists only until its copies are removed
    */
-  public record Definition(String id, Target target, List<Retired> retired, boolean deleted) {}
+  public record Definition(String id, Target target, boolean deleted) {}
 
   public static @Nullable Bridge find(State state, String namespace, String name) {
     Node node = state.tree().find(path(namespace, name));
@@ -91,7 +103,70 @@ public record Bridge(String namespace, String name, Node node, Definition defini
     return new Guard.Modified(path(), revision());
   }
 
-  static Change put(Path path, Object value) {
+  /**
+   * Returns whether the definition comes from a backup. The cluster that made the backup may still
+   * maintain the exported copies, so such a bridge never writes to the other registry.
+   */
+  public boolean isRestored(State state) {
+    return revision() < state.restoredRevision();
+  }
+
+  public BridgeStatus status() {
+    Node status = node.child(STATUS);
+    return status == null ? BridgeStatus.NEW : decode(status, BridgeStatus.class);
+  }
+
+  public List<Retired> retired() {
+    return node.children().entrySet().stream()
+        .filter(child -> child.getKey().startsWith(RETIRED))
+        .map(child -> decode(child.getValue(), Retired.class))
+        .toList();
+  }
+
+  public Path retiredPath(Target target) {
+    return path().child(RETIRED + target.generation);
+  }
+
+  public Change putRetired(Retired retired) {
+    return put(retiredPath(retired.target), retired);
+  }
+
+  public static Change putDefinition(String namespace, String name, Definition definition) {
+    return put(path(namespace, name), definition);
+  }
+
+  Change putStatus(BridgeStatus status) {
+    return put(path().child(STATUS), status);
+  }
+
+  /** Returns the services of the bridge's namespace by name. */
+  Map<String, Node> services(State state) {
+    Node all = state.tree().find(NamespaceNodes.services(namespace));
+    return all == null ? Map.of() : all.children();
+  }
+
+  OriginMark importMark(Entry original) {
+    return mark(settings().type().text(), original);
+  }
+
+  OriginMark exportMark(Entry original) {
+    return mark(MUSTER, original);
+  }
+
+  boolean hasExported(OriginMark mark) {
+    return mark.origin().equals(MUSTER) && mark.bridgeId().equals(definition.id);
+  }
+
+  private OriginMark mark(String origin, Entry original) {
+    byte[] content =
+        StoredInstance.encode(original.instance(), null, List.of(), original.health().text())
+            .array();
+    String digest = Sha256.hex(content).substring(0, DIGEST_CHARS);
+    return new OriginMark(
+        origin, namespace, name, definition.id, definition.target.generation, digest);
+  }
+
+  private static Change put(Path path, Object value) {
     return new Change.Put(
         path, Bytes.utf8(JSON.valueToTree(value).toString()), Change.attributes(Map.of()));
   }

@@ -1,6 +1,7 @@
 package dev.muster.discovery.bridge;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.muster.discovery.instance.AgentOptions;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param retainSeconds how long copies stay when the two sides cannot reach each other
  * @param datacenter Consul's datacenter
  * @param remoteNamespace the id of Nacos's namespace
- * @param group Nacos's group
+ * @param group the only Nacos group to copy
  * @param config how configuration is followed, or null if it is not
  */
 public record BridgeSettings(
@@ -69,18 +70,25 @@ public record BridgeSettings(
     return direction != Direction.IMPORT;
   }
 
-  /** Returns whether the bridge copies a service's instances. */
+  /** Returns whether the bridge copies a service. Case is ignored, as Eureka changes it. */
   public boolean selects(String service) {
-    return services.stream().anyMatch(glob -> matches(glob, service));
+    String name = service.toLowerCase(Locale.ROOT);
+    return !service.equals(AgentOptions.NODES_SERVICE)
+        && (group.isEmpty() || group.equals(groupOf(service)))
+        && services.stream().anyMatch(glob -> matches(glob.toLowerCase(Locale.ROOT), name));
   }
 
   /** Returns whether both settings refer to the same part of a registry, at the same URL. */
-  boolean hasSameRemote(BridgeSettings other) {
+  public boolean hasSameRemote(BridgeSettings other) {
     return type == other.type
         && url.equals(other.url)
         && datacenter.equals(other.datacenter)
-        && remoteNamespace.equals(other.remoteNamespace)
-        && group.equals(other.group);
+        && remoteNamespace.equals(other.remoteNamespace);
+  }
+
+  private static String groupOf(String service) {
+    int end = service.indexOf("@@");
+    return end < 0 ? "DEFAULT_GROUP" : service.substring(0, end);
   }
 
   /** Matches without backtracking, so that no pattern is slow. */

@@ -63,6 +63,11 @@ public interface RemoteRegistry {
     return 0;
   }
 
+  /** Returns whether a listed instance has deregistered, which a stale listing does not show. */
+  default boolean isGone(RemoteInstance listed) {
+    return false;
+  }
+
   /** Returns the name under which {@link #list} reports copies of one of Muster's services. */
   default String serviceName(String service) {
     return service;
@@ -73,6 +78,10 @@ public interface RemoteRegistry {
    * is taken, for example by a dead original.
    */
   default List<String> copyIds(String id, Instance instance) {
+    return defaultCopyIds(id, instance);
+  }
+
+  static List<String> defaultCopyIds(String id, Instance instance) {
     return List.of(id, id + "@" + OriginMark.endpoint(instance));
   }
 }

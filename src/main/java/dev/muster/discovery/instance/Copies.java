@@ -1,19 +1,97 @@
 package dev.muster.discovery.instance;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
 
 /**
- * Recognizes the instances that bridges have copied into Muster. A copy is a persistent instance
- * with an attribute that no client can set.
+ * The instances that bridges have copied into Muster. A copy is a persistent instance with
+ * attributes that no client can set. A registration replaces the copies of the same process in its
+ * own transaction, so that no list has both.
  */
 public final class Copies {
   private static final String BRIDGE = "bridge";
+  private static final String ENDPOINT = "endpoint";
 
   private Copies() {}
 
   /** Returns the name of the bridge that made this copy, or null if it registered itself. */
   public static @Nullable String bridgeOf(Node instance) {
     return instance.attributes().get(BRIDGE);
+  }
+
+  public static boolean isCopy(Node instance) {
+    return bridgeOf(instance) != null;
+  }
+
+  /** Returns the instance unless it is missing or a copy, which no client may renew or change. */
+  public static @Nullable Node findOriginal(State state, InstanceKey key) {
+    Node node = state.tree().find(key.path());
+    return node == null || isCopy(node) ? null : node;
+  }
+
+  /** Returns the error for an instance that {@link #findOriginal} does not find. */
+  public static MusterException unknownOriginal(State state, InstanceKey key) {
+    Node copy = state.tree().find(key.path());
+    return copy == null
+        ? DiscoveryErrors.unknownInstance(key)
+        : new MusterException(
+            ErrorCode.UNKNOWN_INSTANCE,
+            "instance '%s' of service '%s' is a copy made by the bridge '%s'; register it here, or change it in the other registry"
+                .formatted(key.id(), key.service(), bridgeOf(copy)));
+  }
+
+  /** Returns the attributes with those that make an instance a bridge's copy. */
+  public static PSortedMap<String, String> writeTo(
+      PSortedMap<String, String> attributes, String bridge, Instance instance) {
+    return attributes.plus(BRIDGE, bridge).plus(ENDPOINT, OriginMark.endpoint(instance));
+  }
+
+  /** Returns the changes that delete the copies with a registration's id, or address and port. */
+  public static List<Change> deleteReplaced(State state, InstanceKey key, Instance instance) {
+    Node service = hasBridges(state, key) ? state.tree().find(key.servicePath()) : null;
+    if (service == null) {
+      return List.of();
+    }
+    String endpoint = OriginMark.endpoint(instance);
+    List<Change> changes = new ArrayList<>();
+    InstanceKey.instances(service)
+        .forEach(
+            (id, node) -> {
+              if (isCopy(node)
+                  && (id.equals(key.id()) || endpoint.equals(node.attributes().get(ENDPOINT)))) {
+                Path path = key.servicePath().child(id);
+                changes.add(
+                    new Change.Require(new Guard.Created(path, node.stat().createdRevision())));
+                changes.add(new Change.Delete(path));
+              }
+            });
+    return changes;
+  }
+
+  /** Returns a guard that holds until a bridge changes the set of the service's copies. */
+  public static Guard unchangedGuard(State state, InstanceKey key) {
+    return hasBridges(state, key)
+        ? GuardedWrites.unchanged(key.servicePath(), state.tree().find(key.servicePath()))
+        : new Guard.Absent(NamespaceNodes.bridges(key.namespace()));
+  }
+
+  /** Returns the change that fails {@link #unchangedGuard} in concurrent registrations. */
+  public static Change touch(Path service) {
+    return new Change.SetData(service, Bytes.EMPTY);
+  }
+
+  private static boolean hasBridges(State state, InstanceKey key) {
+    return state.tree().find(NamespaceNodes.bridges(key.namespace())) != null;
   }
 }

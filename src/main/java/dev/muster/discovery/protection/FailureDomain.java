@@ -2,6 +2,7 @@ package dev.muster.discovery.protection;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -83,7 +84,9 @@ sealed interface FailureDomain {
       int protectedCount = 0;
       if (service != null) {
         for (Node instance : InstanceKey.instances(service).values()) {
-          if (InstanceStatus.receivesTraffic(instance, Health.WARNING)) {
+          // A bridge's copies send no heartbeats, and would hide the failure of those that do.
+          if (InstanceStatus.receivesTraffic(instance, Health.WARNING)
+              && !Copies.isCopy(instance)) {
             serving++;
             protectedCount += InstanceStatus.isProtected(instance) ? 1 : 0;
           }

@@ -1,6 +1,7 @@
 package dev.muster.discovery.protection;
 
 import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -28,7 +29,8 @@ final class ZoneCounter {
    * The instance counts of a zone.
    *
    * @param serving the instances that receive traffic
-   * @param eligible the serving instances whose service takes part in zone protection
+   * @param eligible the serving instances whose service takes part in zone protection, without
+   *     copies
    * @param protectedCount the instances that a protection keeps in traffic
    * @param eligibleProtected the protected instances among those that take part
    */
@@ -82,7 +84,7 @@ final class ZoneCounter {
       if (zone != null) {
         int serving = InstanceStatus.receivesTraffic(instance, Health.WARNING) ? 1 : 0;
         int protectedCount = InstanceStatus.isProtected(instance) ? 1 : 0;
-        int eligible = allowsProtection ? serving : 0;
+        int eligible = allowsProtection && !Copies.isCopy(instance) ? serving : 0;
         ZoneCounts one =
             new ZoneCounts(1, serving, eligible, protectedCount, eligible * protectedCount);
         zones.merge(zone, one, ZoneCounts::plus);

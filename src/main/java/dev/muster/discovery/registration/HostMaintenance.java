@@ -177,7 +177,7 @@ public final class HostMaintenance {
   }
 
   /** Returns a guard that holds while the host's maintenance is unchanged since the state. */
-  static Guard unchangedGuard(State state, String address) {
+  public static Guard unchangedGuard(State state, String address) {
     Path path = path(address);
     return GuardedWrites.unchanged(path, state.tree().find(path));
   }

@@ -1,6 +1,6 @@
 package dev.muster.discovery.registration;
 
-import dev.muster.discovery.instance.DiscoveryErrors;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
@@ -37,12 +37,12 @@ public final class InstanceEdits {
 
   private static CompletableFuture<@Nullable Long> tryEdit(
       ReplicatedStore store, InstanceKey key, UnaryOperator<Instance> change) {
-    Node node = store.local().tree().find(key.path());
+    Node node = Copies.findOriginal(store.local(), key);
     if (node == null) {
       return RetryLoop.retryIfFound(
           store,
-          latest -> latest.tree().find(key.path()) != null,
-          DiscoveryErrors.unknownInstance(key));
+          latest -> Copies.findOriginal(latest, key) != null,
+          Copies.unknownOriginal(store.local(), key));
     }
     Instance changed = change.apply(StoredInstance.decode(node.data()));
     InstanceLimits.requireReadableByAllMembers(key, changed, store.local());

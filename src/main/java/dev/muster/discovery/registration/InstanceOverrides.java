@@ -1,6 +1,7 @@
 package dev.muster.discovery.registration;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.Instance;
@@ -79,6 +80,12 @@ public final class InstanceOverrides {
     Map<String, String> override = edit.change(previous);
     List<Change> changes = new ArrayList<>();
     Node node = state.tree().find(key.path());
+    if (node != null && Copies.isCopy(node)) {
+      return RetryLoop.retryIfFound(
+          store,
+          latest -> Copies.findOriginal(latest, key) != null,
+          Copies.unknownOriginal(state, key));
+    }
     // If the instance is absent, validate the override against a placeholder.
     Instance current =
         node == null ? Instance.of("localhost", 1) : StoredInstance.decode(node.data());

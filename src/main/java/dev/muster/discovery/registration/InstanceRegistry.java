@@ -3,6 +3,7 @@ package dev.muster.discovery.registration;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceKey;
@@ -129,7 +130,7 @@ public final class InstanceRegistry {
         key,
         () -> {
           State state = store.local();
-          Node node = state.tree().find(key.path());
+          Node node = Copies.findOriginal(state, key);
           return node != null
               ? renew(key, node, state)
               : store.confirmed().thenCompose(current -> renew(key, current));
@@ -149,12 +150,12 @@ public final class InstanceRegistry {
   /** Reports a missing namespace as such, because registering again would not help the client. */
   private static MusterException notFound(InstanceKey key, State state) {
     return NamespaceNodes.exists(state, key.namespace())
-        ? DiscoveryErrors.unknownInstance(key)
+        ? Copies.unknownOriginal(state, key)
         : DiscoveryErrors.unknownNamespace(key.namespace());
   }
 
   private CompletableFuture<@Nullable Renewed> renew(InstanceKey key, State linearizable) {
-    Node node = linearizable.tree().find(key.path());
+    Node node = Copies.findOriginal(linearizable, key);
     return node == null
         ? CompletableFuture.failedFuture(notFound(key, linearizable))
         : renew(key, node, linearizable);
@@ -176,7 +177,7 @@ public final class InstanceRegistry {
         .thenApply(
             recorded -> {
               State now = store.local();
-              Node current = now == state ? node : now.tree().find(key.path());
+              Node current = now == state ? node : Copies.findOriginal(now, key);
               if (current == null) {
                 throw notFound(key, now);
               }
@@ -190,12 +191,12 @@ public final class InstanceRegistry {
   private CompletableFuture<@Nullable Deregistered> deregisterOnce(
       InstanceKey key, @Nullable Long modifiedRevision) {
     State state = store.local();
-    Node node = state.tree().find(key.path());
+    Node node = Copies.findOriginal(state, key);
     if (node == null) {
       return RetryLoop.retryIfFound(
           store,
-          latest -> latest.tree().find(key.path()) != null,
-          DiscoveryErrors.unknownInstance(key));
+          latest -> Copies.findOriginal(latest, key) != null,
+          Copies.unknownOriginal(state, key));
     }
     List<Guard> guards = new ArrayList<>();
     guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));

@@ -6,6 +6,7 @@ import dev.muster.discovery.Registrant;
 import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
@@ -196,6 +197,7 @@ public record Registration(
     }
     List<Guard> guards =
         new ArrayList<>(hosts().map(host -> HostMaintenance.unchangedGuard(state, host)).toList());
+    guards.add(Copies.unchangedGuard(state, key));
     if (setsStatus() && before != null) {
       guards.add(new Guard.Modified(key.path(), before.stat().modifiedRevision()));
     }

@@ -1,5 +1,6 @@
 package dev.muster.discovery.registration;
 
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceKey;
@@ -56,24 +57,31 @@ final class RegistrationWriter {
           DiscoveryErrors.unknownNamespace(key.namespace()));
     }
     limits.check(key, registration.instance(), state);
-    Node node = state.tree().find(key.path());
+    Node node = Copies.findOriginal(state, key);
     Session currentSession = InstanceLifetime.sessionOf(node, state);
     if (node != null && keepsLifetime(node, currentSession, registration.presence())) {
       return update(key, node, state, currentSession, registration);
     }
-    if (node == null) {
+    List<Change> replaced = Copies.deleteReplaced(state, key, registration.instance());
+    if (node == null && replaced.isEmpty()) {
       Admission.checkQuota(key, state);
     }
-    Creation creation = new Creation(key, node, state, registration, clockMillis.getAsLong());
+    Creation creation =
+        new Creation(key, node, replaced, state, registration, clockMillis.getAsLong());
     return registration.presence() instanceof Presence.Lease lease
         ? createWithLease(creation, lease)
         : create(creation, bound);
   }
 
-  /** A registration that creates a new node, which replaces {@code before} if that exists. */
+  /**
+   * A registration that creates a new node, which replaces {@code before} if that exists.
+   *
+   * @param replacedCopies the deletions of the bridges' copies of the same process
+   */
   private record Creation(
       InstanceKey key,
       @Nullable Node before,
+      List<Change> replacedCopies,
       State state,
       Registration registration,
       long nowMillis) {
@@ -81,10 +89,11 @@ final class RegistrationWriter {
     List<Guard> guards() {
       List<Guard> guards = new ArrayList<>();
       guards.add(new Guard.Exists(NamespaceNodes.path(key.namespace())));
+      Node occupant = state.tree().find(key.path());
       guards.add(
-          before == null
+          occupant == null
               ? new Guard.Absent(key.path())
-              : new Guard.Created(key.path(), before.stat().createdRevision()));
+              : new Guard.Created(key.path(), occupant.stat().createdRevision()));
       guards.addAll(registration.guards(key, before, state));
       return guards;
     }
@@ -92,6 +101,7 @@ final class RegistrationWriter {
     List<Change> changes(InstanceLifetime lifetime) {
       List<Change> changes = new ArrayList<>();
       changes.add(new Change.Ensure(key.servicePath(), NodeLifetime.container()));
+      changes.addAll(replacedCopies);
       if (before != null) {
         changes.add(new Change.Delete(key.path()));
       }
@@ -149,12 +159,14 @@ final class RegistrationWriter {
     guards.addAll(registration.guards(key, node, state));
     guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
     var written = registration.withRegistrant(attributes, state);
-    Change change =
+    List<Change> changes =
+        new ArrayList<>(Copies.deleteReplaced(state, key, registration.instance()));
+    changes.add(
         written.equals(node.attributes())
             ? new Change.SetData(key.path(), data)
-            : new Change.Put(key.path(), data, written);
+            : new Change.Put(key.path(), data, written));
     return (renewal == null ? CompletableFuture.completedFuture(state) : renewal)
-        .thenCompose(renewed -> GuardedWrites.commit(store, guards, List.of(change)))
+        .thenCompose(renewed -> GuardedWrites.commit(store, guards, changes))
         .thenApply(
             revision ->
                 revision == null ? null : Registered.of(key, false, session, revision, revision));

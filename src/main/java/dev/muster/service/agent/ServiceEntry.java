@@ -63,6 +63,7 @@ public final class ServiceEntry extends ConsulService {
             ? service.withIdPrefix(InstanceIds.prefix(node))
             : service.instance(InstanceIds.of(node, serviceId)).stream();
     return candidates
+        .filter(view -> !view.isCopy())
         .map(view -> new ServiceEntry(service, view))
         .filter(entry -> entry.extras.has(Extras.Key.NODE));
   }

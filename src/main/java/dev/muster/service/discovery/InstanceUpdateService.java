@@ -4,6 +4,7 @@ import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.Registrant;
 import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.DeclaredStatus;
 import dev.muster.discovery.registration.InstanceDrains;
@@ -60,7 +61,7 @@ public class InstanceUpdateService {
   /**
    * Reads an instance and updates it, retrying if it changes in between.
    *
-   * @param decide receives null if the instance is not registered
+   * @param decide receives null if the instance is not registered, or is a bridge's copy
    */
   public Uni<Versioned<InstanceKey>> update(
       Call call, Action action, InstanceKey key, Function<@Nullable InstanceView, Update> decide) {
@@ -96,7 +97,7 @@ public class InstanceUpdateService {
                         .orElseThrow(() -> CatalogService.unknownInstance(key))));
   }
 
-  /** Returns a service's instances whose ids start with a prefix, from this node's state. */
+  /** Returns a service's instances whose ids start with a prefix, without the bridges' copies. */
   public Uni<Versioned<List<InstanceView>>> find(
       Call call, Action action, ServiceKey key, String idPrefix) {
     return call.perform(action, key.address())
@@ -105,7 +106,10 @@ public class InstanceUpdateService {
               State state = store.local();
               var service = ServiceView.at(state, key.namespace(), key.name());
               return Uni.createFrom()
-                  .item(Versioned.at(state.revision(), service.withIdPrefix(idPrefix).toList()));
+                  .item(
+                      Versioned.at(
+                          state.revision(),
+                          service.withIdPrefix(idPrefix).filter(view -> !view.isCopy()).toList()));
             });
   }
 
@@ -135,7 +139,7 @@ public class InstanceUpdateService {
   }
 
   private static @Nullable InstanceView find(State state, InstanceKey key) {
-    Node node = state.tree().find(key.path());
+    Node node = Copies.findOriginal(state, key);
     return node == null ? null : InstanceView.asRegistered(state, key.id(), node);
   }
 }

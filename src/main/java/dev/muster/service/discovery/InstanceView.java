@@ -4,6 +4,7 @@ import dev.muster.discovery.Registrant;
 import dev.muster.discovery.catalog.Selection.SelectedInstance;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.health.check.CheckJson;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceStatus;
@@ -130,6 +131,11 @@ public final class InstanceView {
   /** Returns whether the instance is draining or its host is in maintenance. */
   public boolean isDrained() {
     return InstanceStatus.isDrained(node);
+  }
+
+  /** Returns whether a bridge has copied the instance from another registry. */
+  public boolean isCopy() {
+    return Copies.isCopy(node);
   }
 
   public boolean acceptsTraffic() {

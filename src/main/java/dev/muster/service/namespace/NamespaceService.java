@@ -4,14 +4,17 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.role.Roles;
 import dev.muster.config.WriteResult;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.error.ErrorCode;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.Deleted;
+import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.WriteResults;
+import dev.muster.service.discovery.bridge.BridgeService;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -34,8 +37,10 @@ import org.jspecify.annotations.Nullable;
 public class NamespaceService {
   private final Namespaces namespaces;
   private final BlockingQueries queries;
+  private final BridgeService bridges;
 
-  NamespaceService(Namespaces namespaces, BlockingQueries queries) {
+  NamespaceService(Namespaces namespaces, BlockingQueries queries, BridgeService bridges) {
+    this.bridges = bridges;
     this.namespaces = namespaces;
     this.queries = queries;
   }
@@ -104,10 +109,18 @@ public class NamespaceService {
   /** Deletes a namespace, which must be empty unless {@code force} is set. */
   public Uni<Versioned<Deleted>> delete(
       Call call, String name, boolean force, Precondition precondition) {
+    Uni<WriteResult> delete =
+        Uni.createFrom().completionStage(() -> namespaces.delete(name, force, precondition));
+    // The bridges are deleted only once nothing else prevents the deletion.
     return call.perform(Action.NAMESPACE_DELETE, address(name))
-        .submit(
-            () -> namespaces.delete(name, force, precondition),
-            result -> WriteResults.deleted(result, name));
+        .run(
+            () ->
+                delete
+                    .onFailure(
+                        failure ->
+                            force && Errors.of(failure).code() == ErrorCode.NAMESPACE_HAS_BRIDGES)
+                    .recoverWithUni(() -> bridges.deleteAll(name).chain(() -> delete))
+                    .map(result -> WriteResults.deleted(result, name)));
   }
 
   private static Address address(String name) {

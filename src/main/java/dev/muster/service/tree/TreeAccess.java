@@ -50,6 +50,8 @@ public final class TreeAccess {
               Verb.ADMIN,
               path.depth() < 3 ? Addresses.NAMESPACES : Addresses.namespace(path.segment(2)));
       case "service-status" -> read(ofService(path));
+      case "bridges" ->
+          read(path.depth() < 3 ? Addresses.NAMESPACES : Addresses.services(path.segment(2)));
       case "change-requests", "sources" ->
           read(path.depth() < 3 ? Addresses.NAMESPACES : Addresses.configs(path.segment(2)));
       default -> read(Address.of("cluster"));

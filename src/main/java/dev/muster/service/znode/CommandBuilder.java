@@ -109,7 +109,7 @@ final class CommandBuilder {
     }
   }
 
-  /** Adds the current operation's only change. */
+  /** Adds a change of the current operation, whose result is that of its last change. */
   void add(Change change) {
     changes.add(change);
     origins.add(new Origin(operations - 1, CODE_FROM_REJECTION));

@@ -2,6 +2,7 @@ package dev.muster.service.znode;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Registrant;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.registration.Admission;
@@ -56,9 +57,12 @@ final class Registrations {
 
   /** Updates an instance. Its attributes update too if it has moved to another host. */
   Change update(Path path, byte @Nullable [] data) {
+    Node node = state.tree().find(path);
+    if (node != null && Copies.isCopy(node)) {
+      throw new ZnodeException(KeeperCode.NO_NODE);
+    }
     CuratorInstances.Parsed parsed = CuratorInstances.read(data);
     PSortedMap<String, String> attributes = admit(path, path.name(), parsed.instance());
-    Node node = state.tree().find(path);
     if (node == null || node.attributes().equals(attributes)) {
       return new Change.SetData(path, parsed.stored());
     }
@@ -75,7 +79,8 @@ final class Registrations {
   private PSortedMap<String, String> admit(Path path, String id, Instance instance) {
     Admission admission =
         Admission.admit(new InstanceKey(path.segment(1), path.segment(2), id), instance, state);
-    command.require(admission.guard(), KeeperCode.OPERATION_TIMEOUT);
+    admission.guards().forEach(guard -> command.require(guard, KeeperCode.OPERATION_TIMEOUT));
+    admission.replacedCopies().forEach(command::add);
     return admission.attributes();
   }
 

@@ -41,7 +41,7 @@ public record LeaderTerm(long claimedRevision) {
   }
 
   /** Returns whether this is still the latest claim in the given state. */
-  boolean isCurrent(State state) {
+  public boolean isCurrent(State state) {
     Node claim = state.tree().find(PATH);
     return claim != null && claim.stat().modifiedRevision() == claimedRevision;
   }

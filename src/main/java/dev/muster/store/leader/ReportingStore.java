@@ -29,7 +29,7 @@ public final class ReportingStore extends ForwardingStore {
     /** Any other limit. */
     LIMIT;
 
-    static Reason of(RejectionReason cause) {
+    public static Reason of(RejectionReason cause) {
       return switch (cause) {
         case DATA_BUDGET -> CAPACITY;
         case NODE_EXISTS,

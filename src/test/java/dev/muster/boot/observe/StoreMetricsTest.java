@@ -148,6 +148,7 @@ class StoreMetricsTest {
     commands.onUnavailable(Outcome.UNKNOWN);
     InstanceStatusWriter statusWriter = new InstanceStatusWriter(store, () -> 0);
     ProtectionMetrics.registerGauges(target, new LeaseMonitor(store, statusWriter, () -> 0));
+    BridgeMetrics.register(target, store);
     NotificationMetrics.register(
         target, store, new Dispatcher(store, (at, webhook, delivery) -> new CompletableFuture<>()));
     CheckMetrics checks = new CheckMetrics(target);

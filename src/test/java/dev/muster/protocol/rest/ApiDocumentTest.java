@@ -137,6 +137,7 @@ class ApiDocumentTest {
             "putService",
             "putCounter",
             "putSource",
+            "putBridge",
             "putWebhook",
             "putRole",
             "createToken",

@@ -39,6 +39,7 @@ public class ApiDescriptions implements OASFilter {
       List.of(
           "shared",
           "access",
+          "bridges",
           "promotion",
           "cluster",
           "config",

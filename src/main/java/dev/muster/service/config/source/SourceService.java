@@ -19,6 +19,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ServiceOperation;
+import dev.muster.service.StateWait;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
@@ -26,7 +27,6 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.watch.Scope;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -247,25 +247,16 @@ public class SourceService {
   }
 
   private Uni<Void> awaitSync(String namespace, long trigger) {
-    return untilHandled(namespace, trigger)
-        .ifNoItem()
-        .after(Duration.ofSeconds(SYNC_WAIT_SECONDS))
-        .recoverWithUni(Uni.createFrom().voidItem());
-  }
-
-  private Uni<Void> untilHandled(String namespace, long trigger) {
-    State state = store.local();
-    Source source = Source.find(state, namespace);
-    // A later trigger, such as the webhook of the same push, would hide the result.
-    if (source == null || (source.status().handledTrigger() >= trigger && !source.isTriggered())) {
-      return Uni.createFrom().voidItem();
-    }
-    var change = store.changes(Scope.SUBTREE, NamespaceNodes.source(namespace), state.revision());
-    return Uni.createFrom()
-        .completionStage(change)
-        .onCancellation()
-        .invoke(() -> change.cancel(false))
-        .chain(() -> untilHandled(namespace, trigger));
+    return StateWait.until(
+        store,
+        NamespaceNodes.source(namespace),
+        Duration.ofSeconds(SYNC_WAIT_SECONDS),
+        state -> {
+          Source source = Source.find(state, namespace);
+          // A later trigger, such as the webhook of the same push, would hide the result.
+          return source == null
+              || (source.status().handledTrigger() >= trigger && !source.isTriggered());
+        });
   }
 
   private Uni<Versioned<GitSource>> current(Call call, String namespace) {

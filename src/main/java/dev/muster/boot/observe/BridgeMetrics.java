@@ -1,0 +1,47 @@
+package dev.muster.boot.observe;
+
+import dev.muster.discovery.bridge.Bridge;
+import dev.muster.discovery.bridge.BridgeStatus.Phase;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/** Exports the replicated status of all bridges, so every node reports the same values. */
+public final class BridgeMetrics {
+  private BridgeMetrics() {}
+
+  public static void register(MeterRegistry registry, ReplicatedStore store) {
+    for (Phase phase : Phase.values()) {
+      Gauge.builder("muster.bridges", () -> count(store.local(), phase))
+          .description("Bridges to other registries")
+          .tag("state", phase.text())
+          .register(registry);
+    }
+    copies(registry, "import", sum(store, bridge -> bridge.status().imported()));
+    copies(registry, "export", sum(store, bridge -> bridge.status().exported()));
+    Gauge.builder("muster.bridge.problems", sum(store, bridge -> bridge.status().problemsTotal()))
+        .description("Instances that bridges cannot copy")
+        .register(registry);
+    Gauge.builder("muster.bridge.cleanups", sum(store, bridge -> bridge.retired().size()))
+        .description("Registries from which bridges still have to remove their copies")
+        .register(registry);
+  }
+
+  private static void copies(MeterRegistry registry, String direction, Supplier<Number> count) {
+    Gauge.builder("muster.bridge.copies", count)
+        .description("Instances that bridges have copied")
+        .tag("direction", direction)
+        .register(registry);
+  }
+
+  private static long count(State state, Phase phase) {
+    return Bridge.list(state).stream().filter(bridge -> Phase.of(state, bridge) == phase).count();
+  }
+
+  private static Supplier<Number> sum(ReplicatedStore store, ToIntFunction<Bridge> value) {
+    return () -> Bridge.list(store.local()).stream().mapToInt(value).sum();
+  }
+}

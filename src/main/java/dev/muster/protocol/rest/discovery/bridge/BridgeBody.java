@@ -1,0 +1,97 @@
+package dev.muster.protocol.rest.discovery.bridge;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.muster.discovery.bridge.BridgeSettings;
+import dev.muster.discovery.bridge.BridgeSettings.Direction;
+import dev.muster.discovery.bridge.ConfigSettings;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.service.discovery.bridge.BridgeRules;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** A bridge's settings. An omitted setting gets its default, and an omitted credential is kept. */
+@Schema(requiredProperties = {"type", "url"})
+public record BridgeBody(
+    @Schema(enumeration = {"consul", "eureka", "nacos"}) @Nullable String type,
+    @Nullable String url,
+    @Schema(enumeration = {"both", "import", "export"}) @Nullable String direction,
+    @Nullable List<@Nullable String> services,
+    @Nullable String credential,
+    @Schema(
+            minimum = "" + BridgeRules.RETAIN_SECONDS_MIN,
+            maximum = "" + BridgeRules.RETAIN_SECONDS_MAX)
+        @Nullable Integer retainSeconds,
+    @Nullable String datacenter,
+    @Nullable String remoteNamespace,
+    @Nullable String group,
+    @Nullable BridgeConfigBody config) {
+
+  public record BridgeConfigBody(
+      @Nullable List<@Nullable String> prefixes,
+      @Schema(minimum = "1", maximum = "" + ConfigSettings.INTERVAL_SECONDS_MAX)
+          @Nullable Integer intervalSeconds) {}
+
+  BridgeSettings toSettings() {
+    return new BridgeSettings(
+        choice(
+            "type",
+            required("type", type),
+            BridgeSettings.Type.values(),
+            BridgeSettings.Type::text),
+        required("url", url).replaceFirst("/$", ""),
+        direction == null
+            ? Direction.BOTH
+            : choice("direction", direction, Direction.values(), Direction::text),
+        services == null ? List.of("*") : texts("services", services),
+        requireNonNullElse(retainSeconds, BridgeSettings.RETAIN_SECONDS_DEFAULT),
+        requireNonNullElse(datacenter, ""),
+        requireNonNullElse(remoteNamespace, ""),
+        requireNonNullElse(group, ""),
+        config == null
+            ? null
+            : new ConfigSettings(
+                config.prefixes == null ? List.of() : texts("config.prefixes", config.prefixes),
+                requireNonNullElse(
+                    config.intervalSeconds, ConfigSettings.INTERVAL_SECONDS_DEFAULT)));
+  }
+
+  private static String required(String field, @Nullable String value) {
+    if (value == null) {
+      throw new MusterException(ErrorCode.MISSING_FIELD, "A bridge requires '" + field + "'.")
+          .with("field", field);
+    }
+    return value;
+  }
+
+  private static List<String> texts(String field, List<@Nullable String> values) {
+    return values.stream()
+        .map(
+            value -> {
+              if (value == null) {
+                throw MusterException.invalidField(field, "must not contain null");
+              }
+              return value;
+            })
+        .toList();
+  }
+
+  private static <T> T choice(String field, String text, T[] values, Function<T, String> name) {
+    return Stream.of(values)
+        .filter(value -> name.apply(value).equals(text))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                MusterException.invalidField(
+                    field, "must be one of " + Stream.of(values).map(name).toList()));
+  }
+
+  @Override
+  public String toString() {
+    return "BridgeBody"; // Omits the credential.
+  }
+}

@@ -1,0 +1,87 @@
+package dev.muster.protocol.rest.discovery.bridge;
+
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.openapi.Statuses;
+import dev.muster.service.Action;
+import dev.muster.service.Deleted;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.bridge.BridgeKey;
+import dev.muster.service.discovery.bridge.BridgeService;
+import dev.muster.service.discovery.bridge.BridgeView;
+import dev.muster.service.discovery.bridge.BridgeView.BridgeList;
+import io.smallrye.mutiny.Uni;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
+
+@Path("/api/v1/namespaces/{namespace}/bridges")
+@Tag(name = "Namespaces")
+public class BridgesResource {
+  private final BridgeService bridges;
+
+  BridgesResource(BridgeService bridges) {
+    this.bridges = bridges;
+  }
+
+  public record BridgePath(@RestPath String namespace, @RestPath String bridge) {
+    BridgeKey key() {
+      return new BridgeKey(namespace, bridge);
+    }
+  }
+
+  @GET
+  @Operation(operationId = "listBridges", summary = "List a namespace's bridges")
+  public Uni<Versioned<BridgeList>> list(@RestPath String namespace, @BeanParam ReadParams read) {
+    return bridges.list(call(), namespace, read.options());
+  }
+
+  @GET
+  @Path("/{bridge}")
+  @Operation(operationId = "getBridge", summary = "Get a bridge and its status")
+  public Uni<Versioned<BridgeView>> get(@BeanParam BridgePath path, @BeanParam ReadParams read) {
+    return bridges.get(call(), path.key(), read.options());
+  }
+
+  @PUT
+  @Path("/{bridge}")
+  @Operation(
+      operationId = "putBridge",
+      summary = "Link a namespace to a Consul, Eureka or Nacos server",
+      description =
+          "Stores the bridge even if the server fails. The response waits up to "
+              + BridgeService.WAIT_SECONDS
+              + " seconds for the first result, which is in `status`.")
+  @Performs(Action.BRIDGE_PUT)
+  @Statuses(201)
+  public Uni<Versioned<BridgeView>> put(@BeanParam BridgePath path, BridgeBody body) {
+    return bridges.put(call(), path.key(), body.toSettings(), body.credential());
+  }
+
+  @DELETE
+  @Path("/{bridge}")
+  @Operation(
+      operationId = "deleteBridge",
+      summary = "Delete a bridge and its copies on both sides",
+      description =
+          "202 means that some copies remain. The bridge has the state `deleting` until they are"
+              + " removed.")
+  @Performs(Action.BRIDGE_DELETE)
+  @Statuses(202)
+  public Uni<Versioned<Deleted>> delete(
+      @BeanParam BridgePath path,
+      @Parameter(description = "Leaves the copies in the other registry, which may be gone")
+          @RestQuery
+          boolean force) {
+    return bridges.delete(call(), path.key(), force);
+  }
+}

@@ -1,0 +1,38 @@
+package dev.muster.service.discovery.bridge;
+
+import dev.muster.config.secret.Credentials;
+import dev.muster.discovery.bridge.Bridge;
+import dev.muster.discovery.bridge.BridgeScheduler;
+import dev.muster.discovery.bridge.RemoteRegistry;
+import dev.muster.store.core.State;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Singleton;
+
+/** Decrypts a bridge's credential and creates the client for its type. */
+@Singleton
+public class BridgeConnector implements BridgeScheduler.Connector {
+  private final Credentials credentials;
+  private final Instance<RemoteRegistry.Factory> factories;
+
+  BridgeConnector(Credentials credentials, Instance<RemoteRegistry.Factory> factories) {
+    this.credentials = credentials;
+    this.factories = factories;
+  }
+
+  @Override
+  public RemoteRegistry open(State state, Bridge bridge, Bridge.Target target) {
+    String credential =
+        target.credential().isEmpty()
+            ? ""
+            : credentials.decrypt(
+                state,
+                bridge.namespace(),
+                Bridge.credentialOwner(bridge.name()),
+                target.credential());
+    return factories.stream()
+        .filter(factory -> factory.type() == target.settings().type())
+        .findFirst()
+        .orElseThrow()
+        .open(target.settings(), credential);
+  }
+}

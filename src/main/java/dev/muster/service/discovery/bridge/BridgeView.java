@@ -1,0 +1,101 @@
+package dev.muster.service.discovery.bridge;
+
+import dev.muster.discovery.bridge.Bridge;
+import dev.muster.discovery.bridge.BridgeSettings;
+import dev.muster.discovery.bridge.BridgeStatus;
+import dev.muster.discovery.bridge.BridgeStatus.Failure;
+import dev.muster.discovery.bridge.BridgeStatus.Phase;
+import dev.muster.discovery.bridge.ConfigSettings;
+import dev.muster.store.core.State;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A bridge as the API shows it, without the credential. */
+public record BridgeView(
+    String name,
+    String type,
+    String url,
+    String direction,
+    List<String> services,
+    int retainSeconds,
+    @Nullable String datacenter,
+    @Nullable String remoteNamespace,
+    @Nullable String group,
+    @Nullable ConfigSettings config,
+    boolean hasCredential,
+    long revision,
+    BridgeProgress status) {
+  private static final String PAUSED =
+      "The bridge was restored from a backup and exports nothing. Store it again once the"
+          + " cluster that made the backup has stopped.";
+
+  public record BridgeList(List<BridgeView> bridges) {}
+
+  public record BridgeProgress(
+      String state,
+      @Nullable Long sinceMillis,
+      @Nullable Long lastSuccessMillis,
+      @Nullable Long retainedUntilMillis,
+      @Nullable String error,
+      int imported,
+      int exported,
+      List<BridgeProblem> problems,
+      int problemsTotal,
+      List<BridgeCleanupView> cleanup) {}
+
+  public record BridgeProblem(String service, String id, String detail) {}
+
+  public record BridgeCleanupView(String url, long sinceMillis, @Nullable String error) {}
+
+  static BridgeView of(State state, Bridge bridge) {
+    BridgeSettings settings = bridge.settings();
+    return new BridgeView(
+        bridge.name(),
+        settings.type().text(),
+        settings.url(),
+        settings.direction().text(),
+        settings.services(),
+        settings.retainSeconds(),
+        orNull(settings.datacenter()),
+        orNull(settings.remoteNamespace()),
+        orNull(settings.group()),
+        settings.config(),
+        !bridge.definition().target().credential().isEmpty(),
+        bridge.revision(),
+        progress(state, bridge));
+  }
+
+  private static BridgeProgress progress(State state, Bridge bridge) {
+    BridgeStatus status = bridge.status();
+    Phase phase = Phase.of(state, bridge);
+    boolean isRunning = phase == Phase.SYNCED || phase == Phase.FAILING;
+    Failure failure = phase == Phase.FAILING ? status.failure() : null;
+    Long retainedSince = failure == null ? null : failure.retainedSinceMillis();
+    long retainMillis = TimeUnit.SECONDS.toMillis(bridge.settings().retainSeconds());
+    return new BridgeProgress(
+        phase.text(),
+        isRunning ? status.sinceMillis() : null,
+        failure == null ? null : failure.lastSuccessMillis(),
+        retainedSince == null ? null : retainedSince + retainMillis,
+        failure != null ? failure.error() : phase == Phase.PAUSED ? PAUSED : null,
+        status.imported(),
+        status.exported(),
+        status.problems().stream()
+            .map(problem -> new BridgeProblem(problem.service(), problem.id(), problem.detail()))
+            .toList(),
+        status.problemsTotal(),
+        bridge.retired().stream()
+            .map(
+                retired ->
+                    new BridgeCleanupView(
+                        retired.target().settings().url(),
+                        retired.sinceMillis(),
+                        orNull(retired.error())))
+            .toList());
+  }
+
+  private static @Nullable String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}

@@ -1,0 +1,51 @@
+# Bridges to other registries.
+# ApiDescriptions explains the format.
+
+BridgeBody, BridgeView:
+  type: "The other registry: `consul`, `eureka` or `nacos`"
+  url: Its HTTP or HTTPS base URL, within `muster.outbound.allow`
+  direction: "`both` (default), `import` into Muster only, or `export` from Muster only"
+  services: The services to copy, by name, in which `*` matches any text; all by default
+  retainSeconds: How long copies stay while the two sides cannot reach each other; 300 by default
+  datacenter: The Consul datacenter; the agent's own by default
+  remoteNamespace: The id of the Nacos namespace; the public one by default
+  group: The only Nacos group to copy; all by default
+  config: The configuration to follow; absent for none
+
+BridgeBody:
+  credential: A token or `USER:PASSWORD`; kept if omitted, removed if empty, and required again for another URL
+
+BridgeView:
+  name: The bridge's name
+  hasCredential: Whether a credential is stored
+  revision: The revision that last changed the settings
+  status: What the leader has recorded
+
+BridgeList:
+  bridges: The namespace's bridges, by name
+
+BridgeConfigBody, ConfigSettings:
+  prefixes: The key prefixes to follow; empty for all keys
+  intervalSeconds: How often the leader reads the keys; 2 by default
+
+BridgeProgress:
+  state: One of `starting`, `synced`, `failing`, `paused` and `deleting`
+  sinceMillis: Since when the bridge has been synced, or failing
+  lastSuccessMillis: When a failing bridge last worked; absent if that is unknown
+  retainedUntilMillis: When the imported copies are removed, if the other registry cannot be listed until then
+  error: Why the bridge is failing or paused
+  imported: The number of copies in Muster
+  exported: The number of copies in the other registry, when it was last listed
+  problems: The first 20 instances that cannot be copied
+  problemsTotal: The number of instances that cannot be copied
+  cleanup: The registries from which the bridge still has to remove its copies
+
+BridgeProblem:
+  service: The instance's service
+  id: The instance's id
+  detail: Why it cannot be copied
+
+BridgeCleanupView:
+  url: The registry's URL
+  sinceMillis: When the bridge was deleted or pointed elsewhere
+  error: Why the first attempt failed; absent if none has
