@@ -82,6 +82,9 @@ class StatefulSetIT {
       MusterProcess leader = cluster.leader();
       pods.partition(leader, partition);
       assertFalse(
+          servesLinearizableRead(leader.uri()),
+          () -> leader.name() + " served a linearizable read in partition " + partition);
+      assertFalse(
           acknowledges(leader.uri()),
           () -> leader.name() + " acknowledged a write in partition " + partition);
       Await.until(WRITES_WITHIN, () -> leader.name() + " is not ready", () -> !leader.isReady());
@@ -112,6 +115,18 @@ class StatefulSetIT {
               .putJson(node, "/api/v1/namespaces/alone", Map.of())
               .status()
           < 300;
+    } catch (HttpTimeoutException e) {
+      return false;
+    }
+  }
+
+  /** Gives up before the leader steps down, so that the next check also reaches a leader. */
+  private static boolean servesLinearizableRead(URI node) throws IOException {
+    try {
+      return new MusterClient(Duration.ofSeconds(1))
+              .get(node, "/api/v1/namespaces?consistency=linearizable")
+              .status()
+          != 503;
     } catch (HttpTimeoutException e) {
       return false;
     }

@@ -63,9 +63,4 @@ public final class InterleavedStore extends ForwardingStore {
     stale = null;
     return super.linearizable();
   }
-
-  @Override
-  public CompletableFuture<State> confirmed() {
-    return linearizable();
-  }
 }

@@ -135,7 +135,7 @@ final class SourceSync {
   private void apply(Checkout checkout) {
     Commit commit = checkout.commit();
     fetched = commit;
-    State state = store.confirmed().join();
+    State state = store.linearizable().join();
     SourceProgress progress = progress(state);
     SourceStatus status = progress.status().withResult(null, atStart.trigger());
     Proposal proposal = status.proposal();

@@ -52,7 +52,7 @@ record SyncContext(
    * check them, so a pass does before it writes there.
    */
   boolean isCurrent(Bridge bridge) {
-    State state = store.confirmed().join();
+    State state = store.linearizable().join();
     Node node = state.tree().find(bridge.path());
     return term.isCurrent(state)
         && node != null

@@ -133,7 +133,7 @@ public final class InstanceRegistry {
           Node node = Copies.findOriginal(state, key);
           return node != null
               ? renew(key, node, state)
-              : store.confirmed().thenCompose(current -> renew(key, current));
+              : store.linearizable().thenCompose(current -> renew(key, current));
         });
   }
 

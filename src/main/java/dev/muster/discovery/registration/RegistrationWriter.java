@@ -148,7 +148,7 @@ final class RegistrationWriter {
             ? heartbeats.renew(session).thenApply(recorded -> store.local())
             : null;
     if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
-      return (renewal == null ? store.confirmed() : renewal)
+      return (renewal == null ? store.linearizable() : renewal)
           .thenApply(current -> ifUnchanged(key, node, session, current));
     }
     List<Guard> guards = new ArrayList<>();

@@ -73,7 +73,7 @@ public class InstanceUpdateService {
                     InstanceUpdateService::contention,
                     () ->
                         store
-                            .confirmed()
+                            .linearizable()
                             .thenCompose(
                                 state -> attempt(key, decide.apply(find(state, key)), state))),
             revision -> Versioned.at(revision, key));

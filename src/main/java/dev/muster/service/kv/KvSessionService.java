@@ -98,7 +98,7 @@ public class KvSessionService {
   private CompletableFuture<State> renewLease(State state, String namespace, String id) {
     Node stored = KvSession.findLive(state, namespace, id);
     return stored == null || KvSession.lease(stored) == 0
-        ? writer.store().confirmed()
+        ? writer.store().linearizable()
         : leases.renew(KvSession.lease(stored)).thenApply(renewed -> writer.store().local());
   }
 
@@ -128,7 +128,7 @@ public class KvSessionService {
             () ->
                 writer
                     .store()
-                    .confirmed()
+                    .linearizable()
                     .thenCompose(
                         state ->
                             endAll(

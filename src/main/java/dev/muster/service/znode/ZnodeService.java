@@ -47,8 +47,8 @@ public final class ZnodeService {
   }
 
   /**
-   * Returns whether the caller may sync. A sync costs a log entry, so it needs permission although
-   * it returns no data.
+   * Returns whether the caller may sync. A sync sends requests to other members, so it needs
+   * permission although it returns no data.
    */
   public boolean maySync(ZnodeCaller caller, @Nullable String path) {
     return caller.canSee(

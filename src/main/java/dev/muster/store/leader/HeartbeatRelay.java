@@ -204,7 +204,7 @@ public final class HeartbeatRelay implements Heartbeats {
         && peerFailure.reason() == PeerRequestException.Reason.UNSUPPORTED
         && peers.sendToLeader(Peers.Topic.HEARTBEATS, request)) {
       return store
-          .confirmed()
+          .linearizable()
           .orTimeout(TIMEOUT.toMillis(), MILLISECONDS)
           .thenApply(state -> encode(List.of(state.revision())));
     }
@@ -264,7 +264,7 @@ public final class HeartbeatRelay implements Heartbeats {
     return last != null && last.covers(term, now)
         ? CompletableFuture.completedFuture(null)
         : store
-            .confirmed()
+            .linearizable()
             .thenRun(
                 () -> confirmation = new LeadershipConfirmation(term, now + CONFIRMATION_MILLIS));
   }

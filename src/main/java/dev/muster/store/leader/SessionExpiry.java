@@ -407,7 +407,8 @@ public final class SessionExpiry implements LeaderTask {
 
   /**
    * Starts a quorum check. Sessions close no earlier than the next tick. {@link HeartbeatRelay}
-   * needs this delay, because it trusts a linearizable read for less than one tick.
+   * needs this delay, because it trusts a linearizable read for less than one tick. A barrier also
+   * detects a stalled log, which can hold up a client's heartbeats behind its writes.
    */
   private void checkQuorum() {
     if (checkingQuorum) {
@@ -418,7 +419,7 @@ public final class SessionExpiry implements LeaderTask {
     long startedMillis = nowMillis;
     var unused =
         store
-            .linearizable()
+            .barrier()
             .whenComplete(
                 (state, failed) -> onQuorumChecked(startedInTerm, startedMillis, failed == null));
   }

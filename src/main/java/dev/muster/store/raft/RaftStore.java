@@ -183,7 +183,8 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     this.sessionAdmission = new SessionAdmission(this, this::smallestHeapBytes);
     this.membership = new ForwardingMembership(this, peers, raftChannel::change);
     this.readIndex =
-        new ReadIndex(this, peers, raftChannel::status, raftChannel.raft()::memberState);
+        new ReadIndex(
+            this, peers, raftChannel::status, raftChannel.raft()::leading, completions, timeout);
     this.watchdog = new RaftWatchdog(raftChannel.raft()::progress, markingHalt);
     this.clockCheck = new ClockCheck(config.raftId(), () -> live.local().timeMillis());
   }
@@ -240,15 +241,14 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     return live.local();
   }
 
-  /** Commits a barrier entry, which concurrent reads share. */
   @Override
   public CompletableFuture<State> linearizable() {
-    return proposals.barrier().thenApply(unusedResult -> live.local());
+    return readIndex.read();
   }
 
   @Override
-  public CompletableFuture<State> confirmed() {
-    return readIndex.read().exceptionallyComposeAsync(unconfirmed -> linearizable(), completions);
+  public CompletableFuture<State> barrier() {
+    return proposals.barrier().thenApply(unusedResult -> live.local());
   }
 
   @Override
@@ -301,13 +301,13 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   public ClusterStatus status() {
     RaftStatus raft = raftChannel.status();
     Leadership current = leadership;
-    long lag = Math.max(0, raft.leaderCommitIndex() - raft.appliedIndex());
+    long lag = Math.max(0, raft.leaderCommitIndex() - raft.commitIndex());
     return new ClusterStatus(
         config.raftId(),
         current.leader() == null ? null : current.leader().raftId(),
         Math.max(current.term(), raft.term()), // The stored term is known before any leader is.
         raft.commitIndex(),
-        raft.appliedIndex(),
+        raft.commitIndex(),
         raft.logBytes(),
         raft.snapshotBytes(),
         current.leader() != null && lag <= READY_LAG_MAX,
@@ -342,7 +342,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
 
   private @Nullable Long lagOf(String name, RaftStatus raft) {
     if (name.equals(config.raftId())) {
-      return Math.max(0, raft.leaderCommitIndex() - raft.appliedIndex());
+      return Math.max(0, raft.leaderCommitIndex() - raft.commitIndex());
     }
     Long match = raft.matchIndexes().get(name);
     return match == null ? null : Math.max(0, raft.appendedIndex() - match);

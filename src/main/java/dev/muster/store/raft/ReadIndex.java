@@ -1,168 +1,208 @@
 package dev.muster.store.raft;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import dev.muster.store.core.State;
-import dev.muster.store.raft.membership.Configuration;
-import dev.muster.store.raft.spi.RaftMemberState;
 import dev.muster.store.raft.spi.RaftStatus;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.peer.Peers;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Linearizable reads without a log entry (Raft dissertation, section 6.4). The leader reports its
- * revision, and enough other voters confirm its term to make a majority. No later leader can then
- * have been elected before the read began, so that revision covers every acknowledged write. Clocks
- * play no part. Concurrent reads share a round of requests. Thread-safe.
+ * revision, and a majority confirms its term. No later leader can then have been elected before the
+ * read began, so that revision covers every acknowledged write. Clocks play no part.
+ *
+ * <p>One round of requests runs at a time, and the reads that arrive meanwhile share the next. If a
+ * round fails, as during an election, its reads share a barrier entry instead. Thread-safe.
  */
 final class ReadIndex {
-  /** Short, because the caller can fall back on a barrier, which any majority can commit. */
-  private static final Duration TIMEOUT = Duration.ofMillis(250);
+  /** Short, because any majority can still commit the barrier. */
+  private static final Duration ROUND_TIMEOUT = Duration.ofMillis(500);
+
+  /** How long a round waits for the fastest majority before it asks the other voters too. */
+  private static final long HEDGE_MILLIS = 10;
 
   /** The response of a member that is in another term or configuration, or has lost its disk. */
   private static final long DISAGREES = -2;
 
-  /**
-   * The response of a member that agrees, but is not an up-to-date leader and so has no revision.
-   */
+  /** The response of a follower that agrees. The leader responds with its revision. */
   private static final long AGREES = -1;
 
   private final ReplicatedStore store;
   private final Peers peers;
   private final Supplier<RaftStatus> status;
-  private final Supplier<CompletableFuture<RaftMemberState>> memberState;
+  private final Supplier<CompletableFuture<Boolean>> leading;
+  private final Executor executor;
+  private final Duration timeout;
+
+  /** The members that confirmed the last round. The next one asks them first. */
+  private volatile Set<String> fastest = Set.of();
 
   /** Guarded by this, as is {@link #next}. */
   private boolean running;
 
-  /** The reads that arrived too late for the running round. */
-  private @Nullable CompletableFuture<State> next;
+  /** The reads that wait for their round to start. */
+  private @Nullable Reads next;
+
+  private record Reads(CompletableFuture<Long> revision, CompletableFuture<State> state) {}
 
   ReadIndex(
       ReplicatedStore store,
       Peers peers,
       Supplier<RaftStatus> status,
-      Supplier<CompletableFuture<RaftMemberState>> memberState) {
+      Supplier<CompletableFuture<Boolean>> leading,
+      Executor executor,
+      Duration timeout) {
     this.store = store;
     this.peers = peers;
     this.status = status;
-    this.memberState = memberState;
+    this.leading = leading;
+    this.executor = executor;
+    this.timeout = timeout;
     peers.onRequest(Peers.Topic.READ_INDEX, this::respond);
   }
 
-  /** Returns a linearizable state, or fails if the members do not confirm one quickly. */
   CompletableFuture<State> read() {
-    CompletableFuture<State> shared;
+    if (status.get().configuration().isQuorum(List.of(peers.self()))
+        && leading.get().getNow(false)) {
+      return CompletableFuture.completedFuture(store.local());
+    }
+    Reads joined;
     boolean startsRound;
     synchronized (this) {
-      if (next == null) {
-        next = new CompletableFuture<>();
-      }
-      shared = next;
+      joined = next = Objects.requireNonNullElseGet(next, this::newReads);
       startsRound = !running;
       running = true;
     }
     if (startsRound) {
-      runNext();
+      startNextRound();
     }
-    return shared.copy();
+    return joined.state.copy();
   }
 
-  private void runNext() {
-    CompletableFuture<State> reads;
+  private Reads newReads() {
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    CompletableFuture<Long> revision = new CompletableFuture<>();
+    return new Reads(
+        revision,
+        revision
+            .whenComplete((confirmed, failure) -> startNextRound())
+            .thenCompose(confirmed -> withinRoundTimeout(store.at(confirmed)))
+            .exceptionallyCompose(unconfirmed -> barrier(deadlineNanos)));
+  }
+
+  private CompletableFuture<State> barrier(long deadlineNanos) {
+    return store
+        .barrier()
+        .orTimeout(deadlineNanos - System.nanoTime(), NANOSECONDS)
+        .exceptionally(
+            failure -> {
+              throw new UnavailableException(
+                  UnavailableException.Outcome.NOT_DONE,
+                  "No leader with a quorum confirmed the read.");
+            });
+  }
+
+  private void startNextRound() {
+    Reads reads;
     synchronized (this) {
       reads = next;
       next = null;
       running = reads != null;
     }
-    if (reads == null) {
-      return;
+    if (reads != null) {
+      new Round(withinRoundTimeout(reads.revision)).start();
     }
-    var unused =
-        CompletableFuture.completedFuture(status.get())
-            .thenCompose(this::confirmRevision)
-            .thenCompose(
-                revision -> store.at(revision).orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
-            .whenComplete(
-                (state, failure) -> {
-                  runNext();
-                  if (failure == null) {
-                    reads.complete(state);
-                  } else {
-                    reads.completeExceptionally(failure);
-                  }
-                });
   }
 
-  private CompletableFuture<Long> confirmRevision(RaftStatus status) {
-    byte[] request = encodeRequest(status.term(), status.configuration());
-    CompletableFuture<Long> highest = CompletableFuture.completedFuture(AGREES);
-    for (String voter : majority(status)) {
-      highest =
-          highest.thenCombine(
-              peers.request(voter, Peers.Topic.READ_INDEX, request, TIMEOUT),
-              (known, response) -> {
-                long revision = ByteBuffer.wrap(response).getLong();
-                require(revision != DISAGREES, "A voter is in another term or configuration.");
-                return Math.max(known, revision);
-              });
-    }
-    return highest.thenApply(
-        revision -> {
-          require(revision >= 0, "No leader has committed an entry in this term.");
-          return revision;
-        });
-  }
+  /** Completes a future with the leader's revision once a majority agrees, or cancels it. */
+  private final class Round {
+    private final RaftStatus own = status.get();
+    private final String leader = Objects.requireNonNullElse(own.leaderId(), own.raftId());
+    private final byte[] request = encodeRequest(own);
+    private final Set<String> asked = ConcurrentHashMap.newKeySet();
+    private final Set<String> candidates = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> agreed = new ConcurrentHashMap<>();
+    private final CompletableFuture<Long> revision;
 
-  /** Returns a smallest majority that includes the leader and, if it votes, this node. */
-  private static List<String> majority(RaftStatus status) {
-    Configuration configuration = status.configuration();
-    List<String> candidates = new ArrayList<>();
-    if (status.leaderId() != null) {
-      candidates.add(status.leaderId());
-      candidates.add(status.raftId());
-      candidates.addAll(status.reachable().keySet());
+    Round(CompletableFuture<Long> revision) {
+      this.revision = revision;
     }
-    List<String> chosen =
-        candidates.stream()
-            .filter(configuration::isVoter)
-            .distinct()
-            .limit(configuration.voters().size() / 2 + 1)
-            .toList();
-    require(configuration.isQuorum(chosen), "No leader and majority are reachable.");
-    return chosen;
+
+    void start() {
+      List<String> voters = own.configuration().voters();
+      candidates.addAll(voters);
+      List.of(own.raftId(), leader).forEach(this::ask);
+      fastest.forEach(this::ask);
+      CompletableFuture.delayedExecutor(HEDGE_MILLIS, MILLISECONDS, Runnable::run)
+          .execute(() -> voters.forEach(this::ask));
+    }
+
+    private void ask(String member) {
+      if (revision.isDone() || !asked.add(member)) {
+        return;
+      }
+      boolean isSelf = member.equals(own.raftId());
+      CompletableFuture<byte[]> response =
+          isSelf
+              ? respond(request)
+              : peers.request(member, Peers.Topic.READ_INDEX, request, ROUND_TIMEOUT);
+      // Our own response may complete on the Raft thread, which must not run the reads' callbacks.
+      var unused =
+          response.whenCompleteAsync(
+              (bytes, failure) ->
+                  count(member, bytes == null ? DISAGREES : ByteBuffer.wrap(bytes).getLong()),
+              isSelf && !response.isDone() ? executor : Runnable::run);
+    }
+
+    private void count(String member, long response) {
+      if (response >= (member.equals(leader) ? 0 : AGREES)) {
+        agreed.put(member, response);
+      } else {
+        candidates.remove(member);
+      }
+      if (!revision.isDone() && isEnough(agreed.keySet())) {
+        fastest = Set.copyOf(agreed.keySet());
+        revision.complete(agreed.get(leader));
+      } else if (!isEnough(candidates)) {
+        revision.cancel(false);
+      }
+    }
+
+    private boolean isEnough(Set<String> members) {
+      return members.contains(leader) && own.configuration().isQuorum(members);
+    }
   }
 
   private CompletableFuture<byte[]> respond(byte[] request) {
-    return memberState
-        .get()
-        .thenApply(
-            member -> {
-              long response = DISAGREES;
-              if (!member.abstaining()
-                  && Arrays.equals(request, encodeRequest(member.term(), member.configuration()))) {
-                response = member.upToDateLeader() ? store.local().revision() : AGREES;
-              }
-              return ByteBuffer.allocate(Long.BYTES).putLong(response).array();
-            });
+    RaftStatus own = status.get();
+    CompletableFuture<Long> response =
+        own.abstaining() || !Arrays.equals(request, encodeRequest(own))
+            ? CompletableFuture.completedFuture(DISAGREES)
+            : leading.get().thenApply(leads -> leads ? store.local().revision() : AGREES);
+    return response.thenApply(value -> ByteBuffer.allocate(Long.BYTES).putLong(value).array());
   }
 
-  private static byte[] encodeRequest(long term, Configuration configuration) {
-    return (term + " " + configuration.encode()).getBytes(StandardCharsets.UTF_8);
+  private static byte[] encodeRequest(RaftStatus status) {
+    return (status.term() + " " + status.configuration().encode()).getBytes(UTF_8);
   }
 
-  private static void require(boolean condition, String message) {
-    if (!condition) {
-      throw new UnavailableException(UnavailableException.Outcome.NOT_DONE, message);
-    }
+  private static <T> CompletableFuture<T> withinRoundTimeout(CompletableFuture<T> future) {
+    return future.orTimeout(ROUND_TIMEOUT.toMillis(), MILLISECONDS);
   }
 }

@@ -34,8 +34,8 @@ public abstract class ForwardingStore implements ReplicatedStore {
   }
 
   @Override
-  public CompletableFuture<State> confirmed() {
-    return delegate.confirmed();
+  public CompletableFuture<State> barrier() {
+    return delegate.barrier();
   }
 
   @Override

@@ -45,14 +45,17 @@ public interface ReplicatedStore {
   /** Returns the state that this node has applied, which is consistent but may be stale. */
   State local();
 
-  /** Returns a state that includes every write acknowledged by any node before this call. */
+  /**
+   * Returns a state that includes every write acknowledged by any node before this call. Writes
+   * nothing to the log while the cluster is healthy, so the state's time may be old.
+   */
   CompletableFuture<State> linearizable();
 
   /**
-   * Returns a linearizable state like {@link #linearizable}, but writes nothing to the log while
-   * the cluster is healthy. The state's time may therefore be old.
+   * Like {@link #linearizable}, but commits an entry behind this node's earlier commands. The state
+   * includes those commands, and shows that the cluster accepts writes.
    */
-  default CompletableFuture<State> confirmed() {
+  default CompletableFuture<State> barrier() {
     return linearizable();
   }
 

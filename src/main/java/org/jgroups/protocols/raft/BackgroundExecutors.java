@@ -1,9 +1,11 @@
 package org.jgroups.protocols.raft;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jgroups.util.DefaultThreadFactory;
@@ -18,40 +20,26 @@ final class BackgroundExecutors {
   /** How long closing waits for a snapshot that is being written. */
   static final long CLOSE_MILLIS_MAX = 5_000;
 
+  private final List<ExecutorService> executors = new ArrayList<>();
   private final Consumer<Throwable> onFailure;
-  private final boolean synchronous;
-  private final ExecutorService snapshots = newExecutor("raft-snapshot");
-  private final ExecutorService transfers = newExecutor("raft-transfer");
-  private final ExecutorService events = newExecutor("raft-events");
+  final Executor snapshots;
+  final Executor transfers;
+  final Executor events;
 
   /** In synchronous mode, for simulations, tasks run on the caller's thread. */
   BackgroundExecutors(Consumer<Throwable> onFailure, boolean synchronous) {
     this.onFailure = onFailure;
-    this.synchronous = synchronous;
+    snapshots = synchronous ? this::runNow : newExecutor("raft-snapshot");
+    transfers = synchronous ? this::runNow : newExecutor("raft-transfer");
+    events = synchronous ? this::runNow : newExecutor("raft-events");
   }
 
-  void runSnapshotTask(Runnable task) {
-    run(snapshots, task);
-  }
-
-  void runTransferTask(Runnable task) {
-    run(transfers, task);
-  }
-
-  void runListenerTask(Runnable task) {
-    run(events, task);
-  }
-
-  private void run(ExecutorService executor, Runnable task) {
-    if (synchronous) {
-      runNow(task);
-      return;
-    }
-    try {
-      executor.execute(() -> runNow(task));
-    } catch (RejectedExecutionException closed) {
-      // The protocol is stopping, so the task is no longer needed.
-    }
+  /** Returns an executor that discards tasks once the protocol is stopping. */
+  private Executor newExecutor(String name) {
+    var threads = new DefaultThreadFactory(name, true);
+    var executor = new ScheduledThreadPoolExecutor(1, threads, new DiscardPolicy());
+    executors.add(executor);
+    return task -> executor.execute(() -> runNow(task));
   }
 
   private void runNow(Runnable task) {
@@ -64,7 +52,6 @@ final class BackgroundExecutors {
 
   void close() {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS_MAX);
-    List<ExecutorService> executors = List.of(snapshots, transfers, events);
     executors.forEach(ExecutorService::shutdown);
     try {
       for (ExecutorService executor : executors) {
@@ -75,9 +62,5 @@ final class BackgroundExecutors {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static ExecutorService newExecutor(String name) {
-    return Executors.newSingleThreadExecutor(new DefaultThreadFactory(name, true));
   }
 }

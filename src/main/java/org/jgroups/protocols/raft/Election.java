@@ -279,7 +279,8 @@ final class Election {
     abandonRound();
     preferred = successor;
     expectedVoters = voters;
-    long term = raft.createNewTerm();
+    long term = raft.currentTerm() + 1;
+    raft.adoptTerm(term);
     raft.votedFor(raft.getAddress());
     roundTerm = term;
     roundDeadlineNanos = now + ROUND_NANOS;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.protocols.raft.FollowerProgress.Mode;
@@ -39,6 +40,9 @@ final class GuardedLeader extends RaftImpl {
   /** The commit index sent to followers. This member may apply it slightly later. */
   private long commitIndex;
 
+  /** See {@link GuardedRaft#leading}. Replaced before a follower can learn of a new commit. */
+  volatile CompletableFuture<Boolean> upToDate = new CompletableFuture<>();
+
   GuardedLeader(GuardedRaft raft) {
     super(raft);
     this.guarded = raft;
@@ -55,6 +59,7 @@ final class GuardedLeader extends RaftImpl {
 
   @Override
   public void destroy() {
+    upToDate.complete(false);
     followers.values().forEach(FollowerProgress::endSnapshot);
   }
 
@@ -142,6 +147,7 @@ final class GuardedLeader extends RaftImpl {
     Arrays.sort(match);
     long quorumIndex = match[match.length - guarded.majority()];
     if (quorumIndex > commitIndex && guarded.durableLog().termAt(quorumIndex) == term) {
+      upToDate = upToDate.isDone() ? new CompletableFuture<>() : upToDate;
       commitIndex = quorumIndex;
     }
   }
@@ -275,6 +281,9 @@ final class GuardedLeader extends RaftImpl {
 
   private void apply() {
     guarded.entries.commitTo(commitIndex);
+    if (!upToDate.isDone() && guarded.durableLog().termAt(commitIndex) == term) {
+      upToDate.complete(true);
+    }
   }
 
   /** Retries and sends heartbeats on a timer, so that a lost response stalls nothing (fault 7). */

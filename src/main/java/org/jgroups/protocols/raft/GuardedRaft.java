@@ -7,7 +7,6 @@ import dev.muster.store.raft.membership.MembershipChange;
 import dev.muster.store.raft.spi.Halt;
 import dev.muster.store.raft.spi.IndexedStateMachine;
 import dev.muster.store.raft.spi.RaftListener;
-import dev.muster.store.raft.spi.RaftMemberState;
 import dev.muster.store.raft.spi.RaftStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -154,26 +153,19 @@ public class GuardedRaft extends SingleThreadedRaft {
     return result;
   }
 
-  /** Returns the status after the last loop iteration. Thread-safe and non-blocking. */
+  /** Returns the status after the last loop iteration or term change. Thread-safe. */
   public RaftStatus status() {
     return reporter.status();
   }
 
-  /** Returns this member's current state. The future completes on the Raft thread. */
-  public CompletableFuture<RaftMemberState> memberState() {
-    CompletableFuture<RaftMemberState> result = new CompletableFuture<>();
-    post(
-        () -> {
-          boolean upToDate = false;
-          if (impl instanceof GuardedLeader leader) {
-            leader.flush(); // Followers may already know of a commit that is not applied here.
-            upToDate = durableLog().termAt(commit_index) == currentTerm();
-          }
-          result.complete(
-              new RaftMemberState(
-                  currentTerm(), configurations.latest(), recovery.isAbstaining(), upToDate));
-        });
-    return result;
+  /**
+   * Completes with true once this leader has committed an entry in its term and applied all its
+   * commits, or with false if it does not lead. Thread-safe; may complete on the Raft thread.
+   */
+  public CompletableFuture<Boolean> leading() {
+    return impl instanceof GuardedLeader leader
+        ? leader.upToDate
+        : CompletableFuture.completedFuture(false);
   }
 
   /** Returns a counter that grows several times a second unless the Raft thread hangs. */
@@ -211,9 +203,11 @@ public class GuardedRaft extends SingleThreadedRaft {
     lastLeaderMessageNanos = nanoTime();
   }
 
+  /** Publishes the term before any vote in it is sent, because reads trust the status. */
   void adoptTerm(long term) {
     currentTerm(term);
     leaderCommit = commit_index;
+    reporter.publish();
   }
 
   /**
@@ -261,7 +255,7 @@ public class GuardedRaft extends SingleThreadedRaft {
   @Override
   public void initStateMachineFromLog() {
     if (recovery.isRecovered()) {
-      commit_index = status().appliedIndex(); // On a reconnect, the state is already loaded.
+      commit_index = status().commitIndex(); // On a reconnect, the state is already loaded.
     } else {
       recovery.recoverFromLog();
     }

@@ -83,7 +83,7 @@ final class SnapshotReceiver {
       }
       current.busy = true;
       Transfer writing = current;
-      raft.background().runTransferTask(() -> write(writing, message));
+      raft.background().transfers.execute(() -> write(writing, message));
     } catch (NoSpaceException e) {
       logDiskFull(e);
     }

@@ -61,7 +61,7 @@ final class SnapshotSender {
   private void sendChunk() {
     sentNanos = raft.nanoTime();
     long from = offset;
-    raft.background().runTransferTask(() -> readAndSend(from));
+    raft.background().transfers.execute(() -> readAndSend(from));
   }
 
   private void readAndSend(long from) {

@@ -102,7 +102,8 @@ final class Snapshotter {
     Configuration configuration = raft.configurations.committed();
     IndexedStateMachine.Snapshot state = raft.machine().snapshot();
     raft.background()
-        .runSnapshotTask(
+        .snapshots
+        .execute(
             () -> {
               try (SnapshotSink sink = log.beginSnapshot(index, term)) {
                 SnapshotPrefix.write(configuration, sink);

@@ -52,7 +52,7 @@ final class StatusReporter {
     String leaderId = leader == null ? null : raft.liveMembers.memberName(leader);
     RaftListener.Leader current =
         leader == null || leaderId == null ? null : new RaftListener.Leader(leaderId, leader);
-    raft.background().runListenerTask(() -> listener.leaderChanged(current, term));
+    raft.background().events.execute(() -> listener.leaderChanged(current, term));
   }
 
   void publish() {
@@ -69,7 +69,6 @@ final class StatusReporter {
             raft.recovery.isAbstaining(),
             commit,
             raft.last_appended,
-            commit,
             leading != null ? commit : Math.max(raft.leaderCommit, commit),
             raft.configurations.latest(),
             raft.liveMembers.reachable(),

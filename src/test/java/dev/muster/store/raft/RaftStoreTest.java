@@ -2,6 +2,7 @@ package dev.muster.store.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -36,8 +37,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jgroups.Message;
+import org.jgroups.protocols.raft.GuardedRaft;
 import org.jgroups.stack.Protocol;
+import org.jgroups.stack.ProtocolStack;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -168,17 +172,61 @@ class RaftStoreTest {
       RaftStore reader = nodes.get("n" + (1 + (i + 1) % 3));
       get(writer.submit(put("/k", "value " + i)));
       assertEquals("value " + i, value(get(reader.linearizable()), "/k"));
-      get(writer.submit(put("/k", "again " + i)));
-      assertEquals("again " + i, value(get(reader.confirmed()), "/k"));
     }
+  }
+
+  @Test
+  void linearizableReadsAddNoLogEntry() throws Exception {
+    startThree();
     for (RaftStore node : nodes.values()) {
-      // On a busy machine, an attempt may time out and fall back on a barrier.
-      await(
-          "read without a log entry",
-          () -> {
-            long before = node.linearizable().join().applied();
-            return node.confirmed().join().applied() == before;
-          });
+      // On a busy machine, a round may time out and fall back on a barrier.
+      await("reads without a log entry", () -> readsAddNoLogEntry(node));
+    }
+  }
+
+  @Test
+  void singleVoterReadsWithoutARound() throws Exception {
+    RaftStore node = start(RaftConfig.single("n1", directory.resolve("n1")));
+    get(node.barrier());
+    await("read that completes at once", () -> node.linearizable().isDone());
+    assertTrue(readsAddNoLogEntry(node));
+  }
+
+  private static boolean readsAddNoLogEntry(RaftStore node) {
+    long before = node.barrier().join().applied();
+    Stream.generate(node::linearizable).limit(200).toList().forEach(CompletableFuture::join);
+    return node.linearizable().join().applied() == before;
+  }
+
+  /** The leader cannot step down, so only the quorum's confirmation prevents a stale read. */
+  @Test
+  void deposedLeaderWithStalledRaftThreadServesNoRead() throws Exception {
+    timeout = Duration.ofSeconds(1);
+    startThree();
+    await("write", () -> trySubmit(nodes.get("n1"), put("/k", "old")));
+    RaftStore leader = nodes.get(nodes.get("n1").status().leader());
+    RaftStore other = nodes.values().stream().filter(node -> node != leader).findFirst().get();
+    CountDownLatch resume = new CountDownLatch(1);
+    Protocol stall =
+        new Protocol() {
+          @Override
+          public Object down(Message message) {
+            if (message.getHeader(leader.raftChannel().raft().getId()) != null) {
+              assertDoesNotThrow(() -> resume.await());
+            }
+            return down_prot.down(message);
+          }
+        };
+    ProtocolStack stack = leader.raftChannel().channel().getProtocolStack();
+    stack.insertProtocol(stall, ProtocolStack.Position.BELOW, GuardedRaft.class);
+    try {
+      await("new term", () -> other.raftStatus().term() > leader.raftStatus().term());
+      await("write", () -> trySubmit(other, put("/k", "new")));
+      assertTrue(leader.raftStatus().leader());
+      var failure = assertThrows(ExecutionException.class, () -> get(leader.linearizable()));
+      assertInstanceOf(UnavailableException.class, failure.getCause());
+    } finally {
+      resume.countDown();
     }
   }
 
@@ -195,7 +243,7 @@ class RaftStoreTest {
         });
     nodes.remove(leader.get()).close();
     for (RaftStore node : nodes.values()) {
-      assertEquals("before", value(get(node.confirmed()), "/k"));
+      assertEquals("before", value(get(node.linearizable()), "/k"));
     }
     for (RaftStore node : nodes.values()) {
       assertInstanceOf(Reply.Done.class, get(node.submit(put("/k", node.status().node()))));

@@ -1,129 +1,215 @@
 package dev.muster.store.raft;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.core.State;
 import dev.muster.store.raft.membership.Configuration;
-import dev.muster.store.raft.spi.RaftMemberState;
 import dev.muster.store.raft.spi.RaftStatus;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.peer.MemoryPeers;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import dev.muster.store.replicated.peer.Peers;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests reads on the follower "b", which believes that "a" is the leader of term 5. */
+/** Tests reads in term 5, which "a" leads with the voters "b" and "c" and the learner "d". */
 class ReadIndexTest {
-  private static final Configuration THREE = Configuration.initial(List.of("a", "b", "c"), n -> "");
-  private static final RaftMemberState LEADER = new RaftMemberState(5, THREE, false, true);
-  private static final RaftMemberState FOLLOWER = new RaftMemberState(5, THREE, false, false);
-  private static final RaftStatus STATUS =
-      new RaftStatus("b", false, 5, "a", false, 0, 0, 0, 0, THREE, Map.of(), Map.of(), 0, 0);
+  private static final String MEMBERS = " VOTER:a@h:1 VOTER:b@h:2 VOTER:c@h:3 LEARNER:d@h:4";
+  private static final long REVISION_AFTER_BARRIER = 99;
 
   private final LocalStore delegateStore = new LocalStore();
-  private final MemoryPeers network = new MemoryPeers("b");
-  private long leaderRevision = 7;
+  private final MemoryPeers network = new MemoryPeers("test");
+  private final Member a = new Member("a");
+  private final Member b = new Member("b");
+  private final Member c = new Member("c");
+  private final Member d = new Member("d");
+  private CompletableFuture<State> barrier = completedFuture(stateAt(REVISION_AFTER_BARRIER));
 
   @AfterEach
   void close() {
     delegateStore.close();
   }
 
-  @Test
-  void waitsForTheLeadersRevision() {
-    assertEquals(7, read(LEADER, FOLLOWER).join().revision());
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b", "d"})
+  void everyRoleWaitsForTheLeadersRevision(String reader) {
+    assertEquals(7, Map.of("a", a, "b", b, "d", d).get(reader).read());
   }
 
   @Test
-  void failsIfTheLeaderHasBeenDeposedWithoutKnowing() {
-    assertTrue(
-        read(LEADER, new RaftMemberState(6, THREE, false, false)).isCompletedExceptionally());
+  void respondsInTheReleasedFormat() {
+    assertEquals(List.of(7L, -1L), List.of(ask("a", 5), ask("b", 5)));
+    assertEquals(-2, ask("a", 4));
   }
 
   @Test
-  void failsUntilTheLeaderHasCommittedInItsTerm() {
-    assertTrue(read(FOLLOWER, FOLLOWER).isCompletedExceptionally());
+  void needsOnlyAMajority() {
+    c.peers.leave();
+    assertEquals(7, a.read());
+    b.holdRequests();
+    new Member("c");
+    assertEquals(7, a.read(), "the voter that confirmed the last round hangs");
+  }
+
+  @Test
+  void fallsBackIfTheLeaderHasBeenDeposedWithoutKnowing() {
+    b.term = 6;
+    c.term = 6;
+    assertEquals(REVISION_AFTER_BARRIER, a.read());
+    assertEquals(REVISION_AFTER_BARRIER, d.read(), "a learner does not count");
   }
 
   @Test
   void doesNotCountAMemberThatLostItsDisk() {
-    assertTrue(read(LEADER, new RaftMemberState(5, THREE, true, false)).isCompletedExceptionally());
+    b.abstaining = true;
+    assertEquals(7, b.read());
+    c.term = 6;
+    assertEquals(REVISION_AFTER_BARRIER, a.read());
+    assertEquals(REVISION_AFTER_BARRIER, b.read());
   }
 
   @Test
-  void failsIfTheMembersHaveChanged() {
-    var newer = new Configuration(1, THREE.members());
-    assertTrue(
-        read(new RaftMemberState(5, newer, false, true), FOLLOWER).isCompletedExceptionally());
+  void fallsBackIfTheMembersHaveChanged() {
+    a.configuration = Configuration.decode("version=2" + MEMBERS);
+    assertEquals(REVISION_AFTER_BARRIER, b.read());
   }
 
   @Test
-  void failsIfTheLeaderIsAnOlderVersion() {
+  void fallsBackIfTheLeaderIsAnOlderVersion() {
     network.join("a");
-    assertTrue(member(network, ready(FOLLOWER)).read().isCompletedExceptionally());
+    assertEquals(REVISION_AFTER_BARRIER, b.read());
+  }
+
+  @Test
+  void waitsUntilTheLeaderHasCommittedInItsTerm() {
+    a.leading = new CompletableFuture<>();
+    List<CompletableFuture<State>> reads = List.of(a.index.read(), b.index.read());
+    assertTrue(reads.stream().noneMatch(CompletableFuture::isDone));
+    a.revision = 8;
+    a.leading.complete(true);
+    reads.forEach(read -> assertEquals(8, read.join().revision()));
+  }
+
+  @Test
+  void fallsBackIfTheLeaderHasSteppedDown() {
+    a.leading = completedFuture(false);
+    assertEquals(REVISION_AFTER_BARRIER, a.read());
+    assertEquals(REVISION_AFTER_BARRIER, b.read());
+  }
+
+  @Test
+  void soleVoterAsksNoOne() {
+    a.configuration = Configuration.decode("version=3 VOTER:a@h:1 LEARNER:d@h:4");
+    Queue<Runnable> requests = d.holdRequests();
+    assertEquals(7, a.read());
+    assertTrue(requests.isEmpty());
   }
 
   @Test
   void readsThatArriveDuringARoundShareTheNextOne() {
-    Queue<CompletableFuture<RaftMemberState>> requests = new ArrayDeque<>();
-    member(network.join("a"), ready(LEADER));
-    ReadIndex reader =
-        member(
-            network,
-            () -> {
-              var request = new CompletableFuture<RaftMemberState>();
-              requests.add(request);
-              return request;
-            });
-    CompletableFuture<State> first = reader.read();
-    leaderRevision = 8;
-    List<CompletableFuture<State>> later = new ArrayList<>();
-    for (int i = 0; i < 3; i++) {
-      later.add(reader.read());
-    }
-    later.remove(0).cancel(false);
+    c.peers.leave();
+    a.read();
+    Queue<Runnable> responses = b.holdRequests();
+    CompletableFuture<State> first = a.index.read();
+    a.revision = 8;
+    a.index.read().cancel(false);
+    List<CompletableFuture<State>> later = List.of(a.index.read(), a.index.read());
 
-    requests.remove().complete(FOLLOWER);
+    responses.remove().run();
     assertEquals(7, first.join().revision());
-    assertFalse(later.get(0).isDone());
-    requests.remove().complete(FOLLOWER);
+    assertFalse(later.get(0).isDone(), "that response may predate the read");
+    responses.remove().run();
     later.forEach(read -> assertEquals(8, read.join().revision()));
-    assertTrue(requests.isEmpty());
+    assertTrue(responses.isEmpty());
   }
 
-  private CompletableFuture<State> read(RaftMemberState leader, RaftMemberState own) {
-    member(network.join("a"), ready(leader));
-    return member(network, ready(own)).read();
+  @Test
+  void failsAsNotDoneWithoutAQuorum() {
+    b.peers.leave();
+    c.peers.leave();
+    barrier = new CompletableFuture<>();
+    Throwable failure = assertThrows(CompletionException.class, a::read).getCause();
+    assertEquals(
+        UnavailableException.Outcome.NOT_DONE,
+        assertInstanceOf(UnavailableException.class, failure).outcome());
   }
 
-  private static Supplier<CompletableFuture<RaftMemberState>> ready(RaftMemberState memberState) {
-    return () -> CompletableFuture.completedFuture(memberState);
+  private long ask(String member, long term) {
+    byte[] request = (term + " version=1" + MEMBERS).getBytes(UTF_8);
+    var response = network.request(member, Peers.Topic.READ_INDEX, request, Duration.ofSeconds(1));
+    return ByteBuffer.wrap(response.join()).getLong();
   }
 
-  private ReadIndex member(
-      MemoryPeers peers, Supplier<CompletableFuture<RaftMemberState>> memberState) {
-    var store =
-        new ForwardingStore(delegateStore) {
-          @Override
-          public State local() {
-            return stateAt(peers.self().equals("a") ? leaderRevision : 0);
-          }
+  private final class Member extends ForwardingStore {
+    final MemoryPeers peers;
+    final ReadIndex index;
+    Configuration configuration = Configuration.decode("version=1" + MEMBERS);
+    CompletableFuture<Boolean> leading;
+    long term = 5;
+    long revision;
+    boolean abstaining;
 
-          @Override
-          public CompletableFuture<State> at(long revision) {
-            return CompletableFuture.completedFuture(stateAt(revision));
-          }
-        };
-    return new ReadIndex(store, peers, () -> STATUS, memberState);
+    Member(String name) {
+      super(delegateStore);
+      peers = network.join(name);
+      leading = completedFuture(name.equals("a"));
+      revision = name.equals("a") ? 7 : 0;
+      index =
+          new ReadIndex(
+              this, peers, this::raftStatus, () -> leading, Runnable::run, Duration.ofMillis(100));
+    }
+
+    private RaftStatus raftStatus() {
+      String name = peers.self();
+      return new RaftStatus(
+          name, false, term, "a", abstaining, 0, 0, 0, configuration, Map.of(), Map.of(), 0, 0);
+    }
+
+    long read() {
+      return index.read().join().revision();
+    }
+
+    /** Makes this follower agree to each request only when the test runs the queued task. */
+    Queue<Runnable> holdRequests() {
+      Queue<Runnable> held = new ConcurrentLinkedQueue<>();
+      byte[] agrees = ByteBuffer.allocate(Long.BYTES).putLong(-1).array();
+      peers.onRequest(
+          Peers.Topic.READ_INDEX,
+          request -> CompletableFuture.supplyAsync(() -> agrees, held::add));
+      return held;
+    }
+
+    @Override
+    public State local() {
+      return stateAt(revision);
+    }
+
+    @Override
+    public CompletableFuture<State> at(long wanted) {
+      return completedFuture(stateAt(wanted));
+    }
+
+    @Override
+    public CompletableFuture<State> barrier() {
+      return barrier;
+    }
   }
 
   private static State stateAt(long revision) {

@@ -1,5 +1,7 @@
 package org.jgroups.protocols.raft;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.muster.store.raft.RecordingStateMachine;
 import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.log.LogOptions;
@@ -152,8 +154,19 @@ final class RaftHarness extends Protocol implements AutoCloseable {
   @Override
   public Object down(Message message) {
     message.setSrc(local_addr);
+    if (raft instanceof GuardedRaft guarded) {
+      checkPublished(guarded, message.getHeader(raft.getId()));
+    }
     sent.add(message);
     return null;
+  }
+
+  /** Reads on other threads must never see less than what the member has sent to its peers. */
+  private static void checkPublished(GuardedRaft raft, RaftHeader sent) {
+    assertTrue(sent.currTerm() <= raft.status().term(), "sent an unpublished term");
+    if (sent instanceof AppendEntriesRequest request && raft.leading().getNow(false)) {
+      assertTrue(request.leader_commit <= raft.commitIndex(), "reads would miss a commit");
+    }
   }
 
   /** Supplies the addresses that discovery has found. */

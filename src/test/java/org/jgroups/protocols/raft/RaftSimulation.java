@@ -390,6 +390,9 @@ final class RaftSimulation implements AutoCloseable {
         boolean newest =
             leaderOfTerm.keySet().stream().allMatch(term -> term <= node.raft.currentTerm());
         assertTrue(!newest || node.raft.lastAppended() >= last, "a leader lacks committed entries");
+        assertTrue(
+            !newest || !node.guarded().leading().getNow(false) || node.raft.commitIndex() >= last,
+            "a leader would serve a stale read");
       }
       Configuration own = node.guarded().configurations.committed();
       assertEquals(

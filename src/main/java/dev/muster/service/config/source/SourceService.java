@@ -229,7 +229,7 @@ public class SourceService {
 
   private Uni<Void> verify(String namespace, @Nullable PushSignature signature) {
     return Uni.createFrom()
-        .completionStage(store::confirmed)
+        .completionStage(store::linearizable)
         .flatMap(state -> Workers.offload(() -> sources.accepts(state, namespace, signature)))
         .invoke(
             accepted -> {

@@ -63,9 +63,7 @@ public final class HeapAdmission {
     long projected = size + pendingGrowth.get() + cost.growthBytes();
     if (cost.growthBytes() > 0 && projected > limit) {
       // The barrier keeps the rejection in order with the client's earlier, pipelined writes.
-      return store
-          .linearizable()
-          .thenApply(latest -> reject(transaction, projected, capacity, latest));
+      return store.barrier().thenApply(latest -> reject(transaction, projected, capacity, latest));
     }
     CompletableFuture<Applied> result =
         propose.apply(budgetReserve.extendBudget(transaction, cost, state));

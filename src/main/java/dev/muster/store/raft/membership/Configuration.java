@@ -86,7 +86,7 @@ public record Configuration(long version, SortedMap<String, Member> members) {
   public String encode() {
     StringBuilder text = new StringBuilder(PREFIX).append(version);
     members.forEach(
-        (name, member) -> text.append(" %s:%s@%s".formatted(member.role, name, member.address)));
+        (name, member) -> text.append(" " + member.role + ":" + name + "@" + member.address));
     return text.toString();
   }
 

@@ -99,8 +99,7 @@ public final class ForwardingMembership implements ClusterMembership {
   public CompletableFuture<String> transferLeadership(@Nullable String target) {
     String name = Objects.requireNonNullElse(target, "");
     return submit(ChangeType.TRANSFER, name, "")
-        .thenCompose(
-            steppedDown -> store.linearizable().handle((state, failure) -> failure == null))
+        .thenCompose(steppedDown -> store.barrier().handle((state, failure) -> failure == null))
         .thenApply(
             committedByNewLeader -> {
               String leader = committedByNewLeader ? store.status().leader() : null;

@@ -66,7 +66,7 @@ public final class ChannelPeers implements Peers, Receiver {
     this.executor = executor;
     this.self = self;
     this.memberNameOf = memberNameOf;
-    this.requests = new PeerRequests(this::send, executor);
+    this.requests = new PeerRequests(this, executor);
     register(REQUEST, requests::onRequest);
     register(RESPONSE, requests::onResponse);
   }
@@ -147,39 +147,32 @@ public final class ChannelPeers implements Peers, Receiver {
       executor.execute(() -> handle(receiver, type, payload));
       return true;
     }
-    return send(current, receiver, type, payload);
-  }
-
-  public void sendToOthers(Iterable<Address> others, int type, byte[] payload) {
-    JChannel current = channel;
-    if (current != null) {
-      for (Address member : others) {
-        if (!member.equals(current.getAddress())) {
-          send(current, member, type, payload);
-        }
-      }
-    }
-  }
-
-  private static boolean send(JChannel channel, Address receiver, int type, byte[] payload) {
     byte[] framed = new byte[payload.length + 1];
     framed[0] = (byte) type;
     System.arraycopy(payload, 0, framed, 1, payload.length);
     try {
       Message message = new BytesMessage(receiver, framed);
-      if (type == REQUEST || type == RESPONSE) {
-        // Requests are few, bounded and unordered, so they skip ordering and flow control.
-        message.setFlag(Message.Flag.OOB, Message.Flag.NO_FC);
-      } else if (type != PROPOSE) {
-        // These are small, and may be sent by the thread that receives flow control credits and so
-        // must not block.
+      if (type != PROPOSE) {
+        // These are bounded, and their sender may be the thread that receives flow control credits.
         message.setFlag(Message.Flag.NO_FC);
       }
-      channel.send(message);
+      if (type == REQUEST && !PeerRequests.isQuick(payload)) {
+        message.setFlag(Message.Flag.OOB); // Handled on a pool, where it cannot delay Raft.
+      }
+      current.send(message);
       return true;
     } catch (Exception e) {
       LOG.debugf("Failed to send to %s: %s", receiver, e.getMessage());
       return false;
+    }
+  }
+
+  public void sendToOthers(Iterable<Address> members, int type, byte[] payload) {
+    JChannel current = channel;
+    for (Address member : members) {
+      if (current != null && !member.equals(current.getAddress())) {
+        send(member, type, payload);
+      }
     }
   }
 

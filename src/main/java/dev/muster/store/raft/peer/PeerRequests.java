@@ -6,13 +6,14 @@ import dev.muster.store.replicated.peer.Peers;
 import dev.muster.store.replicated.peer.Peers.Topic;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
@@ -37,25 +38,30 @@ final class PeerRequests {
   private static final int TOO_LARGE = 3;
   private static final int FAILED = 4;
 
-  private record PendingRequest(Address to, String node, CompletableFuture<byte[]> response) {}
-
-  @FunctionalInterface
-  interface Transport {
-    boolean send(Address receiver, int type, byte[] payload);
+  private record PendingRequest(Address to, String node, CompletableFuture<byte[]> response) {
+    void fail(Reason reason) {
+      response.completeExceptionally(new PeerRequestException(node, reason));
+    }
   }
 
-  private final Transport transport;
+  private final ChannelPeers transport;
   private final Executor executor;
   private final AtomicLong lastId = new AtomicLong();
   private final Map<Long, PendingRequest> pending = new ConcurrentHashMap<>();
-  private final AtomicInteger outgoingCount = new AtomicInteger();
-  private final AtomicInteger incomingCount = new AtomicInteger();
+  private final Semaphore outgoing = new Semaphore(Peers.REQUESTS_IN_FLIGHT_MAX);
+  private final Semaphore incoming = new Semaphore(Peers.REQUESTS_IN_FLIGHT_MAX);
   private final Map<Integer, Function<byte[], CompletableFuture<byte[]>>> handlers =
       new ConcurrentHashMap<>();
 
-  PeerRequests(Transport transport, Executor executor) {
+  PeerRequests(ChannelPeers transport, Executor executor) {
     this.transport = transport;
     this.executor = executor;
+  }
+
+  /** Returns whether a request's handler is quick enough for the connection's own thread. */
+  static boolean isQuick(byte[] request) {
+    int topic = request[HEADER_BYTES - 1];
+    return topic == Topic.READ_INDEX.number() || topic == Topic.HEARTBEATS.number();
   }
 
   void register(Topic topic, Function<byte[], CompletableFuture<byte[]>> handler) {
@@ -71,8 +77,7 @@ final class PeerRequests {
     if (to == null) {
       return failedRequest(node, Reason.UNREACHABLE);
     }
-    if (outgoingCount.incrementAndGet() > Peers.REQUESTS_IN_FLIGHT_MAX) {
-      outgoingCount.decrementAndGet();
+    if (!outgoing.tryAcquire()) {
       return failedRequest(node, Reason.BUSY);
     }
     long id = lastId.incrementAndGet();
@@ -85,7 +90,7 @@ final class PeerRequests {
             .handleAsync(
                 (payload, failure) -> {
                   pending.remove(id);
-                  outgoingCount.decrementAndGet();
+                  outgoing.release();
                   if (failure == null) {
                     return payload;
                   }
@@ -103,15 +108,11 @@ final class PeerRequests {
 
   /** Fails the pending requests to nodes that have left the view. */
   void onViewChange(Set<Address> members) {
-    pending
-        .values()
-        .forEach(
-            request -> {
-              if (!members.contains(request.to)) {
-                request.response.completeExceptionally(
-                    new PeerRequestException(request.node, Reason.UNREACHABLE));
-              }
-            });
+    for (PendingRequest request : pending.values()) {
+      if (!members.contains(request.to)) {
+        request.fail(Reason.UNREACHABLE);
+      }
+    }
   }
 
   void onResponse(Address sender, byte[] message) {
@@ -123,14 +124,10 @@ final class PeerRequests {
       return; // The request has already failed.
     }
     if (version == VERSION && status == OK) {
-      byte[] payload = new byte[buffer.remaining()];
-      buffer.get(payload);
-      request.response.complete(payload);
-      return;
+      request.response.complete(payloadOf(message));
+    } else {
+      request.fail(version == VERSION ? toReason(status) : Reason.UNSUPPORTED);
     }
-    request.response.completeExceptionally(
-        new PeerRequestException(
-            request.node, version == VERSION ? toReason(status) : Reason.UNSUPPORTED));
   }
 
   private static Reason toReason(int status) {
@@ -156,16 +153,13 @@ final class PeerRequests {
       reply(sender, id, NOT_UNDERSTOOD, new byte[0]);
       return;
     }
-    if (incomingCount.incrementAndGet() > Peers.REQUESTS_IN_FLIGHT_MAX) {
-      incomingCount.decrementAndGet();
+    if (!incoming.tryAcquire()) {
       reply(sender, id, BUSY, new byte[0]);
       return;
     }
-    byte[] request = new byte[buffer.remaining()];
-    buffer.get(request);
     CompletableFuture<byte[]> response;
     try {
-      response = handler.apply(request);
+      response = handler.apply(payloadOf(message));
     } catch (RuntimeException e) {
       response = CompletableFuture.failedFuture(e);
     }
@@ -176,10 +170,10 @@ final class PeerRequests {
             .orTimeout(Peers.REQUEST_TIMEOUT_MAX.toMillis(), TimeUnit.MILLISECONDS)
             .whenCompleteAsync(
                 (payload, failure) -> {
-                  incomingCount.decrementAndGet();
+                  incoming.release();
                   reply(sender, id, payload, failure);
                 },
-                executor);
+                response.isDone() ? Runnable::run : executor);
   }
 
   private void reply(
@@ -196,9 +190,11 @@ final class PeerRequests {
   }
 
   private void reply(Address caller, long id, int status, byte[] payload) {
-    if (!transport.send(caller, ChannelPeers.RESPONSE, frame(id, status, payload))) {
-      LOG.debugf("Failed to send a response to %s", caller);
-    }
+    transport.send(caller, ChannelPeers.RESPONSE, frame(id, status, payload));
+  }
+
+  private static byte[] payloadOf(byte[] message) {
+    return Arrays.copyOfRange(message, HEADER_BYTES, message.length);
   }
 
   private static byte[] frame(long id, int topicOrStatus, byte[] payload) {

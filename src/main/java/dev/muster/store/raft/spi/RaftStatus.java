@@ -6,9 +6,10 @@ import org.jgroups.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consistent view of the Raft state at the end of the last loop iteration.
+ * A consistent view of the Raft state after the last loop iteration or term change.
  *
  * @param abstaining whether this member withholds its vote (see {@code Abstention})
+ * @param commitIndex also the last applied index
  * @param leaderCommitIndex the highest commit index received in this term
  * @param configuration the members in effect, including an uncommitted change
  * @param reachable the reachable members, including this one once it has joined
@@ -22,7 +23,6 @@ public record RaftStatus(
     boolean abstaining,
     long commitIndex,
     long appendedIndex,
-    long appliedIndex,
     long leaderCommitIndex,
     Configuration configuration,
     Map<String, Address> reachable,

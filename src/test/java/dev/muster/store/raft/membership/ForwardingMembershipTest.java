@@ -66,7 +66,7 @@ class ForwardingMembershipTest {
     ReplicatedStore leaderless =
         new ForwardingStore(local) {
           @Override
-          public CompletableFuture<State> linearizable() {
+          public CompletableFuture<State> barrier() {
             return failedFuture(new UnavailableException(Outcome.NOT_DONE, "No leader."));
           }
         };
