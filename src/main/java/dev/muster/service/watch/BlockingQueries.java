@@ -4,6 +4,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.SharedReads;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.store.core.State;
@@ -23,11 +24,13 @@ public class BlockingQueries {
   private final ReplicatedStore store;
   private final WaitingCalls waiting;
   private final Vertx vertx;
+  private final SharedReads reads;
 
   public BlockingQueries(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
     this.store = store;
     this.waiting = waiting;
     this.vertx = vertx;
+    this.reads = new SharedReads(store);
   }
 
   /** Reads a value once. The result has a revision but no version. */
@@ -88,7 +91,8 @@ public class BlockingQueries {
       // Deferred, or a wait that follows would retain this state through its upstream.
       return Uni.createFrom().deferred(() -> atLeast(call, store.local(), options.minRevision()));
     }
-    return Workers.resumeOnEventLoop(Uni.createFrom().completionStage(store::linearizable))
+    return reads
+        .linearizable()
         .onFailure(UnavailableException.class)
         .transform(failure -> noQuorum())
         .flatMap(state -> atLeast(call, state, options.minRevision()));
