@@ -2,7 +2,8 @@ package dev.muster.discovery;
 
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
-import java.util.regex.Pattern;
+import dev.muster.store.core.PlainText;
+import dev.muster.store.namespace.NamespaceNodes;
 
 /** The fixed limits of services and instances. {@code InstanceLimits} has the configurable ones. */
 public final class DiscoveryLimits {
@@ -89,14 +90,11 @@ public final class DiscoveryLimits {
    */
   public static final String NAME_PATTERN = "^[A-Za-z0-9][A-Za-z0-9._:@#$-]{0,1023}$";
 
-  private static final Pattern NAME = Pattern.compile(NAME_PATTERN);
-  private static final Pattern NAMESPACE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
-
   private DiscoveryLimits() {}
 
   /** Returns whether the text is a valid service name or instance id. */
   public static boolean isName(String text) {
-    return NAME.matcher(text).matches();
+    return PlainText.isName(text, "._:@#$-", NAME_LENGTH_MAX);
   }
 
   /**
@@ -116,7 +114,7 @@ public final class DiscoveryLimits {
    * invalid.
    */
   public static String checkName(String field, String name) {
-    if (!NAME.matcher(name).matches()) {
+    if (!isName(name)) {
       throw new InvalidInstanceException(
           field,
           "must be 1 to "
@@ -128,7 +126,7 @@ public final class DiscoveryLimits {
 
   /** Checks the syntax of a namespace name, which allows less punctuation than a service name. */
   public static String checkNamespace(String name) {
-    if (!NAMESPACE.matcher(name).matches()) {
+    if (!NamespaceNodes.isName(name)) {
       throw new InvalidInstanceException(
           "namespace",
           "must be 1 to 128 characters from A-Z a-z 0-9 . _ - and start with a letter or digit");

@@ -128,7 +128,8 @@ public record Content(String type, Bytes data, boolean isEncrypted) {
   }
 
   private static boolean isGenericConf(String item) {
-    return GENERIC_CONF.matcher(item.substring(item.lastIndexOf('/') + 1)).matches();
+    return item.regionMatches(true, item.length() - 5, ".conf", 0, 5)
+        && GENERIC_CONF.matcher(item.substring(item.lastIndexOf('/') + 1)).matches();
   }
 
   public boolean isOpaque() {

@@ -68,7 +68,8 @@ public final class ContentValidator {
    * an empty JSON or XML item is legitimate here: Apollo and Consul have them.
    */
   public static @Nullable Rejected checkSyntaxUnlessBlank(String item, Content content) {
-    return content.isBlank() ? null : checkSyntax(item, content);
+    Rejected malformed = checkSyntax(item, content);
+    return malformed == null || content.isBlank() ? null : malformed;
   }
 
   /** Returns the syntax errors as a rejection, or null if there are none. */

@@ -10,10 +10,6 @@ import java.util.regex.Pattern;
 
 /** Validates instance addresses: IPv4, IPv6 or a host name. Never does a DNS lookup. */
 public final class InstanceAddresses {
-  private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
-  private static final Pattern IPV4 =
-      Pattern.compile(
-          "(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})");
   private static final Pattern IPV6_CHARACTERS = Pattern.compile("[0-9A-Fa-f:][0-9A-Fa-f:.]+");
   // RFC 1123, section 2.1, plus the underscores that Docker Compose puts in container names.
   // A last label of digits only would be mistaken for an IPv4 address.
@@ -34,7 +30,13 @@ public final class InstanceAddresses {
     if (address.indexOf(':') >= 0) {
       return checkIpv6(address);
     }
-    return NUMERIC.matcher(address).matches() ? checkIpv4(address) : checkHostName(address);
+    for (int i = 0; i < address.length(); i++) {
+      char c = address.charAt(i);
+      if (c != '.' && (c < '0' || c > '9')) {
+        return checkHostName(address);
+      }
+    }
+    return checkIpv4(address);
   }
 
   /**
@@ -52,10 +54,15 @@ public final class InstanceAddresses {
   }
 
   private static String checkIpv4(String address) {
-    var octets = IPV4.matcher(address);
-    boolean valid = octets.matches();
-    for (int i = 1; valid && i <= 4; i++) {
-      valid = Integer.parseInt(octets.group(i)) <= OCTET_MAX;
+    String[] octets = address.split("\\.", -1);
+    boolean valid = octets.length == 4;
+    for (String octet : octets) {
+      valid &=
+          octet.length() == 1
+              || (octet.length() > 1
+                  && octet.length() <= 3
+                  && octet.charAt(0) != '0'
+                  && Integer.parseInt(octet) <= OCTET_MAX);
     }
     if (!valid) {
       throw invalid(

@@ -87,7 +87,7 @@ public record InstanceKey(String namespace, String service, String id) {
   }
 
   public Path servicePath() {
-    return servicePath(namespace, service);
+    return SERVICES.child(namespace).child(service);
   }
 
   public Path path() {

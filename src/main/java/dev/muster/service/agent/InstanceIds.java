@@ -1,15 +1,15 @@
 package dev.muster.service.agent;
 
+import dev.muster.store.core.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
-import java.util.regex.Pattern;
 
 /**
  * Builds instance ids as {@code node:id}, because a Consul service ID is unique only on its node.
  * The node comes first, so a prefix scan finds a node's instances.
  */
 public final class InstanceIds {
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,126}");
+  private static final int PLAIN_CHARS_MAX = 127;
   private static final int READABLE_CHARS_MAX = 100;
 
   private InstanceIds() {}
@@ -24,7 +24,7 @@ public final class InstanceIds {
 
   /** Returns the text if it is usable in an id, otherwise its hash and a readable approximation. */
   public static String escape(String text) {
-    if (PLAIN.matcher(text).matches()) {
+    if (PlainText.isName(text, "._-", PLAIN_CHARS_MAX)) {
       return text;
     }
     return hash(text)

@@ -54,6 +54,11 @@ public record NodeView(
         : Optional.empty();
   }
 
+  /** Returns whether any service has a standalone check, even a hidden or removed service. */
+  public boolean hasServiceRecords() {
+    return records.stream().filter(ServiceEntry::belongsToNode).count() < recordCount;
+  }
+
   public Optional<ServiceEntry> service(String id) {
     return services.stream().filter(service -> service.id().equals(id)).findFirst();
   }

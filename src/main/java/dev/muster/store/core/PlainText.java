@@ -31,4 +31,22 @@ public final class PlainText {
         (int) text.charAt(index),
         index);
   }
+
+  /**
+   * Returns whether the text starts with an ASCII letter or digit and has only those and the given
+   * punctuation. Requests check names many times, so this avoids a regular expression.
+   */
+  public static boolean isName(String text, String punctuation, int charsMax) {
+    if (text.isEmpty() || text.length() > charsMax) {
+      return false;
+    }
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      boolean alphanumeric = c < 0x80 && Character.isLetterOrDigit(c);
+      if (!alphanumeric && (i == 0 || punctuation.indexOf(c) < 0)) {
+        return false;
+      }
+    }
+    return true;
+  }
 }

@@ -105,7 +105,11 @@ class AgentWriteRoutes implements ConsulRoutes {
     NodeAgent agent = agents.local(exchange);
     return agent
         .register(
-            service, NodeAgent.nodeOf(exchange), extras -> {}, new CheckBatch(byId, false, replace))
+            agent.localView(service.serviceId()),
+            service,
+            NodeAgent.nodeOf(exchange),
+            extras -> {},
+            new CheckBatch(byId, false, replace))
         .call(agent::propagateChecks);
   }
 

@@ -79,7 +79,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
 
   private static Uni<Void> register(NodeAgent agent, NodeView view, Register body) {
     ServiceDefinition service = body.service;
-    Optional<String> existingAddress = view.address().filter(any -> body.skipNodeUpdate);
+    Optional<String> existingAddress = body.skipNodeUpdate ? view.address() : Optional.empty();
     String address = existingAddress.orElseGet(() -> GoFields.required("Address", body.address));
     Consumer<Extras> putNodeFields =
         extras -> {
@@ -111,7 +111,13 @@ class CatalogWriteRoutes implements ConsulRoutes {
       var serviceChecks =
           new CheckBatch(
               Objects.requireNonNullElse(checks.remove(serviceId), Map.of()), true, false);
-      writes = writes.chain(() -> agent.register(service, address, putNodeFields, serviceChecks));
+      Uni<NodeView> before =
+          keepsRecords
+              ? Uni.createFrom().item(view)
+              : Uni.createFrom().deferred(() -> agent.localView(serviceId));
+      writes =
+          writes.chain(
+              () -> agent.register(before, service, address, putNodeFields, serviceChecks));
     }
     for (var ownerChecks : checks.entrySet()) {
       var batch = new CheckBatch(ownerChecks.getValue(), true, false);

@@ -88,7 +88,7 @@ final class NodeAgent {
   }
 
   /** Reads the local replica, which already has every write made through this server. */
-  private Uni<NodeView> localView(@Nullable String serviceId) {
+  Uni<NodeView> localView(@Nullable String serviceId) {
     return locate(ReadOptions.LOCAL, serviceId, view -> NodeView.of(view, node, serviceId));
   }
 
@@ -130,9 +130,11 @@ final class NodeAgent {
   /**
    * Registers a service, replacing any with the same ID, even under another name.
    *
+   * @param before supplies a current view of the service
    * @param putNodeFields stores the node's fields, if the node has no agent
    */
   Uni<Void> register(
+      Uni<NodeView> before,
       ServiceDefinition service,
       String nodeAddress,
       Consumer<Extras> putNodeFields,
@@ -142,20 +144,18 @@ final class NodeAgent {
         new InstanceKey(
             namespace, ForeignNames.escape(service.serviceName()), InstanceIds.of(node, id));
     Instance instance = service.toInstance(node, nodeAddress);
-    return write(
-            key,
-            id,
-            new Registration(instance, new Presence.Persistent()),
-            editor -> {
-              editor.replaceDefinition(instance, nodeAddress);
-              putNodeFields.accept(editor.extras());
-            },
-            checks)
-        .chain(
-            written ->
-                written.services().stream().allMatch(each -> each.key().equals(key))
-                    ? Uni.createFrom().voidItem()
-                    : deregisterOthers(key, id));
+    Consumer<RegistrationEditor> edit =
+        editor -> {
+          editor.replaceDefinition(instance, nodeAddress);
+          putNodeFields.accept(editor.extras());
+        };
+    var initial = new Registration(instance, new Presence.Persistent());
+    Function<NamespaceView, Boolean> isRenamed =
+        view -> view.servicesWithId(key.id()).anyMatch(each -> !each.name().equals(key.service()));
+    return before
+        .chain(view -> write(view, key, id, initial, edit, checks))
+        .chain(() -> locate(ReadOptions.LOCAL, id, isRenamed))
+        .chain(renamed -> renamed ? deregisterOthers(key, id) : Uni.createFrom().voidItem());
   }
 
   /** Removes the services that have the ID under another name. */
@@ -169,21 +169,26 @@ final class NodeAgent {
   }
 
   Uni<Void> putChecks(ServiceEntry service, CheckBatch checks) {
-    return write(service.key(), service.id(), null, editor -> {}, checks).replaceWithVoid();
+    return update(service, editor -> {}, checks);
   }
 
   Uni<Void> update(ServiceEntry service, Consumer<RegistrationEditor> edit) {
-    return write(service.key(), service.id(), null, edit, new CheckBatch(Map.of(), false, false))
-        .replaceWithVoid();
+    return update(service, edit, new CheckBatch(Map.of(), false, false));
+  }
+
+  private Uni<Void> update(
+      ServiceEntry service, Consumer<RegistrationEditor> edit, CheckBatch checks) {
+    return localView(service.id())
+        .chain(view -> write(view, service.key(), service.id(), null, edit, checks));
   }
 
   /**
    * Writes an instance, and then the records of the checks that do not fit into it.
    *
    * @param initial the registration to start from if there is none, or null to fail
-   * @return the node right after the instance was written
    */
-  private Uni<NodeView> write(
+  private Uni<Void> write(
+      NodeView before,
       InstanceKey key,
       String id,
       @Nullable Registration initial,
@@ -191,47 +196,47 @@ final class NodeAgent {
       CheckBatch checks) {
     Map<String, CheckDefinition> standalone = new ConcurrentSkipListMap<>();
     Map<String, InstanceKey> newHolders = new ConcurrentSkipListMap<>();
-    return localView(id)
-        .chain(
-            before ->
-                dependencies.agents.upsert(
-                    call,
-                    key,
-                    current -> {
-                      Registration base = current == null ? initial : current;
-                      if (base == null) {
-                        throw unknownIdError("service", id, node);
-                      }
-                      var editor =
-                          new RegistrationEditor(key.service(), id, base, before.extended());
-                      if (current == null) {
-                        editor.setNodeStamp(NodeCheckPropagation.initialStamp(before));
-                      }
-                      edit.accept(editor);
-                      standalone.clear();
-                      standalone.putAll(assignChecks(checks, editor, before));
-                      for (String check : checks.byId().keySet()) {
-                        // Searching the node for duplicates is slow, so it is skipped for generated
-                        // IDs, which no other service can have.
-                        if (before.holdersOf(check).allMatch(ServiceEntry::belongsToNode)
-                            && !check.startsWith(DEFAULT_CHECK_PREFIX + id)) {
-                          newHolders.put(
-                              check, standalone.containsKey(check) ? checkKey(check) : key);
-                        }
-                      }
-                      return editor.build().with(dependencies.config.safeguards());
-                    }))
+    return dependencies
+        .agents
+        .upsert(
+            call,
+            key,
+            current -> {
+              Registration base = current == null ? initial : current;
+              if (base == null) {
+                throw unknownIdError("service", id, node);
+              }
+              var editor = new RegistrationEditor(key.service(), id, base, before.extended());
+              if (current == null) {
+                editor.setNodeStamp(NodeCheckPropagation.initialStamp(before));
+              }
+              edit.accept(editor);
+              standalone.clear();
+              standalone.putAll(assignChecks(checks, editor, before));
+              for (String check : checks.byId().keySet()) {
+                // Searching the node for duplicates is slow, so it is skipped for generated
+                // IDs, which no other service can have.
+                if (before.holdersOf(check).allMatch(ServiceEntry::belongsToNode)
+                    && !check.startsWith(DEFAULT_CHECK_PREFIX + id)) {
+                  newHolders.put(check, standalone.containsKey(check) ? checkKey(check) : key);
+                }
+              }
+              return editor.build().with(dependencies.config.safeguards());
+            })
         .chain(
             written ->
-                localView(id)
-                    .call(
-                        view ->
-                            replaceRecords(
-                                view,
-                                key,
-                                written.created(),
-                                new CheckBatch(standalone, checks.catalog(), checks.replace()))))
-        .call(() -> removeDuplicates(newHolders));
+                standalone.isEmpty() && !before.hasServiceRecords()
+                    ? Uni.createFrom().voidItem()
+                    : localView(id)
+                        .chain(
+                            view ->
+                                replaceRecords(
+                                    view,
+                                    key,
+                                    written.created(),
+                                    new CheckBatch(
+                                        standalone, checks.catalog(), checks.replace()))))
+        .chain(() -> removeDuplicates(newHolders));
   }
 
   /**

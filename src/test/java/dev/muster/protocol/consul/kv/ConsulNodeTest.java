@@ -152,6 +152,15 @@ class ConsulNodeTest {
             ServiceView.at(store.local(), api.namespace(), AgentOptions.NODES_SERVICE).size() == 0);
   }
 
+  @Test
+  void aNewInstanceDoesNotInheritTheChecksOfARemovedOne() {
+    api.put(REGISTER, TWO_TTLS);
+    api.rest("DELETE", "/services/web/instances/127.0.0.1:web", "");
+
+    api.put(REGISTER, "{'Name':'web'}");
+    assertEquals("{}", api.get("agent/checks").strip());
+  }
+
   private void runLeaderTaskUntil(String description, BooleanSupplier condition) {
     var leader = new NodeCheckPropagation(store);
     var elected =
