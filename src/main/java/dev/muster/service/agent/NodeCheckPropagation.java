@@ -39,6 +39,9 @@ public final class NodeCheckPropagation implements LeaderTask {
   private static final int COMPONENTS_MAX = 16;
   private static final long SWEEP_INTERVAL_MILLIS = 60_000;
 
+  /** How often to look for updates that a request left undone, which visits many instances. */
+  private static final long REPAIR_INTERVAL_MILLIS = 2_000;
+
   private final ReplicatedStore store;
 
   /** By namespace, a revision at which every instance was up to date. */
@@ -47,6 +50,7 @@ public final class NodeCheckPropagation implements LeaderTask {
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long lastSweepMillis;
+  private long lastRepairMillis;
 
   public NodeCheckPropagation(ReplicatedStore store) {
     this.store = store;
@@ -72,6 +76,7 @@ public final class NodeCheckPropagation implements LeaderTask {
   public void begin(LeaderTerm term) {
     leaderTerm = term;
     lastSweepMillis = 0;
+    lastRepairMillis = 0;
     upToDateAt.clear();
   }
 
@@ -87,19 +92,24 @@ public final class NodeCheckPropagation implements LeaderTask {
     }
     boolean sweep = termMillis - lastSweepMillis >= SWEEP_INTERVAL_MILLIS;
     lastSweepMillis = sweep ? termMillis : lastSweepMillis;
+    boolean repair = sweep || termMillis - lastRepairMillis >= REPAIR_INTERVAL_MILLIS;
+    lastRepairMillis = repair ? termMillis : lastRepairMillis;
     upToDateAt.keySet().retainAll(all.children().keySet());
     List<CompletableFuture<?>> writes = new ArrayList<>();
     all.children()
         .forEach(
             (namespace, services) -> {
-              if (services.child(AgentOptions.NODES_SERVICE) == null) {
+              Node records = services.child(AgentOptions.NODES_SERVICE);
+              long since = upToDateAt.getOrDefault(namespace, 0L);
+              boolean recordsChanged = records != null && records.stat().subtreeRevision() > since;
+              if (records == null || !(recordsChanged || repair)) {
                 return;
               }
-              long since = upToDateAt.getOrDefault(namespace, 0L);
               List<Change> changes =
-                  services.stat().subtreeRevision() <= since
-                      ? List.of()
-                      : updates(state, namespace, changedSince(since, namespace, services));
+                  updates(
+                      state,
+                      namespace,
+                      changedAfter(recordsChanged ? 0 : since, namespace, services));
               if (changes.isEmpty()) {
                 upToDateAt.put(namespace, state.revision());
               }
@@ -113,17 +123,15 @@ public final class NodeCheckPropagation implements LeaderTask {
     inFlight = CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
   }
 
-  /** Returns the instances that changed after a revision, or all of them if any record did. */
-  private static Stream<Path> changedSince(long revision, String namespace, Node services) {
-    Node records = Objects.requireNonNull(services.child(AgentOptions.NODES_SERVICE));
-    long after = records.stat().subtreeRevision() > revision ? 0 : revision;
+  /** Returns the instances that changed after a revision. */
+  private static Stream<Path> changedAfter(long revision, String namespace, Node services) {
     Path parent = InstanceKey.SERVICES.trustedChild(namespace);
     return services.children().entrySet().stream()
-        .filter(service -> service.getValue().stat().subtreeRevision() > after)
+        .filter(service -> service.getValue().stat().subtreeRevision() > revision)
         .flatMap(
             service ->
                 InstanceKey.instances(service.getValue()).entrySet().stream()
-                    .filter(instance -> instance.getValue().stat().modifiedRevision() > after)
+                    .filter(instance -> instance.getValue().stat().modifiedRevision() > revision)
                     .map(
                         instance ->
                             parent.trustedChild(service.getKey()).trustedChild(instance.getKey())));

@@ -2,6 +2,7 @@ package dev.muster.protocol.consul.kv;
 
 import static dev.muster.protocol.consul.kv.ConsulApi.expect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,6 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Verb;
 import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
@@ -22,6 +24,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
@@ -43,6 +46,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -161,8 +166,28 @@ class ConsulNodeTest {
     assertEquals("{}", api.get("agent/checks").strip());
   }
 
+  @Test
+  void leaderCompletesAnUpdateThatARequestLeftUndone() {
+    api.put("catalog/register", EXTERNAL + "'Service':{'Service':'web'}}");
+    Path path = new InstanceKey(api.namespace(), "web", "db:web").path();
+    var stamped = store.local().tree().find(path).attributes();
+    var unstamp = new Change.SetAttributes(path, stamped.minus(AgentOptions.NODE_STAMP));
+    assertNotEquals(stamped, unstamp.attributes());
+
+    var isFirstTick = new AtomicBoolean(true);
+    runLeaderTaskUntil(
+        "the stamp is back",
+        () -> {
+          if (isFirstTick.getAndSet(false)) {
+            store.submit(new Command.Transact(List.of(), List.of(unstamp))).join();
+          }
+          return store.local().tree().find(path).attributes().equals(stamped);
+        });
+  }
+
   private void runLeaderTaskUntil(String description, BooleanSupplier condition) {
     var leader = new NodeCheckPropagation(store);
+    var termMillis = new AtomicLong(Duration.ofMinutes(1).toMillis());
     var elected =
         (Reply.Done)
             store
@@ -175,7 +200,7 @@ class ConsulNodeTest {
       Http.await(
           description,
           () -> {
-            leader.tick(Duration.ofMinutes(1).toMillis());
+            leader.tick(termMillis.getAndAdd(250));
             return condition.getAsBoolean();
           });
     } finally {

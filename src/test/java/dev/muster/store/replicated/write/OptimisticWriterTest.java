@@ -13,6 +13,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.UnavailableException.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -44,6 +45,20 @@ class OptimisticWriterTest {
                 UnavailableException.class,
                 assertThrows(CompletionException.class, future::join).getCause())
             .outcome());
+  }
+
+  @Test
+  void usesTheExecutorOnlyForSlowStates() {
+    List<Runnable> tasks = new ArrayList<>();
+    var fast = writer.run(PATH, state -> false, tasks::add, state -> new WriteDecision.Return<>(1));
+    assertEquals(1, fast.getNow(0));
+
+    var slow = writer.run(PATH, state -> true, tasks::add, state -> new WriteDecision.Return<>(2));
+    assertFalse(slow.isDone());
+    while (!tasks.isEmpty()) {
+      tasks.remove(0).run();
+    }
+    assertEquals(2, slow.getNow(0));
   }
 
   @Test
