@@ -51,15 +51,17 @@ record Container(Dockerfile.Stage image, PodNetwork network, Path secrets) {
     environment.putAll(variables);
     environment.forEach((name, value) -> command.add(name + "=" + value));
     for (String word : image.entryPoint()) {
-      command.addAll(word.equals("@options") ? imageOptions() : List.of(word));
+      command.addAll(word.startsWith("@") ? imageOptions(word.substring(1)) : List.of(word));
     }
     return command;
   }
 
-  /** Reads the image's argument file, which is not part of the package that containers mount. */
-  private static List<String> imageOptions() {
+  /**
+   * Reads an argument file of the image, which is not part of the package that containers mount.
+   */
+  private static List<String> imageOptions(String file) {
     try {
-      return Files.readAllLines(Path.of("src/main/dist/jvm/options")).stream()
+      return Files.readAllLines(Path.of("src/main/dist/jvm", file)).stream()
           .filter(line -> line.startsWith("-"))
           .toList();
     } catch (IOException e) {

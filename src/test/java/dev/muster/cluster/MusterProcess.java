@@ -31,9 +31,13 @@ public final class MusterProcess implements AutoCloseable {
   private static final Duration EXIT_WITHIN = Duration.ofSeconds(60);
   private static final int TAIL_LINES = 40;
 
-  /** Options for short-lived nodes, set by the build. Benchmarks run without them. */
+  /** Options for short-lived nodes, set by the build. Without them, nodes use {@link #LAUNCH}. */
   private static final List<String> JVM_OPTIONS =
       new Scanner(System.getProperty("muster.jvm", "")).tokens().toList();
+
+  /** The script that starts users' nodes, and so those of benchmarks. It reads JAVA_HOME. */
+  private static final String LAUNCH =
+      Path.of("src/main/dist/jvm/launch").toAbsolutePath().toString();
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder()
@@ -152,9 +156,8 @@ public final class MusterProcess implements AutoCloseable {
       properties.forEach((property, value) -> command.add("-D" + property + "=" + value));
       return command;
     }
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     Path build = jar == null ? jar() : jar;
-    command.addAll(launcherOptions(build));
+    command.addAll(JVM_OPTIONS.isEmpty() ? List.of(LAUNCH, build.toString()) : testJvm(build));
     command.addAll(jvmOptions);
     properties.forEach((property, value) -> command.add("-D" + property + "=" + value));
     command.add("-jar");
@@ -162,12 +165,13 @@ public final class MusterProcess implements AutoCloseable {
     return command;
   }
 
-  /** Returns the launchers' JVM options and startup cache, if the jar's checkout has them. */
-  private static List<String> launcherOptions(Path build) {
+  /** Returns this JVM, with the checkout's options and cache if they exist. It never trains. */
+  private static List<String> testJvm(Path build) {
     Path target = build.getParent().getParent();
     Path options = target.resolveSibling("src/main/dist/jvm/options");
     Path cache = target.resolve("cache/server.jsa");
     List<String> all = new ArrayList<>();
+    all.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     if (Files.exists(options)) {
       all.add("@" + options);
     }

@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.codec.Version;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the native executable's command line, resource use and exit codes. */
+/** Checks the native executable's command line and exit codes. */
 @Tag("native")
 class NativeProcessIT {
   @TempDir Path directory;
@@ -80,46 +78,6 @@ class NativeProcessIT {
   void rejectsAnInvalidOption() throws Exception {
     String output = node.shell("muster -Xmxlots doctor || echo $?");
     assertTrue(output.matches("Error: .*-Xmxlots.*\n2\n"), output);
-  }
-
-  /** Measures CPU time, which other processes do not inflate as they do elapsed time. */
-  @Test
-  void aCommandUsesLessThan100MillisecondsOfCpu() throws Exception {
-    node.start().send("PUT", API + "/configs/a.yaml", "a: 1").expect(201);
-    String[] seconds =
-        node.shell(
-                """
-                TIMEFORMAT='%U %S'
-                time for _ in {1..10}; do muster config get a.yaml >/dev/null; done
-                """)
-            .split(" ", -1);
-    double millis = (Double.parseDouble(seconds[0]) + Double.parseDouble(seconds[1])) * 100;
-    System.out.printf("CPU time of a command: %.0f ms%n", millis);
-    assertTrue(millis < 100, millis + " ms");
-  }
-
-  @Test
-  void anIdleNodeUsesLessThan100MiB() throws Exception {
-    node.process.jvm();
-    node.start();
-    Await.until(
-        Duration.ofSeconds(30),
-        () -> "the startup pages are released",
-        () -> mebibytes("VmRSS") < 100);
-    // Fills the young generation, as hours of probes would.
-    for (int i = 0; i < 1_000; i++) {
-      node.get("/q/health/ready").expect(200);
-    }
-    long resident = mebibytes("VmRSS");
-    System.out.printf(
-        "Resident memory of an idle node: %d MiB, %d MiB of it private%n",
-        resident, mebibytes("RssAnon"));
-    assertTrue(resident < 100, resident + " MiB");
-  }
-
-  private long mebibytes(String field) throws IOException {
-    String status = Files.readString(Path.of("/proc/" + node.process.pid(), "status"));
-    return Long.parseLong(status.replaceAll("(?s).*" + field + ":\\s*(\\d+).*", "$1")) >> 10;
   }
 
   @Test

@@ -1,0 +1,84 @@
+package dev.muster.bench;
+
+import dev.muster.bench.Results.Row;
+import dev.muster.cluster.MusterClient;
+import dev.muster.cluster.MusterCluster;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Compares the native executable with Consul: the memory of an idle server in a cluster of three,
+ * and the CPU time of a command that reads a key. See docs/native.md.
+ */
+public final class NativeBench {
+  private static final String NATIVE = System.getProperty("bench.native", "target/muster-native");
+  private static final int ROUNDS = Integer.getInteger("bench.rounds", 3);
+  private static final Duration SETTLE = Duration.ofSeconds(5);
+  private static final int PROBES = 1_000;
+  private static final int COMMANDS = 20;
+  private static final MusterClient HTTP = new MusterClient(Duration.ofSeconds(10));
+
+  private NativeBench() {}
+
+  public static void main(String[] arguments) throws Exception {
+    Results results = new Results("Consul");
+    for (int round = 0; round < ROUNDS; round++) {
+      Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-");
+      try (HttpCluster cluster = HttpCluster.consul(directory)) {
+        measure(cluster, "Consul", results, "consul", "kv", "get", "key");
+      }
+      MusterCluster nodes = new MusterCluster(3, directory, directory);
+      nodes.nodes().forEach(node -> node.executable(NATIVE));
+      try (HttpCluster cluster = HttpCluster.muster(nodes)) {
+        measure(cluster, "Native", results, NATIVE, "config", "get", "key");
+      }
+      LoadBench.delete(directory);
+    }
+    results.print();
+  }
+
+  private static void measure(
+      HttpCluster cluster, String subject, Results results, String... command) throws Exception {
+    Thread.sleep(SETTLE.toMillis());
+    long residentBytes = 0;
+    for (HttpCluster.Node node : cluster.nodes()) {
+      // Fills the heap with garbage, as hours of probes would.
+      for (int i = 0; i < PROBES; i++) {
+        HTTP.get(node.uri(), "/v1/status/leader").expect(200);
+      }
+      residentBytes += Jvm.residentBytes(node.process().pid());
+    }
+    results.add(
+        Row.cost("Resident memory of an idle server, MiB"),
+        subject,
+        residentBytes / 0x1p20 / cluster.nodes().size());
+
+    URI leader = cluster.leader().uri();
+    HTTP.put(leader, "/v1/kv/key", "value").expect(200);
+    results.add(Row.cost("CPU time of reading a key, ms"), subject, cpuMillis(leader, command));
+  }
+
+  /** Returns the mean CPU time of a command, which the shell reports for its children. */
+  private static double cpuMillis(URI server, String... command)
+      throws IOException, InterruptedException {
+    String script =
+        "TIMEFORMAT='%%U %%S'; time for _ in {1..%d}; do \"$0\" \"$@\" >/dev/null; done";
+    ProcessBuilder builder = new ProcessBuilder("bash", "-ec", script.formatted(COMMANDS));
+    builder.command().addAll(List.of(command));
+    builder.environment().put("LC_ALL", "C");
+    builder.environment().put("MUSTER_URL", server.toString());
+    builder.environment().put("CONSUL_HTTP_ADDR", server.toString());
+    Process shell = builder.redirectErrorStream(true).start();
+    String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (shell.waitFor() != 0) {
+      throw new IOException(command[0] + " failed: " + output);
+    }
+    String[] seconds = output.split(" ", -1);
+    return (Double.parseDouble(seconds[0]) + Double.parseDouble(seconds[1])) * 1_000 / COMMANDS;
+  }
+}
