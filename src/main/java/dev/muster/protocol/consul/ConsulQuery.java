@@ -9,6 +9,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.watch.ReadOptions;
+import io.netty.util.AsciiString;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,10 @@ public record ConsulQuery(
    * Longer waits end early, before the connection's idle timeout. Clients then repeat the query.
    */
   private static final Duration WAIT_MAX = Duration.ofSeconds(RequestLimits.WAIT_SECONDS_MAX);
+
+  private static final AsciiString INDEX = AsciiString.cached("X-Consul-Index");
+  private static final AsciiString KNOWN_LEADER = AsciiString.cached("X-Consul-KnownLeader");
+  private static final AsciiString LAST_CONTACT = AsciiString.cached("X-Consul-LastContact");
 
   public static ConsulQuery of(Exchange exchange, ReplicaStatus replica) {
     boolean stale = exchange.has("stale") || exchange.has("max_stale") || exchange.has("cached");
@@ -60,10 +65,11 @@ public record ConsulQuery(
 
   private static HttpResult withIndex(
       HttpResult result, long version, ReplicaStatus.LeaderContact leader) {
-    return result
-        .withHeader("X-Consul-Index", Long.toString(Math.max(1, version)))
-        .withHeader("X-Consul-KnownLeader", Boolean.toString(leader.hasLeader()))
-        .withHeader("X-Consul-LastContact", Long.toString(leader.timeWithoutLeader().toMillis()));
+    return result.withHeaders(
+        List.of(
+            INDEX, Long.toString(Math.max(1, version)),
+            KNOWN_LEADER, Boolean.toString(leader.hasLeader()),
+            LAST_CONTACT, Long.toString(leader.timeWithoutLeader().toMillis())));
   }
 
   /**

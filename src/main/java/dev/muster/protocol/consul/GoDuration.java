@@ -20,6 +20,9 @@ public final class GoDuration {
    * @param name the parameter or field to name in the error
    */
   public static Duration parse(String name, String text) {
+    if (text.equals("0")) {
+      return Duration.ZERO;
+    }
     double nanos = 0;
     int end = 0;
     Matcher term = TERM.matcher(text);
@@ -27,7 +30,7 @@ public final class GoDuration {
       nanos += Double.parseDouble(term.group(1)) * unitNanos(term.group(2));
       end = term.end();
     }
-    boolean complete = text.equals("0") || (end > 0 && end == text.length());
+    boolean complete = end > 0 && end == text.length();
     if (!complete || nanos >= (double) Long.MAX_VALUE) {
       throw new MusterException(
           ErrorCode.BAD_REQUEST,

@@ -4,6 +4,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Policy;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
@@ -44,7 +45,11 @@ public final class HttpCalls {
 
   /** Returns the IP address at the other end of the connection, which may be a proxy's. */
   static String peerAddress(RoutingContext context) {
-    var remote = context.request().remoteAddress();
+    HttpServerRequest request = context.request();
+    // The request's address is slow to compute, and differs only with Quarkus' own proxy support.
+    boolean forwarded =
+        request.headers().contains(TrustedProxies.FOR) || request.headers().contains("Forwarded");
+    var remote = forwarded ? request.remoteAddress() : request.connection().remoteAddress();
     return remote == null ? "" : String.valueOf(remote.hostAddress());
   }
 

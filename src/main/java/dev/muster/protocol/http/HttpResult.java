@@ -5,6 +5,7 @@ import dev.muster.service.Workers;
 import dev.muster.service.watch.ChangeStream;
 import dev.muster.store.core.Bytes;
 import io.netty.buffer.Unpooled;
+import io.netty.util.AsciiString;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
@@ -29,7 +30,7 @@ public record HttpResult(
     long revision,
     long etag,
     @Nullable String contentType,
-    List<String> headers,
+    List<CharSequence> headers,
     @Nullable Buffer body,
     @Nullable Bytes shared,
     @Nullable Consumer<RoutingContext> stream) {
@@ -37,8 +38,12 @@ public record HttpResult(
   public static final String PROBLEM_JSON = "application/problem+json";
 
   private static final byte[] LINE_END = {'\n'};
-  private static final List<String> CONTENT_HEADERS =
-      List.of("X-Content-Type-Options", "nosniff", "Content-Security-Policy", "sandbox");
+  private static final List<CharSequence> CONTENT_HEADERS =
+      List.of(
+          AsciiString.cached("X-Content-Type-Options"),
+          AsciiString.cached("nosniff"),
+          AsciiString.cached("Content-Security-Policy"),
+          AsciiString.cached("sandbox"));
 
   public static HttpResult of(int status) {
     return new HttpResult(status, -1, -1, null, List.of(), null, null, null);
@@ -86,8 +91,13 @@ public record HttpResult(
   }
 
   public HttpResult withHeader(String name, String value) {
-    List<String> more = concat(headers, List.of(name, value));
-    return new HttpResult(status, revision, etag, contentType, more, body, shared, stream);
+    return withHeaders(List.of(name, value));
+  }
+
+  /** Adds an immutable list of alternating names and values. */
+  public HttpResult withHeaders(List<CharSequence> more) {
+    return new HttpResult(
+        status, revision, etag, contentType, concat(headers, more), body, shared, stream);
   }
 
   public HttpResult withHeaders(Map<? extends CharSequence, String> more) {
@@ -112,6 +122,11 @@ public record HttpResult(
     return with(JSON, wrap(json, LINE_END), Bytes.wrap(json));
   }
 
+  /** Sets a body that many responses share. It is not copied, and is compressed only once. */
+  public HttpResult withSharedBody(String newContentType, byte[] bytes) {
+    return with(newContentType, wrap(bytes), Bytes.wrap(bytes));
+  }
+
   /** Sets a JSON body with a trailing newline, so that a shell prompt starts on its own line. */
   public HttpResult withJson(String type, byte[] json) {
     return withBody(type, wrap(json, LINE_END));
@@ -131,7 +146,7 @@ public record HttpResult(
         revision,
         etag,
         newContentType,
-        headers.isEmpty() ? CONTENT_HEADERS : concat(CONTENT_HEADERS, headers),
+        concat(CONTENT_HEADERS, headers),
         wrap(content.array()),
         content,
         stream);
@@ -141,8 +156,11 @@ public record HttpResult(
     return new HttpResult(status, revision, etag, newContentType, headers, null, null, newStream);
   }
 
-  private static List<String> concat(List<String> first, List<String> second) {
-    List<String> all = new ArrayList<>(first);
+  private static List<CharSequence> concat(List<CharSequence> first, List<CharSequence> second) {
+    if (first.isEmpty() || second.isEmpty()) {
+      return first.isEmpty() ? second : first;
+    }
+    List<CharSequence> all = new ArrayList<>(first);
     all.addAll(second);
     return List.copyOf(all);
   }

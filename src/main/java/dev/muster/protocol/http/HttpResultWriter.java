@@ -7,8 +7,10 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.util.AsciiString;
 import io.netty.util.AttributeKey;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.Cancellable;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
@@ -24,6 +26,7 @@ import java.io.OutputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jboss.resteasy.reactive.server.spi.ResteasyReactiveResourceInfo;
 import org.jboss.resteasy.reactive.server.spi.ServerMessageBodyWriter;
 import org.jboss.resteasy.reactive.server.spi.ServerRequestContext;
@@ -37,6 +40,11 @@ import org.jspecify.annotations.Nullable;
 @Provider
 public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   public static final String REVISION = "Muster-Revision";
+
+  /** Vert.x validates and encodes these faster than strings. */
+  private static final AsciiString REVISION_NAME = AsciiString.cached(REVISION);
+
+  private static final AsciiString PREFERENCE_APPLIED = AsciiString.cached("Preference-Applied");
 
   private static final String HOLD_KEY = HttpResultWriter.class.getName();
   private static final AttributeKey<Boolean> CLOSING =
@@ -138,7 +146,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   static void writeEntity(RoutingContext context, @Nullable Object entity) {
     Call call = HttpCalls.find(context);
     if (call != null && call.operation() == null) {
-      writeFailure(context, new IllegalStateException("The endpoint bypassed the service layer."));
+      writeFailure(context, bypassedService());
     } else if (entity instanceof Versioned<?> result) {
       HttpResult.json(result)
           .subscribe()
@@ -150,6 +158,51 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
 
   private static void writeFailure(RoutingContext context, Throwable failure) {
     write(context, ProblemDetails.result(Errors.of(failure)));
+  }
+
+  /**
+   * Sends a handler's result or its encoded failure, and cancels the handler if the client
+   * disconnects. The result must not be a stream, which needs the response's close handler for
+   * itself.
+   */
+  public static void write(RoutingContext context, HttpProtocol protocol, Uni<HttpResult> handler) {
+    Consumer<Throwable> reject =
+        failure -> {
+          try {
+            write(context, protocol.reject(context, Errors.of(failure)));
+          } catch (RuntimeException unencodable) {
+            context.fail(unencodable);
+          }
+        };
+    Cancellable running =
+        handler
+            .subscribe()
+            .with(
+                result -> {
+                  if (result.status() < 400 && HttpCalls.call(context).operation() == null) {
+                    reject.accept(bypassedService());
+                  } else {
+                    write(context, result);
+                  }
+                },
+                reject);
+    if (context.response().ended()) {
+      return;
+    }
+    context.addEndHandler(
+        ended -> {
+          if (ended.failed()) {
+            running.cancel();
+          }
+        });
+    HttpServerRequest request = context.request();
+    if (!HttpCalls.call(context).waited().isZero() && !Bodies.isChunked(request)) {
+      request.resume(); // Ends a waiting request now, instead of when thousands wake at once.
+    }
+  }
+
+  private static IllegalStateException bypassedService() {
+    return new IllegalStateException("The endpoint bypassed the service layer.");
   }
 
   /** Sends a response, discarding any unread part of the request body. */
@@ -275,10 +328,10 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
       response.putHeader(HttpHeaderNames.CACHE_CONTROL, "no-store");
     }
     if (call != null && !call.waited().isZero()) {
-      response.putHeader("Preference-Applied", "wait=" + call.waited().toSeconds());
+      response.putHeader(PREFERENCE_APPLIED, "wait=" + call.waited().toSeconds());
     }
     if (result.revision() >= 0) {
-      response.putHeader(REVISION, Long.toString(result.revision()));
+      response.putHeader(REVISION_NAME, Long.toString(result.revision()));
     }
     if (result.etag() >= 0) {
       boolean notModified = result.status() == 304;
@@ -294,8 +347,9 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     String contentType = result.contentType();
     if (contentType != null) {
       response.putHeader(HttpHeaderNames.CONTENT_TYPE, contentType);
+      ContentEncoding.disableServerCompression(context.request());
     }
-    List<String> headers = result.headers();
+    List<CharSequence> headers = result.headers();
     for (int i = 0; i + 1 < headers.size(); i += 2) {
       response.putHeader(headers.get(i), headers.get(i + 1));
     }

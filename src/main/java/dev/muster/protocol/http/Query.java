@@ -153,6 +153,9 @@ public final class Query {
    * @param part the part of the request to name in the error
    */
   public static String decode(String raw, String part) {
+    if (isPlain(raw)) {
+      return raw;
+    }
     ByteBuffer bytes = ByteBuffer.allocate(raw.length());
     for (int i = 0; i < raw.length(); i++) {
       char c = raw.charAt(i);
@@ -175,6 +178,16 @@ public final class Query {
     } catch (CharacterCodingException e) {
       throw malformed(part);
     }
+  }
+
+  private static boolean isPlain(String raw) {
+    for (int i = 0; i < raw.length(); i++) {
+      char c = raw.charAt(i);
+      if (c == '%' || c == '+' || c >= 0x80) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static MusterException malformed(String part) {

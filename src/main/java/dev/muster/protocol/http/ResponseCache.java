@@ -19,7 +19,7 @@ public class ResponseCache {
   /** Roughly the heap that an entry needs besides its bytes. */
   static final int ENTRY_OVERHEAD_BYTES = 256;
 
-  private record Entry(WeakReference<Object> source, Bytes json) {}
+  private record Entry(WeakReference<Object> source, long version, Bytes json) {}
 
   private final Cache<String, Entry> entries =
       Caffeine.newBuilder()
@@ -43,11 +43,16 @@ public class ResponseCache {
 
   /** Like {@link #json}, for a response that encodes itself. */
   public byte[] bytes(String key, Object source, Supplier<byte[]> encode) {
-    byte[] json = find(key, source);
+    return bytes(key, source, 0, encode);
+  }
+
+  /** Like {@link #json}, for a response that can change while its source does not. */
+  public byte[] bytes(String key, Object source, long version, Supplier<byte[]> encode) {
+    byte[] json = find(key, source, version);
     if (json == null) {
       json = encode.get();
       if (json.length <= RequestLimits.ENCODED_RESPONSE_BYTES_MAX) {
-        entries.put(key, new Entry(new WeakReference<>(source), Bytes.wrap(json)));
+        entries.put(key, new Entry(new WeakReference<>(source), version, Bytes.wrap(json)));
       }
     }
     return json;
@@ -55,11 +60,13 @@ public class ResponseCache {
 
   /** Returns whether the response is cached at this moment. */
   public boolean contains(String key, Object source) {
-    return find(key, source) != null;
+    return find(key, source, 0) != null;
   }
 
-  private byte @Nullable [] find(String key, Object source) {
+  private byte @Nullable [] find(String key, Object source, long version) {
     Entry entry = entries.getIfPresent(key);
-    return entry != null && entry.source.refersTo(source) ? entry.json.array() : null;
+    return entry != null && entry.version == version && entry.source.refersTo(source)
+        ? entry.json.array()
+        : null;
   }
 }

@@ -79,7 +79,8 @@ public class RestProtocol implements HttpProtocol {
     HttpServerRequest request = context.request();
     return request.method() == HttpMethod.OPTIONS
             || SIGN_IN_PATHS.contains(request.path())
-            || (PUSH_WEBHOOK.matcher(request.path()).matches()
+            || (request.path().endsWith("/webhook")
+                && PUSH_WEBHOOK.matcher(request.path()).matches()
                 && PushSignature.isPresent(request::getHeader))
         ? authenticator.unauthenticated(context)
         : authenticator.credentials(context);

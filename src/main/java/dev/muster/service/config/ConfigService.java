@@ -34,6 +34,7 @@ import dev.muster.subscription.Subscription;
 import dev.muster.subscription.WatchTargets;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -89,7 +90,7 @@ public class ConfigService {
         new StateQuery<>() {
           @Override
           public Observation<ConfigView> observe(State state) {
-            Node published = find(state, key);
+            Node published = find(state, key, path);
             if (published == null) {
               return Observation.absent(key::notFound);
             }
@@ -106,7 +107,8 @@ public class ConfigService {
                     () -> {
                       Content content = secrets.decryptIfSecret(call, state, key, stored);
                       if (tracking.delivers()) {
-                        long previous = options.known().stream().reduce(0L, Math::max);
+                        long previous =
+                            options.known().isEmpty() ? 0 : Collections.max(options.known());
                         tracker.delivered(call, key.namespace(), key.name(), previous, version);
                       }
                       return new ConfigView(content, selected != published);
@@ -343,7 +345,11 @@ public class ConfigService {
   }
 
   private static @Nullable Node find(State state, ItemKey key) {
-    Node item = Configs.find(state, key.namespace(), key.name());
+    return find(state, key, key.path());
+  }
+
+  private static @Nullable Node find(State state, ItemKey key, Path path) {
+    Node item = Configs.asItem(state.tree().find(path));
     if (item == null) {
       NamespaceChecks.requireExists(state, key.namespace());
     }

@@ -20,9 +20,15 @@ public final class KeyNames {
   private KeyNames() {}
 
   public static String item(String key) {
-    return Arrays.stream(key.split("/", -1))
-        .map(segment -> needsEscape(segment) ? escape(segment) : segment)
-        .collect(Collectors.joining("/"));
+    String[] segments = key.split("/", -1);
+    boolean escaped = false;
+    for (int i = 0; i < segments.length; i++) {
+      if (needsEscape(segments[i])) {
+        segments[i] = escape(segments[i]);
+        escaped = true;
+      }
+    }
+    return escaped ? String.join("/", segments) : key;
   }
 
   public static String key(String item) {

@@ -27,6 +27,7 @@ import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.subscription.ClientSummary.TargetType;
@@ -94,32 +95,51 @@ public class KvService {
   public Uni<Versioned<List<KvEntry>>> get(
       Call call, String namespace, String key, ReadOptions options) {
     ItemKey id = new ItemKey(namespace, KeyNames.item(key));
-    StateQuery<List<KvEntry>> query =
-        new StateQuery<>() {
-          @Override
-          public Observation<List<KvEntry>> observe(State state) {
-            NamespaceChecks.requireExists(state, namespace);
-            StoredKey stored = StoredKey.find(state, namespace, key);
-            List<StoredKey> found = stored.item() == null ? List.of() : List.of(stored);
-            return observation(stored.index(), found, () -> read(call, found));
-          }
-
-          @Override
-          public List<WatchPoint> dependencies() {
-            return List.of(
-                WatchPoint.node(KvNodes.LOCKS.path(namespace, id.name())),
-                WatchPoint.subtree(Rollouts.path(namespace, id.name())));
-          }
-        };
     return call.perform(Action.READ, id.address())
         .run(
             () -> {
-              var read = queries.poll(call, options, WatchPoint.node(id.path()), query);
+              var query = new KeyQuery(call, key, id);
+              var read = queries.poll(call, options, WatchPoint.node(query.path), query);
               // ValueReader records a read that does not wait.
               return options.timeout().isZero()
                   ? read
-                  : readers.track(call, TargetType.ITEM, id.path().toString(), true, read);
+                  : readers.track(call, TargetType.ITEM, query.path.toString(), true, read);
             });
+  }
+
+  private final class KeyQuery implements StateQuery<List<KvEntry>> {
+    private final Call call;
+    private final String key;
+    private final ItemKey id;
+    private final Path path;
+
+    KeyQuery(Call call, String key, ItemKey id) {
+      this.call = call;
+      this.key = key;
+      this.id = id;
+      this.path = id.path();
+    }
+
+    @Override
+    public Observation<List<KvEntry>> observe(State state) {
+      NamespaceChecks.requireExists(state, id.namespace());
+      var stored = new StoredKey(state, key, id, Configs.asItem(state.tree().find(path)));
+      long index = stored.index();
+      if (stored.item() == null) {
+        return observation(index, List.of(), List::of);
+      }
+      return Observation.of(
+              index, () -> List.of(new ValueReader(call, secrets, tracker).read(stored)))
+          .withFingerprint(() -> fingerprint(1, index))
+          .slowIf(cost(stored) > Workers.INLINE_BYTES_MAX);
+    }
+
+    @Override
+    public List<WatchPoint> dependencies() {
+      return List.of(
+          WatchPoint.node(KvNodes.LOCKS.path(id.namespace(), id.name())),
+          WatchPoint.subtree(Rollouts.path(id.namespace(), id.name())));
+    }
   }
 
   /** Reads or watches the keys with a prefix. Those that the caller may not read are left out. */
@@ -253,14 +273,17 @@ public class KvService {
     boolean slow =
         keys.size() > INLINE_NODES_MAX
             || keys.stream().mapToLong(KvService::cost).sum() > Workers.INLINE_BYTES_MAX;
-    // Any change to a key raises the highest index, and a deletion lowers the count.
     Supplier<byte[]> fingerprint =
-        () ->
-            ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
-                .putInt(keys.size())
-                .putLong(keys.stream().mapToLong(StoredKey::index).max().orElse(0))
-                .array();
+        () -> fingerprint(keys.size(), keys.stream().mapToLong(StoredKey::index).max().orElse(0));
     return Observation.of(index, value).withFingerprint(fingerprint).slowIf(slow);
+  }
+
+  /** Any change to a key raises the highest index, and a deletion lowers the count. */
+  private static byte[] fingerprint(int keys, long highestIndex) {
+    return ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+        .putInt(keys)
+        .putLong(highestIndex)
+        .array();
   }
 
   private static long cost(StoredKey key) {

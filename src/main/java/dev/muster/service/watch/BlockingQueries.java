@@ -11,10 +11,15 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.subscription.Subscription;
+import io.netty.channel.EventLoop;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +30,7 @@ public class BlockingQueries {
   private final WaitingCalls waiting;
   private final Vertx vertx;
   private final SharedReads reads;
+  private final Map<EventLoop, LoopTasks> loopTasks = new ConcurrentHashMap<>();
 
   public BlockingQueries(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
     this.store = store;
@@ -66,10 +72,7 @@ public class BlockingQueries {
       Subscription subscription,
       StateQuery<T> query) {
     var request = new LongPoll.Request<>(call, options, point, query, subscription);
-    Uni<Uni<Versioned<T>>> next =
-        state(call, options).flatMap(state -> LongPoll.prepare(this, request, state));
-    Uni<Versioned<T>> result =
-        options.timeout().isZero() ? next.flatMap(step -> step) : ReleasingFlatten.flatten(next);
+    Uni<Versioned<T>> result = Uni.createFrom().deferred(() -> start(request));
     return subscription == Subscription.NONE
         ? result
         : result
@@ -83,6 +86,16 @@ public class BlockingQueries {
                   }
                   subscription.close();
                 });
+  }
+
+  private <T> Uni<Versioned<T>> start(LongPoll.Request<T> request) {
+    ReadOptions options = request.options();
+    State local = store.local();
+    if (!options.linearizable() && local.revision() >= options.minRevision()) {
+      return LongPoll.run(this, request, local);
+    }
+    Uni<State> state = state(request.call(), options);
+    return request.flatMap(state, reached -> LongPoll.run(this, request, reached));
   }
 
   /** Returns a state that satisfies the options' consistency and minimum revision. */
@@ -147,6 +160,18 @@ public class BlockingQueries {
         .with("wanted", revision)
         .with("actual", actual)
         .header("Retry-After", "1");
+  }
+
+  Executor tasksOf(EventLoop eventLoop) {
+    return loopTasks.computeIfAbsent(
+        eventLoop,
+        loop ->
+            new LoopTasks(
+                loop,
+                task -> {
+                  // A loop looks for due tasks only once per iteration.
+                  var unused = loop.schedule(task, 0, TimeUnit.MILLISECONDS);
+                }));
   }
 
   ReplicatedStore store() {

@@ -10,6 +10,7 @@ import dev.muster.subscription.Subscription;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +34,19 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
       WatchPoint point,
       StateQuery<T> query,
       Subscription subscription) {
-    Uni<Observation<T>> observe(State state) {
-      Observation<T> observation = BlockingQueries.evaluate(state, query::observeInline);
-      return observation != null
-          ? Uni.createFrom().item(observation)
-          : Workers.offload(() -> BlockingQueries.evaluate(state, query::observe));
+    @Nullable Observation<T> observeInline(State state) {
+      return BlockingQueries.evaluate(state, query::observeInline);
+    }
+
+    Uni<Observation<T>> observeOnWorker(State state) {
+      return Workers.offload(() -> BlockingQueries.evaluate(state, query::observe));
+    }
+
+    /** Continues after an asynchronous step, whose data a wait must not retain. */
+    <V> Uni<Versioned<T>> flatMap(Uni<V> step, Function<V, Uni<Versioned<T>>> next) {
+      return options.timeout().isZero()
+          ? step.flatMap(next::apply)
+          : ReleasingFlatten.flatten(step.map(next));
     }
 
     boolean isKnown(Observation<T> observation) {
@@ -58,33 +67,33 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     advanceTo(state);
   }
 
-  /** Evaluates the query, and returns the step that responds or waits. */
-  static <T> Uni<Uni<Versioned<T>>> prepare(
-      BlockingQueries queries, Request<T> request, State state) {
-    return request
-        .observe(state)
-        .flatMap(
-            observation -> {
-              if (!request.isKnown(observation)) {
-                return Uni.createFrom().item(observation.build(state));
-              }
-              Duration timeout = request.options.timeout();
-              if (timeout.isZero()) {
-                Versioned<T> unchanged =
-                    Versioned.unchanged(state.revision(), observation.version());
-                return Uni.createFrom().item(Uni.createFrom().item(unchanged));
-              }
-              return fingerprint(observation)
-                  .map(
-                      bytes ->
-                          new LongPoll<>(queries, request, state, observation.version(), bytes)
-                              .start(timeout));
-            });
+  /** Evaluates the query, and responds or waits. */
+  static <T> Uni<Versioned<T>> run(BlockingQueries queries, Request<T> request, State state) {
+    Observation<T> inline = request.observeInline(state);
+    return inline != null
+        ? respondOrWait(queries, request, state, inline)
+        : request.flatMap(
+            request.observeOnWorker(state), found -> respondOrWait(queries, request, state, found));
   }
 
-  private static Uni<byte[]> fingerprint(Observation<?> observation) {
-    Supplier<byte[]> bytes = observation.fingerprint();
-    return bytes == null ? Uni.createFrom().nullItem() : Workers.run(observation.slow(), bytes);
+  private static <T> Uni<Versioned<T>> respondOrWait(
+      BlockingQueries queries, Request<T> request, State state, Observation<T> observation) {
+    if (!request.isKnown(observation)) {
+      return observation.build(state);
+    }
+    long version = observation.version();
+    Duration timeout = request.options.timeout();
+    if (timeout.isZero()) {
+      return Uni.createFrom().item(Versioned.unchanged(state.revision(), version));
+    }
+    Supplier<byte[]> fingerprint = observation.fingerprint();
+    if (fingerprint != null && observation.slow()) {
+      return request.flatMap(
+          Workers.offload(fingerprint),
+          bytes -> new LongPoll<>(queries, request, state, version, bytes).start(timeout));
+    }
+    byte[] bytes = fingerprint == null ? null : fingerprint.get();
+    return new LongPoll<>(queries, request, state, version, bytes).start(timeout);
   }
 
   /** Records the state's revision but not the state, which would keep replaced data in memory. */
@@ -119,16 +128,25 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
   protected void changed(WatchPoint point, Changes changes) {
     unwatchAll();
     State state = latest();
-    then(
-        request.observe(state),
-        observation -> then(isSame(observation), same -> proceed(state, observation, same)));
+    Observation<T> inline = request.observeInline(state);
+    if (inline != null) {
+      compare(state, inline);
+    } else {
+      then(request.observeOnWorker(state), found -> compare(state, found));
+    }
   }
 
-  private Uni<Boolean> isSame(Observation<T> observation) {
+  private void compare(State state, Observation<T> observation) {
     boolean known = request.isKnown(observation);
-    return known || fingerprint == null
-        ? Uni.createFrom().item(known)
-        : fingerprint(observation).map(bytes -> Arrays.equals(fingerprint, bytes));
+    Supplier<byte[]> current = observation.fingerprint();
+    if (known || fingerprint == null || current == null) {
+      proceed(state, observation, known);
+    } else {
+      then(
+          observation.slow(),
+          current,
+          bytes -> proceed(state, observation, Arrays.equals(fingerprint, bytes)));
+    }
   }
 
   private void proceed(State state, Observation<T> observation, boolean same) {
@@ -138,7 +156,7 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
       request.subscription.markCurrent(version);
       await();
     } else {
-      then(observation.build(state), this::finish);
+      then(observation.slow(), () -> observation.result(state), this::finish);
     }
   }
 

@@ -45,15 +45,12 @@ public record Observation<T>(
   }
 
   Uni<Versioned<T>> build(State state) {
-    return Workers.run(
-        slow,
-        () ->
-            new Versioned<>(
-                BlockingQueries.evaluate(state, at -> value.get()),
-                version,
-                state.revision(),
-                false,
-                false,
-                slow));
+    return Workers.run(slow, () -> result(state));
+  }
+
+  /** Builds the value on the current thread. */
+  Versioned<T> result(State state) {
+    T built = BlockingQueries.evaluate(state, at -> value.get());
+    return new Versioned<>(built, version, state.revision(), false, false, slow);
   }
 }

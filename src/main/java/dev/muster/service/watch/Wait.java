@@ -2,17 +2,24 @@ package dev.muster.service.watch;
 
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.Workers;
 import dev.muster.store.core.State;
 import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.Context;
+import io.smallrye.mutiny.subscription.UniEmitter;
 import io.vertx.core.Vertx;
+import io.vertx.core.impl.ContextInternal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,18 +31,18 @@ public abstract class Wait<T> {
 
   private final BlockingQueries queries;
   private final Call call;
-  private final Context loop;
+  private final ContextInternal loop;
   private final List<CompletableFuture<Changes>> watches = new ArrayList<>(1);
-  private final CompletableFuture<T> result = new CompletableFuture<>();
+  private @Nullable UniEmitter<? super T> result;
   private WaitingCalls.@Nullable Ticket ticket;
-  private long timer = -1;
+  private @Nullable Future<?> timer;
   private long sessionTimer = -1;
   private boolean ended;
 
   protected Wait(BlockingQueries queries, Call call) {
     this.queries = queries;
     this.call = call;
-    this.loop = queries.vertx().getOrCreateContext();
+    this.loop = (ContextInternal) queries.vertx().getOrCreateContext();
   }
 
   /** Sets the first watches with {@link #watch}. */
@@ -70,16 +77,16 @@ public abstract class Wait<T> {
    */
   public final Uni<T> start(Duration timeout) {
     return Uni.createFrom()
-        .completionStage(
-            () -> {
+        .<T>emitter(
+            emitter -> {
               WaitingCalls.Ticket registration = reserve();
               call.markWaited(timeout);
+              result = emitter;
               if (Vertx.currentContext() == loop) {
                 runUnlessEnded(() -> park(registration, timeout));
               } else {
                 onLoop(() -> park(registration, timeout));
               }
-              return result;
             })
         .onCancellation()
         .invoke(() -> onLoop(this::end));
@@ -87,9 +94,10 @@ public abstract class Wait<T> {
 
   private void park(WaitingCalls.Ticket registration, Duration timeout) {
     double jitter = ThreadLocalRandom.current().nextDouble(RequestLimits.WAIT_JITTER);
+    long millis = Math.max(1, (long) (timeout.toMillis() * (1 - jitter)));
+    // A Vert.x timer would also be registered in maps that all event loops share.
     timer =
-        loop.owner()
-            .setTimer(Math.max(1, (long) (timeout.toMillis() * (1 - jitter))), fired -> timeOut());
+        loop.nettyEventLoop().schedule(() -> onLoop(this::timeOut), millis, TimeUnit.MILLISECONDS);
     await();
     registration.whenDraining(() -> onLoop(this::timeOut));
   }
@@ -102,15 +110,21 @@ public abstract class Wait<T> {
     CompletableFuture<Changes> watch =
         queries.store().changes(point.scope(), point.path(), afterRevision);
     watches.add(watch);
+    // Unlike whenComplete, handle creates no exception for a cancelled watch.
     var unused =
-        watch.whenComplete(
-            (changes, error) ->
-                onLoop(
-                    () -> {
-                      if (watches.removeIf(each -> each == watch)) {
-                        changed(point, watch.join());
-                      }
-                    }));
+        watch.handle(
+            (changes, error) -> {
+              if (!watch.isCancelled()) {
+                onLoop(() -> fired(point, watch));
+              }
+              return changes;
+            });
+  }
+
+  private void fired(WatchPoint point, CompletableFuture<Changes> watch) {
+    if (watches.removeIf(each -> each == watch)) {
+      changed(point, watch.join());
+    }
   }
 
   protected final void unwatchAll() {
@@ -138,22 +152,33 @@ public abstract class Wait<T> {
     step.subscribe().with(value -> runUnlessEnded(() -> next.accept(value)), this::fail);
   }
 
+  /** Like {@link #then(Uni, Consumer)}, for a step that needs a worker only if it is slow. */
+  protected final <V> void then(boolean isSlow, Supplier<V> step, Consumer<V> next) {
+    if (isSlow) {
+      then(Workers.offload(step), next);
+    } else {
+      next.accept(step.get());
+    }
+  }
+
   protected final void finish(T value) {
-    complete(() -> result.complete(value));
+    complete(emitter -> emitter.complete(value));
   }
 
   private void fail(Throwable error) {
-    complete(() -> result.completeExceptionally(error));
+    Throwable cause = error instanceof CompletionException ? error.getCause() : null;
+    complete(emitter -> emitter.fail(cause == null ? error : cause));
   }
 
-  private void complete(Runnable deliver) {
+  private void complete(Consumer<UniEmitter<? super T>> deliver) {
     if (!ended) {
       end();
+      UniEmitter<? super T> emitter = Objects.requireNonNull(result);
       try {
         call.reauthorize();
-        deliver.run();
+        deliver.accept(emitter);
       } catch (RuntimeException denied) {
-        result.completeExceptionally(denied);
+        emitter.fail(denied);
       }
     }
   }
@@ -163,7 +188,7 @@ public abstract class Wait<T> {
   }
 
   private void onLoop(Runnable step) {
-    loop.runOnContext(ignored -> runUnlessEnded(step));
+    queries.tasksOf(loop.nettyEventLoop()).execute(() -> loop.emit(step, this::runUnlessEnded));
   }
 
   private void runUnlessEnded(Runnable step) {
@@ -178,8 +203,12 @@ public abstract class Wait<T> {
 
   private void end() {
     ended = true;
-    loop.owner().cancelTimer(timer);
-    loop.owner().cancelTimer(sessionTimer);
+    if (timer != null) {
+      timer.cancel(false);
+    }
+    if (sessionTimer >= 0) {
+      loop.owner().cancelTimer(sessionTimer);
+    }
     if (ticket != null) {
       ticket.release();
     }

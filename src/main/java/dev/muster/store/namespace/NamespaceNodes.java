@@ -3,7 +3,6 @@ package dev.muster.store.namespace;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +25,20 @@ public final class NamespaceNodes {
   public static final long INSTANCES_MAX_DEFAULT = 100_000;
 
   private static final Path SERVICES = Path.of("/services");
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+  private static final int NAME_CHARS_MAX = 128;
 
   private NamespaceNodes() {}
 
   public static boolean isName(String name) {
-    return NAME.matcher(name).matches();
+    // Every request checks a name several times, so this avoids a regular expression.
+    for (int i = 0; i < name.length(); i++) {
+      char c = name.charAt(i);
+      boolean alphanumeric = c < 0x80 && Character.isLetterOrDigit(c);
+      if (!alphanumeric && (i == 0 || (c != '.' && c != '_' && c != '-'))) {
+        return false;
+      }
+    }
+    return !name.isEmpty() && name.length() <= NAME_CHARS_MAX;
   }
 
   /** Returns the path of the node that holds the namespace's settings. */

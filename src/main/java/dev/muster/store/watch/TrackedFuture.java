@@ -27,7 +27,17 @@ public abstract class TrackedFuture<T> extends CompletableFuture<T> {
   @Override
   public final boolean cancel(boolean mayInterrupt) {
     // super.cancel also returns true if the future was already cancelled.
-    return notifyIf(super.completeExceptionally(new CancellationException())) || isCancelled();
+    return notifyIf(super.completeExceptionally(new Cancelled())) || isCancelled();
+  }
+
+  /** Has no stack trace, because every long poll that completes cancels its other watches. */
+  private static final class Cancelled extends CancellationException {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public synchronized Throwable fillInStackTrace() {
+      return this;
+    }
   }
 
   private boolean notifyIf(boolean completedNow) {

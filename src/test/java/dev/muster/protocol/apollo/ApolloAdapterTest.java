@@ -145,6 +145,29 @@ class ApolloAdapterTest {
     assertEquals(put(ITEM, "a=2"), poll.get());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "infra/db.properties",
+        "infra/eu/db.properties",
+        "CART/db.properties",
+        "apollo-public/db.properties.owner"
+      })
+  void aWaitingPollSeesChangesInEveryFolderThatItReads(String item) throws Exception {
+    put("apollo-public/db.properties.owner", "infra");
+    put("infra/db.properties", "a=1");
+    put("ops/db.properties", "a=2");
+    var poll = poll("db", poll("db", -1).get());
+    Http.await(
+        "the client is listed",
+        () ->
+            given()
+                .get(api("listeners/infra/db.properties"))
+                .asString()
+                .contains("\"connected\":true"));
+    assertEquals(put(item, "ops"), poll.get());
+  }
+
   @Test
   void notifiesOfANamespaceOnceItExists() throws Exception {
     var poll = poll(-1);
@@ -217,7 +240,11 @@ class ApolloAdapterTest {
   }
 
   private CompletableFuture<Long> poll(long id) {
-    String watched = "[{\"namespaceName\":\"application\",\"notificationId\":" + id + "}]";
+    return poll("application", id);
+  }
+
+  private CompletableFuture<Long> poll(String name, long id) {
+    String watched = "[{\"namespaceName\":\"" + name + "\",\"notificationId\":" + id + "}]";
     return Http.getAsync(
             url("notifications/v2?appId=cart&cluster=eu&notifications=")
                 + URLEncoder.encode(watched, StandardCharsets.UTF_8))

@@ -79,7 +79,8 @@ class ConsulQueryTest {
   }
 
   private static String header(HttpResult result, String name) {
-    return result.headers().get(result.headers().indexOf(name) + 1);
+    List<String> headers = result.headers().stream().map(CharSequence::toString).toList();
+    return headers.get(headers.indexOf(name) + 1);
   }
 
   private HttpResult run(boolean stale, long index) {

@@ -92,6 +92,16 @@ class CompressionTest {
     assertArrayEquals(content.toString().getBytes(StandardCharsets.UTF_8), plain.body());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/ns/%s/v1/kv/x", "/api/v1/namespaces/%s/configs/x", "/missing/%s"})
+  void neverCompressesSmallResponses(String path) throws Exception {
+    String namespace = Http.createNamespace();
+    Http.put(namespace, "x", "text");
+    HttpResponse<byte[]> response = get(path.replace("%s", namespace), "Accept-Encoding", "gzip");
+    assertEquals(null, header(response, "Content-Encoding"));
+    assertArrayEquals(get(path.replace("%s", namespace), "Accept", "*/*").body(), response.body());
+  }
+
   @Test
   void gzipAndPlainEtagsMeanSameRevision() throws Exception {
     String namespace = Http.createNamespace();

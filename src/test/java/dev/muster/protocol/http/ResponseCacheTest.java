@@ -22,6 +22,13 @@ class ResponseCacheTest {
   }
 
   @Test
+  void encodesAgainForAnotherVersionOfTheSameSource() {
+    byte[] first = cache.bytes("a", source, 1, () -> new byte[1]);
+    assertSame(first, cache.bytes("a", source, 1, () -> new byte[2]));
+    assertEquals(3, cache.bytes("a", source, 2, () -> new byte[3]).length);
+  }
+
+  @Test
   void skipsOversizedResponses() {
     cache.bytes("a", source, () -> new byte[RequestLimits.ENCODED_RESPONSE_BYTES_MAX + 1]);
     assertFalse(cache.contains("a", source));

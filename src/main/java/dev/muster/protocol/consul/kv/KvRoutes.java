@@ -7,6 +7,7 @@ import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
 import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
@@ -31,8 +32,10 @@ class KvRoutes implements ConsulRoutes {
 
   private final KvService kv;
   private final ReplicaStatus replica;
+  private final ResponseCache cache;
 
-  KvRoutes(KvService kv, ReplicaStatus replica) {
+  KvRoutes(KvService kv, ReplicaStatus replica, ResponseCache cache) {
+    this.cache = cache;
     this.replica = replica;
     this.kv = kv;
   }
@@ -76,10 +79,25 @@ class KvRoutes implements ConsulRoutes {
     String key = requireKey(exchange);
     return query.run(
         options -> kv.get(call, namespace, key, options),
-        found ->
-            exchange.has("raw") && !found.isEmpty()
-                ? HttpResult.of(200).withContent("text/plain; charset=utf-8", found.get(0).value())
-                : entries(found));
+        found -> found.isEmpty() ? HttpResult.of(404) : entry(exchange, found.get(0)));
+  }
+
+  /** Encodes a key once for all clients that get the same value. Secrets are never cached. */
+  private HttpResult entry(Exchange exchange, KvEntry entry) {
+    if (exchange.has("raw")) {
+      return HttpResult.of(200).withContent("text/plain; charset=utf-8", entry.value());
+    }
+    if (exchange.call().hasRevealedSecret()) {
+      return entries(List.of(entry));
+    }
+    // The index covers the flags and the lock, and the value's identity covers canaries.
+    byte[] json =
+        cache.bytes(
+            "consul-kv\n" + exchange.namespace() + '\n' + entry.key(),
+            entry.value(),
+            entry.modifyIndex(),
+            () -> ConsulJson.encode(List.of(KvJson.entry(entry))));
+    return HttpResult.of(200).withSharedBody(HttpResult.JSON, json);
   }
 
   /** Cuts a key after the first separator that follows the prefix. */

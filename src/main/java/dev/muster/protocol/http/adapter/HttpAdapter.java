@@ -11,21 +11,16 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.HttpResultWriter;
 import dev.muster.protocol.http.RequestGate;
 import dev.muster.service.Call;
-import dev.muster.service.Errors;
 import dev.muster.service.namespace.DefaultNamespaces;
 import dev.muster.store.namespace.NamespaceNodes;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.subscription.Cancellable;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Serves another product's HTTP protocol at its base path, and at {@code /ns/{namespace}} followed
@@ -33,13 +28,14 @@ import java.util.regex.Pattern;
  */
 public abstract class HttpAdapter implements HttpProtocol {
   private static final String EXCHANGE = Exchange.class.getName();
+  private static final String NAMESPACED = "/ns/";
   private static final String BASIC = "Basic ";
 
   protected final Routes routes = new Routes();
 
   private final String name;
   private final String basePath;
-  private final Pattern prefix;
+
   private final AdapterConfig config;
   private final Support support;
 
@@ -56,7 +52,6 @@ public abstract class HttpAdapter implements HttpProtocol {
   protected HttpAdapter(String name, String basePath, AdapterConfig config, Support support) {
     this.name = name;
     this.basePath = basePath;
-    this.prefix = Pattern.compile("(?:/ns/([^/]+))?" + Pattern.quote(basePath) + "/*");
     this.config = config;
     this.support = support;
     if (!NamespaceNodes.isName(config.namespace())) {
@@ -101,15 +96,19 @@ public abstract class HttpAdapter implements HttpProtocol {
           ErrorCode.NOT_FOUND, "This protocol is disabled by muster." + name + ".enabled=false.");
     }
     String path = context.request().path();
-    Matcher start = prefix.matcher(path);
-    if (!start.lookingAt()) {
+    int base = basePathIndex(path);
+    if (base < 0) {
       throw Routes.unsupported();
+    }
+    int start = base + basePath.length();
+    while (path.startsWith("/", start)) {
+      start++;
     }
     Exchange exchange =
         new Exchange(
             context,
-            routes.match(context.request().method(), path.substring(start.end())),
-            Objects.requireNonNullElse(start.group(1), config.namespace()));
+            routes.match(context.request().method(), path.substring(start)),
+            base == 0 ? config.namespace() : path.substring(NAMESPACED.length(), base));
     context.put(EXCHANGE, exchange);
     return exchange.route().isPublic()
         ? support.authenticator().unauthenticated(context)
@@ -123,7 +122,16 @@ public abstract class HttpAdapter implements HttpProtocol {
 
   @Override
   public final boolean owns(String path) {
-    return prefix.matcher(path).lookingAt();
+    return basePathIndex(path) >= 0;
+  }
+
+  /** Returns where the base path starts, which is after any namespace, or -1 if it is missing. */
+  private int basePathIndex(String path) {
+    if (!path.startsWith(NAMESPACED)) {
+      return path.startsWith(basePath) ? 0 : -1;
+    }
+    int end = path.indexOf('/', NAMESPACED.length());
+    return end > NAMESPACED.length() && path.startsWith(basePath, end) ? end : -1;
   }
 
   @Override
@@ -140,20 +148,8 @@ public abstract class HttpAdapter implements HttpProtocol {
         exchange.namespace().equals(config.namespace())
             ? support.namespaces().ensure(exchange.call(), config.namespace())
             : Uni.createFrom().voidItem();
-    Cancellable running =
-        prepared
-            .chain(() -> exchange.route().handler().handle(exchange))
-            .invoke(result -> requireAuthorized(exchange, result))
-            .onFailure()
-            .recoverWithItem(failure -> reject(context, Errors.of(failure)))
-            .subscribe()
-            .with(result -> HttpResultWriter.write(context, result), context::fail);
-    context.addEndHandler(
-        ended -> {
-          if (ended.failed()) {
-            running.cancel();
-          }
-        });
+    HttpResultWriter.write(
+        context, this, prepared.chain(() -> exchange.route().handler().handle(exchange)));
   }
 
   /** Encodes the error, and audits it if no service saw the request. */
@@ -172,12 +168,6 @@ public abstract class HttpAdapter implements HttpProtocol {
     return result.status() == 401
         ? result.withHeader("WWW-Authenticate", "Basic realm=\"muster\"")
         : result;
-  }
-
-  private static void requireAuthorized(Exchange exchange, HttpResult result) {
-    if (result.status() < 400 && exchange.call().operation() == null) {
-      throw new IllegalStateException("The endpoint bypassed the service layer.");
-    }
   }
 
   private static String password(String encoded) {

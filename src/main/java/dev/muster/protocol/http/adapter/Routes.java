@@ -38,6 +38,7 @@ public final class Routes {
   record Route(
       HttpMethod method,
       String template,
+      String literalPrefix,
       Pattern pattern,
       Action action,
       boolean isPublic,
@@ -83,9 +84,9 @@ public final class Routes {
                         ? Pattern.quote(token.group())
                         : "(?<" + token.group(2) + (token.group(1).isEmpty() ? ">[^/]+)" : ">.*)"))
             .collect(Collectors.joining("", "", "/?"));
-    routes.add(
-        new Route(
-            method, template, Pattern.compile(regex, Pattern.DOTALL), action, isPublic, handler));
+    Pattern pattern = Pattern.compile(regex, Pattern.DOTALL);
+    String literalPrefix = template.split("\\{", 2)[0];
+    routes.add(new Route(method, template, literalPrefix, pattern, action, isPublic, handler));
     return this;
   }
 
@@ -94,6 +95,9 @@ public final class Routes {
     HttpMethod wanted = method.equals(HttpMethod.HEAD) ? HttpMethod.GET : method;
     Set<String> allowed = new TreeSet<>();
     for (Route route : routes) {
+      if (!path.startsWith(route.literalPrefix())) {
+        continue;
+      }
       Matcher matcher = route.pattern().matcher(path);
       if (matcher.matches()) {
         if (route.method().equals(wanted)) {

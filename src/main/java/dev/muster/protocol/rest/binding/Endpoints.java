@@ -51,6 +51,15 @@ public class Endpoints {
     return Collections.unmodifiableCollection(byMethod.values());
   }
 
+  /** Returns a resource's endpoint for an HTTP method. The resource must have exactly one. */
+  public Endpoint of(Class<?> resource, String httpMethod) {
+    return all().stream()
+        .filter(endpoint -> endpoint.method().getDeclaringClass() == resource)
+        .filter(endpoint -> endpoint.httpMethod().equals(httpMethod))
+        .findAny()
+        .orElseThrow();
+  }
+
   @Nullable Endpoint of(Method method) {
     return byMethod.get(method);
   }
@@ -84,6 +93,9 @@ public class Endpoints {
 
   /** Parses a path. Allows {@code %2F} in multi-segment names, as generated clients send it. */
   public RequestPath parse(String rawPath) {
+    if (rawPath.indexOf('%') < 0) {
+      return RequestPath.parse(rawPath);
+    }
     Matcher slash = ENCODED_SLASH.matcher(rawPath);
     boolean inName =
         slash.find()

@@ -11,7 +11,9 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ResourceInfo;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
+import org.jspecify.annotations.Nullable;
 
 /** Validates a routed request against its {@link Endpoint} before JAX-RS binds the parameters. */
 public class RequestBinder {
@@ -33,11 +35,24 @@ public class RequestBinder {
     if (!endpoint.method().isAnnotationPresent(AnyQuery.class)) {
       bindQuery(endpoint, context);
     }
-    bindHeaders(endpoint.headers(), request, context);
+    bindHeaders(
+        endpoint.headers(),
+        context,
+        () -> request.getUriInfo().getPathParameters().getFirst("namespace"));
     Endpoint.Body body = endpoint.body();
     return body == null
         ? Uni.createFrom().voidItem()
         : JsonBodyReader.prefetch(body, request, context);
+  }
+
+  /**
+   * Calls a resource method for a request that bypasses JAX-RS, after validating its headers. The
+   * caller binds the parameters, and the endpoint must not have a JSON body.
+   */
+  public static <T> T invoke(
+      Endpoint endpoint, RoutingContext context, String namespace, Supplier<T> method) {
+    bindHeaders(endpoint.headers(), context, () -> namespace);
+    return CurrentRequest.during(context, method);
   }
 
   /** Returns the validated query of a routed request. */
@@ -64,7 +79,7 @@ public class RequestBinder {
   }
 
   private static void bindHeaders(
-      Set<ApiHeader> accepted, ContainerRequestContext request, RoutingContext context) {
+      Set<ApiHeader> accepted, RoutingContext context, Supplier<@Nullable String> namespace) {
     Call call = HttpCalls.call(context);
     if (accepted.contains(ApiHeader.CLIENT_NAME)) {
       call.fromClient(
@@ -75,9 +90,7 @@ public class RequestBinder {
       if (!accepted.contains(ApiHeader.FENCE)) {
         throw FenceHeader.unsupported();
       }
-      call.fencedBy(
-          FenceHeader.parse(
-              context, request.getUriInfo().getPathParameters().getFirst("namespace")));
+      call.fencedBy(FenceHeader.parse(context, namespace.get()));
     }
   }
 }

@@ -12,10 +12,12 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ final class FallbackSelection {
   private final Map<String, String> candidates = new LinkedHashMap<>();
 
   private final Map<String, Node> items = new LinkedHashMap<>();
+  private final Set<String> folders = new HashSet<>();
   private final StringBuilder fingerprint = new StringBuilder();
   private long version;
 
@@ -58,6 +61,14 @@ final class FallbackSelection {
   /** Returns a text that changes only with the items and their rollouts. */
   String fingerprint() {
     return fingerprint.toString();
+  }
+
+  /**
+   * Returns the existing top-level folders and items that were searched. The selected items change
+   * only with one of them, or with the namespace's direct children.
+   */
+  Set<String> folders() {
+    return folders;
   }
 
   /** Returns an item that the caller needs but may not read, or null if access is allowed. */
@@ -153,7 +164,12 @@ final class FallbackSelection {
   }
 
   private @Nullable Node find(String item) {
-    return Configs.asItem(lookUp(Configs.path(namespace, item)));
+    Path path = Configs.path(namespace, item);
+    Path top = path.ancestor(NamespaceNodes.CONFIG.depth() + 2);
+    if (state.tree().find(top) != null) {
+      folders.add(top.name());
+    }
+    return Configs.asItem(lookUp(path));
   }
 
   /**

@@ -24,6 +24,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.watch.Scope;
 import dev.muster.subscription.Subscription;
 import dev.muster.subscription.WatchTargets;
 import io.smallrye.mutiny.Uni;
@@ -32,17 +33,23 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the first existing item among several candidates, for protocols such as Apollo. */
 @Singleton
 public class FallbackService {
   private static final int INLINE_WATCHES_MAX = 16;
+
+  /** A poll that reads more top-level folders than this watches its whole namespace. */
+  private static final int WATCHED_FOLDERS_MAX = 3;
 
   /** The version of a poll that has nothing to report. */
   private static final long UNCHANGED = 0;
@@ -116,7 +123,8 @@ public class FallbackService {
                                     queries.poll(
                                         call,
                                         ReadOptions.LOCAL.waitingFor(List.of(UNCHANGED), timeout),
-                                        WatchPoint.subtree(NamespaceNodes.configs(namespace)),
+                                        new WatchPoint(
+                                            Scope.CHILDREN, NamespaceNodes.configs(namespace)),
                                         poll)))
                     .eventually(poll::end));
   }
@@ -164,6 +172,9 @@ public class FallbackService {
     private final Map<String, Watch> watches;
     private @Nullable Subscription subscription;
 
+    /** The folders of the latest observation. Other applications' items do not wake the poll. */
+    private volatile List<String> folders = List.of();
+
     Poll(Call call, String namespace, Map<String, Watch> watches) {
       this.call = call;
       this.namespace = namespace;
@@ -172,7 +183,14 @@ public class FallbackService {
 
     @Override
     public List<WatchPoint> dependencies() {
-      return List.of(WatchPoint.subtree(Rollouts.path(namespace)));
+      Path root = NamespaceNodes.configs(namespace);
+      Stream<Path> items =
+          folders.size() > WATCHED_FOLDERS_MAX
+              ? Stream.of(root)
+              : folders.stream().map(root::trustedChild);
+      return Stream.concat(items, Stream.of(Rollouts.path(namespace)))
+          .map(WatchPoint::subtree)
+          .toList();
     }
 
     @Override
@@ -185,10 +203,12 @@ public class FallbackService {
       Map<String, Long> changed = new LinkedHashMap<>();
       Map<String, Node> items = new HashMap<>();
       StringBuilder fingerprint = new StringBuilder();
+      Set<String> searched = new HashSet<>();
       watches.forEach(
           (name, watch) -> {
             FallbackSelection selection =
                 new FallbackSelection(state, namespace, watch.fallbacks());
+            searched.addAll(selection.folders());
             if (!selection.items().isEmpty() && selection.findDenied(call) == null) {
               items.putAll(selection.items());
               fingerprint.append(selection.fingerprint());
@@ -197,6 +217,7 @@ public class FallbackService {
               }
             }
           });
+      folders = List.copyOf(searched);
       if (changed.isEmpty()) {
         subscribe(state, items);
       }

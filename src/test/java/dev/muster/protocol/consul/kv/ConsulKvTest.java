@@ -1,6 +1,7 @@
 package dev.muster.protocol.consul.kv;
 
 import static dev.muster.protocol.consul.kv.ConsulApi.expect;
+import static io.restassured.RestAssured.given;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class ConsulKvTest {
+
   private ConsulApi api;
 
   @BeforeEach
@@ -133,6 +135,20 @@ class ConsulKvTest {
     long index = api.index("kv/k");
     assertEquals(index, api.index("kv/k?wait=10ms&index=" + index));
     assertEquals("v", api.get("kv/k?raw&index=18446744073709551615"));
+  }
+
+  @Test
+  void aSharedEncodingReachesOnlyClientsThatGetTheSameValue() {
+    api.put("kv/k", "stable");
+    api.rest("PUT", "/rollouts/k?clients=chosen", "canary");
+    for (String client : List.of("chosen", "other", "other", "chosen")) {
+      String value =
+          given()
+              .header("Muster-Client", client)
+              .get("/ns/" + api.namespace() + "/v1/kv/k")
+              .path("[0].Value");
+      assertEquals(client.equals("chosen") ? "Y2FuYXJ5" : "c3RhYmxl", value);
+    }
   }
 
   @ParameterizedTest

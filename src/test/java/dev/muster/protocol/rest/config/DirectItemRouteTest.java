@@ -1,0 +1,70 @@
+package dev.muster.protocol.rest.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.protocol.rest.Http;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Compares the direct route with JAX-RS, which serves a path that has an encoded character. */
+@QuarkusTest
+class DirectItemRouteTest {
+  @Inject MeterRegistry registry;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          200 | GET | a/b+c                          | Accept-Encoding: gzip
+          200 | GET | a/b+c?consistency=linearizable | Muster-Client: cart
+          200 | GET | a/b+c                          | Accept: image/png
+          304 | GET | a/b+c                          | If-None-Match: "REVISION"
+          404 | GET | a/missing                      | Accept-Encoding: gzip
+          400 | GET | a/b+c                          | If-None-Match: *
+          400 | GET | a/b+c                          | Prefer: wait=soon
+          400 | GET | a/b+c                          | Muster-Client: a/b
+          400 | GET | a/b+c                          | Muster-Labels: zone
+          400 | GET | a/b+c                          | Muster-Fence: lock=1
+          200 | PUT | a/b+c                          | Content-Type: text/plain
+          412 | PUT | a/b+c                          | If-None-Match: *
+          400 | PUT | a/b+c                          | Muster-Fence: lock
+          415 | PUT | a/b+c                          | Content-Encoding: gzip
+          415 | PUT | a/b+c                          | Content-Type: text
+          """)
+  void respondsLikeJaxRs(int status, String method, String item, String header) throws IOException {
+    String namespace = Http.createNamespace();
+    String items = Http.API + "/namespaces/" + namespace + "/configs/";
+    String created = send("PUT", items + "a/b+c", "Content-Type: text/plain");
+    String revision = created.replaceFirst("(?s).*etag: \"(\\d+)\".*", "$1");
+    String sent = header.replace("REVISION", revision);
+
+    String direct = send(method, items + item, sent);
+    assertTrue(direct.startsWith("HTTP/1.1 " + status), direct);
+    assertEquals(send(method, items + "%61" + item.substring(1), sent), direct);
+    assertEquals(
+        List.of("/api/v1/namespaces/{namespace}/configs/{item:.+}"),
+        registry.find("http.server.requests").timers().stream()
+            .map(timer -> String.valueOf(timer.getId().getTag("uri")))
+            .filter(uri -> uri.startsWith("/api/") && uri.contains("/configs/"))
+            .distinct()
+            .toList());
+  }
+
+  /** Returns the response without the store's revision, which background tasks can advance. */
+  private static String send(String method, String path, String header) throws IOException {
+    String body = method.equals("PUT") ? "text" : "";
+    return Http.sendRaw(
+            "%s %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n".formatted(method, path)
+                + "%s\r\nContent-Length: %d\r\n\r\n%s".formatted(header, body.length(), body))
+        .replaceFirst("Muster-Revision: \\d+", "Muster-Revision: any")
+        // Quarkus leaves this header on a JAX-RS response without a body.
+        .replace("content-encoding: identity\r\n", "");
+  }
+}
