@@ -111,6 +111,12 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "A bridge cannot copy some instances, or cannot remove its copies. Its status lists them."
+        - alert: MusterBridgeConfigUnsynced
+          expr: max by (namespace, job) (muster_bridge_config_unsynced) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "A bridge does not follow some keys, so the two servers differ. Its status says why."
         - alert: MusterClockBehind
           expr: muster_clock_behind_seconds > 30
           for: 5m

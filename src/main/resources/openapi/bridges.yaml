@@ -39,6 +39,7 @@ BridgeProgress:
   problems: The first 20 instances that cannot be copied
   problemsTotal: The number of instances that cannot be copied
   cleanup: The registries from which the bridge still has to remove its copies
+  config: The result of following the configuration; absent if it is not followed
 
 BridgeProblem:
   service: The instance's service
@@ -49,3 +50,31 @@ BridgeCleanupView:
   url: The registry's URL
   sinceMillis: When the bridge was deleted or pointed elsewhere
   error: Why the first attempt failed; absent if none has
+
+FollowStatus:
+  state: Whether all keys are synced, or why not
+  keys: The number of selected keys on the other server, without those of locks
+  locks: The number of Consul keys that are skipped because they are used for locking
+  pending: The number of changes that wait for a review or a freeze, or that a preview would make
+  problemCount: The number of keys that are not followed
+  problems: The first 50 of those keys; empty without `read` on all items
+  request: The change request with the pending changes
+  error: Why the sync has failed or is blocked
+
+KeyProblem, KeyChange:
+  item: The item's name
+
+KeyProblem:
+  reason: Why it does not have the other server's value
+
+KeyChange:
+  action: "`create`, `replace` or `delete`"
+
+BridgePreview:
+  instances: The number of instances of the selected services in the other registry, without copies
+  changes: The first 1,000 changes to items
+  config: The status after a sync, with the changes as `pending`; absent without `config`
+
+BridgeSyncStarted:
+  name: The bridge's name
+  revision: The revision of the request

@@ -39,6 +39,8 @@ tests:
         values: 0x10 2x60
       - series: 'muster_bridge_cleanups{job="muster"}'
         values: 0x70
+      - series: 'muster_bridge_config_unsynced{job="muster"}'
+        values: 0x10 1x60
       - series: 'muster_clock_behind_seconds{job="muster"}'
         values: 0x10 90x60
       - series: 'muster_backup_failures_total{job="muster"}'
@@ -73,6 +75,7 @@ tests:
           - {labels: '{alertname="MusterWebhookDropping"}', value: 1}
           - {labels: '{alertname="MusterBridgeFailing"}', value: 1}
           - {labels: '{alertname="MusterBridgeIncomplete"}', value: 1}
+          - {labels: '{alertname="MusterBridgeConfigUnsynced"}', value: 1}
           - {labels: '{alertname="MusterClockBehind"}', value: 1}
           - {labels: '{alertname="MusterBackupFailing"}', value: 1}
           - {labels: '{alertname="MusterBackupStale"}', value: 1}

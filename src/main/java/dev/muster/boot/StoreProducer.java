@@ -25,7 +25,9 @@ import dev.muster.discovery.protection.LeaseMonitor;
 import dev.muster.discovery.registration.OverrideReaper;
 import dev.muster.notification.Dispatcher;
 import dev.muster.notification.Sender;
+import dev.muster.outbound.OutboundHttp;
 import dev.muster.service.agent.NodeCheckPropagation;
+import dev.muster.service.config.follow.FollowScheduler;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.discovery.bridge.BridgeConnector;
 import dev.muster.service.kv.SessionReaper;
@@ -90,6 +92,7 @@ class StoreProducer {
         Supplier<GitClient> git,
         Sender webhookSender,
         BridgeScheduler.Connector bridgeConnector,
+        Supplier<OutboundHttp> bridgeHttp,
         InstanceLimits instanceLimits,
         Supplier<AuditLog> auditLog) {
       this.raftStore = raft;
@@ -133,6 +136,7 @@ class StoreProducer {
                       }),
                   new SourceScheduler(taskStore, new Secrets(masterKeys), git),
                   new BridgeScheduler(taskStore, bridgeConnector, instanceLimits),
+                  new FollowScheduler(taskStore, new Secrets(masterKeys), bridgeHttp),
                   new MasterKeyRotation(taskStore, masterKeys),
                   new ScheduledRequests(
                       taskStore,
@@ -159,6 +163,7 @@ class StoreProducer {
       Instance<GitClient> git,
       Sender webhookSender,
       BridgeConnector bridgeConnector,
+      Instance<OutboundHttp> bridgeHttp,
       InstanceLimits instanceLimits,
       Instance<AuditLog> auditLog) { // Lazy: it depends on this bean.
     RaftConfig raft;
@@ -205,6 +210,7 @@ class StoreProducer {
               git::get,
               webhookSender,
               bridgeConnector,
+              bridgeHttp::get,
               instanceLimits,
               auditLog::get);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);

@@ -81,16 +81,19 @@ final class BridgeClient {
   /** Returns the bridge once its current settings and triggers have a result. */
   JsonNode awaitResult() {
     long startNanos = System.nanoTime();
+    String last = "";
     while (System.nanoTime() - startNanos < SYNC_TIMEOUT.toNanos()) {
       try {
         JsonNode bridge = get();
         if (!state(bridge).equals("starting") && !configState(bridge).equals("syncing")) {
           return bridge;
         }
+        last = describe(bridge);
       } catch (CliException failure) {
         if (!failure.isTransient()) {
           throw failure;
         }
+        last = String.valueOf(failure.getMessage());
       }
       try {
         Thread.sleep(POLL_MILLIS);
@@ -100,8 +103,8 @@ final class BridgeClient {
       }
     }
     throw new CliException(
-        "Bridge %s has no result after %d s. The sync goes on: see 'muster bridge status %s'."
-            .formatted(name, SYNC_TIMEOUT.toSeconds(), name));
+        "Bridge %s has no result after %d s. The sync goes on: see 'muster bridge status %s'.\n%s"
+            .formatted(name, SYNC_TIMEOUT.toSeconds(), name, last));
   }
 
   static String state(JsonNode bridge) {

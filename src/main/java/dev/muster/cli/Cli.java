@@ -103,6 +103,7 @@ public final class Cli {
     subcommandsFor(arguments).forEach(commands::addSubcommand);
     commands
         .setExpandAtFiles(false)
+        .setAllowSubcommandsAsOptionParameters(true)
         .setUsageHelpWidth(100)
         .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
         .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))

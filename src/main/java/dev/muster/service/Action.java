@@ -55,6 +55,8 @@ public enum Action {
 
   // Bridges
   BRIDGE_PUT("bridge.put", Verb.ADMIN, Audit.ALWAYS),
+  BRIDGE_PREVIEW("bridge.preview", Verb.ADMIN, Audit.ALWAYS),
+  BRIDGE_SYNC("bridge.sync", Verb.ADMIN, Audit.ALWAYS),
   BRIDGE_DELETE("bridge.delete", Verb.ADMIN, Audit.ALWAYS),
 
   // Webhooks

@@ -1,7 +1,9 @@
 package dev.muster.boot.observe;
 
+import dev.muster.config.source.follow.FollowStatus;
 import dev.muster.discovery.bridge.Bridge;
 import dev.muster.discovery.bridge.BridgeStatus.Phase;
+import dev.muster.service.config.follow.FollowedServers;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.Gauge;
@@ -28,6 +30,14 @@ public final class BridgeMetrics {
     Gauge.builder("muster.bridge.cleanups", sum(store, bridge -> bridge.retired().size()))
         .description("Registries from which bridges still have to remove their copies")
         .register(registry);
+    Gauge.builder("muster.bridge.config.unsynced", sum(store, bridge -> unsynced(store, bridge)))
+        .description("Bridges that cannot follow all of their configuration")
+        .register(registry);
+  }
+
+  private static int unsynced(ReplicatedStore store, Bridge bridge) {
+    FollowStatus status = FollowedServers.status(store.local(), bridge);
+    return status != null && status.needsAttention() ? 1 : 0;
   }
 
   private static void copies(MeterRegistry registry, String direction, Supplier<Number> count) {

@@ -1,8 +1,10 @@
 package dev.muster.migration.compare;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -20,6 +22,9 @@ final class BridgeCopies {
 
   private BridgeCopies() {}
 
+  private record Pair(
+      String subject, Map<String, ComparedValue> copy, Map<String, ComparedValue> original) {}
+
   /**
    * Makes an instance's fields ready for pairing.
    *
@@ -33,8 +38,10 @@ final class BridgeCopies {
   /** Gives each copy its original's subject and reduces both. Other subjects stay as they are. */
   static void pair(
       Map<String, Map<String, ComparedValue>> old, Map<String, Map<String, ComparedValue>> muster) {
-    pairCopies(old, muster);
-    pairCopies(muster, old);
+    List<Pair> imported = removePairs(muster, old);
+    List<Pair> exported = removePairs(old, muster);
+    imported.forEach(pair -> add(pair, muster, old));
+    exported.forEach(pair -> add(pair, old, muster));
     for (var side : List.of(old, muster)) {
       side.values().stream()
           .filter(fields -> fields.containsKey(ENDPOINT))
@@ -42,7 +49,7 @@ final class BridgeCopies {
     }
   }
 
-  private static void pairCopies(
+  private static List<Pair> removePairs(
       Map<String, Map<String, ComparedValue>> copies,
       Map<String, Map<String, ComparedValue>> originals) {
     Map<String, String> byEndpoint = new HashMap<>();
@@ -52,27 +59,28 @@ final class BridgeCopies {
             byEndpoint.putIfAbsent(text(fields, ENDPOINT), subject);
           }
         });
-    Map<String, Map<String, ComparedValue>> paired = new HashMap<>();
-    for (var copy : Map.copyOf(copies).entrySet()) {
+    List<Pair> pairs = new ArrayList<>();
+    for (var copy : new TreeMap<>(copies).entrySet()) {
       Map<String, ComparedValue> fields = copy.getValue();
-      String original = isCopy(fields) ? byEndpoint.remove(text(fields, ENDPOINT)) : null;
-      if (original != null) {
+      String subject = isCopy(fields) ? byEndpoint.remove(text(fields, ENDPOINT)) : null;
+      if (subject != null) {
         copies.remove(copy.getKey());
-        paired.put(original, fields);
+        pairs.add(new Pair(subject, fields, Objects.requireNonNull(originals.remove(subject))));
       }
     }
-    paired.forEach(
-        (subject, fields) -> {
-          String free = subject;
-          while (copies.containsKey(free)) {
-            free += " again";
-          }
-          copies.put(free, reduce(fields));
-          originals.put(free, reduce(originals.getOrDefault(subject, Map.of())));
-          if (!free.equals(subject)) {
-            originals.remove(subject);
-          }
-        });
+    return pairs;
+  }
+
+  private static void add(
+      Pair pair,
+      Map<String, Map<String, ComparedValue>> copies,
+      Map<String, Map<String, ComparedValue>> originals) {
+    String subject = pair.subject;
+    while (copies.containsKey(subject) || originals.containsKey(subject)) {
+      subject += " again";
+    }
+    copies.put(subject, reduce(pair.copy));
+    originals.put(subject, reduce(pair.original));
   }
 
   private static boolean isCopy(Map<String, ComparedValue> fields) {

@@ -44,7 +44,7 @@ public final class TreeAccess {
       case "namespaces" -> new Permission(null, inNamespaces(path));
       case "coordination" -> read(inNamespaces(path));
       case "schemas", "rollouts", "deliveries" -> read(TreeAddresses.ofItem(segments, 2));
-      case "outboxes" -> new Permission(Verb.ADMIN, Address.ALL);
+      case "outboxes", "followed" -> new Permission(Verb.ADMIN, Address.ALL);
       case "webhooks" ->
           new Permission(
               Verb.ADMIN,

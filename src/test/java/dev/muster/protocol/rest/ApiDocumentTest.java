@@ -95,6 +95,7 @@ class ApiDocumentTest {
             "drainInstance",
             "raiseBarrier",
             "syncSource",
+            "syncBridge",
             "testWebhook",
             "takeItem");
     for (Map<String, ?> operation : operations("put", "post", "patch")) {

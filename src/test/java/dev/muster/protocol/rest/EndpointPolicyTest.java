@@ -88,6 +88,7 @@ class EndpointPolicyTest {
       replaceChangeRequest {"changes":[{"item":"a","content":"a"}]}
       previewEffective {"changes":[{"item":"a.yaml","content":"a: 1"}]}
       putSource {"url":"a"}
+      previewBridge {"type":"consul","url":"a"}
       putBridge {"type":"consul","url":"a"}
       putRollout percent=5
       changeRollout percent=5

@@ -86,7 +86,7 @@ public record FollowRecord(String id, @Nullable Node node) {
   }
 
   /** Returns the revision of a forcing trigger that no sync has handled, or 0. */
-  public long forcedRevision() {
+  long forcedRevision() {
     Node trigger = child(TRIGGER);
     return trigger != null
             && trigger.attributes().containsKey(FORCE)

@@ -44,6 +44,11 @@ public record FollowStatus(
     }
   }
 
+  /** Returns whether a key stays unsynced until an operator acts, other than by reviewing it. */
+  public boolean needsAttention() {
+    return problemCount > 0 || error != null || state == FollowState.REJECTED;
+  }
+
   /** Returns this status for a caller that may not read the items. */
   public FollowStatus withoutProblems() {
     return new FollowStatus(state, keys, locks, pending, problemCount, List.of(), request, error);

@@ -3,6 +3,7 @@ package dev.muster.service.discovery.bridge;
 import dev.muster.config.secret.Credentials;
 import dev.muster.discovery.bridge.Bridge;
 import dev.muster.discovery.bridge.BridgeScheduler;
+import dev.muster.discovery.bridge.BridgeSettings;
 import dev.muster.discovery.bridge.RemoteRegistry;
 import dev.muster.store.core.State;
 import jakarta.enterprise.inject.Instance;
@@ -29,10 +30,14 @@ public class BridgeConnector implements BridgeScheduler.Connector {
                 bridge.namespace(),
                 Bridge.credentialOwner(bridge.name()),
                 target.credential());
+    return open(target.settings(), credential);
+  }
+
+  RemoteRegistry open(BridgeSettings settings, String credential) {
     return factories.stream()
-        .filter(factory -> factory.type() == target.settings().type())
+        .filter(factory -> factory.type() == settings.type())
         .findFirst()
         .orElseThrow()
-        .open(target.settings(), credential);
+        .open(settings, credential);
   }
 }

@@ -66,13 +66,14 @@ public class BridgeService {
           NamespaceChecks.requireExists(state, namespace);
           return new BridgeList(
               Bridge.list(state, namespace).stream()
-                  .map(bridge -> BridgeView.of(state, bridge))
+                  .map(bridge -> BridgeView.of(call, state, bridge))
                   .toList());
         });
   }
 
   public Uni<Versioned<BridgeView>> get(Call call, BridgeKey key, ReadOptions options) {
-    return read(call, key.namespace(), options, state -> BridgeView.of(state, key.require(state)));
+    return read(
+        call, key.namespace(), options, state -> BridgeView.of(call, state, key.require(state)));
   }
 
   /**
@@ -83,14 +84,7 @@ public class BridgeService {
    */
   public Uni<Versioned<BridgeView>> put(
       Call call, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
-    ServiceOperation operation = administer(call, Action.BRIDGE_PUT, key);
-    if (settings.imports()) {
-      operation.requiring(Verb.REGISTER, Addresses.services(key.namespace()));
-    }
-    operation.requiring(Verb.READ, Addresses.services(key.namespace()));
-    if (settings.config() != null) {
-      operation.requiring(Verb.PUBLISH, Addresses.configs(key.namespace()));
-    }
+    ServiceOperation operation = authorize(call, Action.BRIDGE_PUT, key, settings);
     return operation.run(
         () ->
             Workers.offload(() -> validated(call, key, settings, credential))
@@ -103,7 +97,7 @@ public class BridgeService {
                             .read(
                                 call,
                                 ReadOptions.LOCAL,
-                                state -> BridgeView.of(state, key.require(state)))
+                                state -> BridgeView.of(call, state, key.require(state)))
                             .map(view -> view.createdIf(written.created()))));
   }
 
@@ -222,12 +216,26 @@ public class BridgeService {
         .run(() -> queries.read(call, options, reader));
   }
 
-  private static ServiceOperation administer(Call call, Action action, BridgeKey key) {
+  /** Requires the permissions for all that a bridge with these settings reads and writes. */
+  static ServiceOperation authorize(
+      Call call, Action action, BridgeKey key, BridgeSettings settings) {
+    ServiceOperation operation = administer(call, action, key);
+    if (settings.imports()) {
+      operation.requiring(Verb.REGISTER, Addresses.services(key.namespace()));
+    }
+    operation.requiring(Verb.READ, Addresses.services(key.namespace()));
+    if (settings.config() != null) {
+      operation.requiring(Verb.PUBLISH, Addresses.configs(key.namespace()));
+    }
+    return operation;
+  }
+
+  static ServiceOperation administer(Call call, Action action, BridgeKey key) {
     return call.withAuditSubject(address(key))
         .perform(action, Addresses.namespace(key.namespace()));
   }
 
-  private static Address address(BridgeKey key) {
+  static Address address(BridgeKey key) {
     return Addresses.namespace(key.namespace(), "bridges", key.name());
   }
 }

@@ -1,11 +1,16 @@
 package dev.muster.service.discovery.bridge;
 
+import dev.muster.access.permission.Verb;
+import dev.muster.config.source.follow.FollowStatus;
 import dev.muster.discovery.bridge.Bridge;
 import dev.muster.discovery.bridge.BridgeSettings;
 import dev.muster.discovery.bridge.BridgeStatus;
 import dev.muster.discovery.bridge.BridgeStatus.Failure;
 import dev.muster.discovery.bridge.BridgeStatus.Phase;
 import dev.muster.discovery.bridge.ConfigSettings;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.config.follow.FollowedServers;
 import dev.muster.store.core.State;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -42,13 +47,14 @@ public record BridgeView(
       int exported,
       List<BridgeProblem> problems,
       int problemsTotal,
-      List<BridgeCleanupView> cleanup) {}
+      List<BridgeCleanupView> cleanup,
+      @Nullable FollowStatus config) {}
 
   public record BridgeProblem(String service, String id, String detail) {}
 
   public record BridgeCleanupView(String url, long sinceMillis, @Nullable String error) {}
 
-  static BridgeView of(State state, Bridge bridge) {
+  static BridgeView of(Call call, State state, Bridge bridge) {
     BridgeSettings settings = bridge.settings();
     return new BridgeView(
         bridge.name(),
@@ -63,10 +69,10 @@ public record BridgeView(
         settings.config(),
         !bridge.definition().target().credential().isEmpty(),
         bridge.revision(),
-        progress(state, bridge));
+        progress(call, state, bridge));
   }
 
-  private static BridgeProgress progress(State state, Bridge bridge) {
+  private static BridgeProgress progress(Call call, State state, Bridge bridge) {
     BridgeStatus status = bridge.status();
     Phase phase = Phase.of(state, bridge);
     boolean isRunning = phase == Phase.SYNCED || phase == Phase.FAILING;
@@ -92,7 +98,16 @@ public record BridgeView(
                         retired.target().settings().url(),
                         retired.sinceMillis(),
                         orNull(retired.error())))
-            .toList());
+            .toList(),
+        config(call, state, bridge));
+  }
+
+  /** The problems name items and can quote them. */
+  private static @Nullable FollowStatus config(Call call, State state, Bridge bridge) {
+    FollowStatus status = FollowedServers.status(state, bridge);
+    return status == null || call.isAllowed(Verb.READ, Addresses.configs(bridge.namespace()))
+        ? status
+        : status.withoutProblems();
   }
 
   private static @Nullable String orNull(String text) {

@@ -117,7 +117,7 @@ public class BridgeWriter {
   }
 
   /** Otherwise an administrator could read a credential by pointing the bridge at their server. */
-  private static String keptCredential(@Nullable Bridge before, BridgeSettings settings) {
+  static String keptCredential(@Nullable Bridge before, BridgeSettings settings) {
     if (before == null || before.definition().target().credential().isEmpty()) {
       return "";
     }

@@ -9,13 +9,18 @@ import dev.muster.service.Action;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.bridge.BridgeKey;
+import dev.muster.service.discovery.bridge.BridgePreviewService;
+import dev.muster.service.discovery.bridge.BridgePreviewService.BridgePreview;
 import dev.muster.service.discovery.bridge.BridgeService;
+import dev.muster.service.discovery.bridge.BridgeSyncService;
+import dev.muster.service.discovery.bridge.BridgeSyncService.BridgeSyncStarted;
 import dev.muster.service.discovery.bridge.BridgeView;
 import dev.muster.service.discovery.bridge.BridgeView.BridgeList;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -28,8 +33,12 @@ import org.jboss.resteasy.reactive.RestQuery;
 @Tag(name = "Namespaces")
 public class BridgesResource {
   private final BridgeService bridges;
+  private final BridgePreviewService previews;
+  private final BridgeSyncService syncs;
 
-  BridgesResource(BridgeService bridges) {
+  BridgesResource(BridgeService bridges, BridgePreviewService previews, BridgeSyncService syncs) {
+    this.previews = previews;
+    this.syncs = syncs;
     this.bridges = bridges;
   }
 
@@ -65,6 +74,39 @@ public class BridgesResource {
   @Statuses(201)
   public Uni<Versioned<BridgeView>> put(@BeanParam BridgePath path, BridgeBody body) {
     return bridges.put(call(), path.key(), body.toSettings(), body.credential());
+  }
+
+  @POST
+  @Path("/{bridge}/preview")
+  @Operation(
+      operationId = "previewBridge",
+      summary = "Preview a bridge",
+      description =
+          "Reads the other server with these settings, and changes nothing. Fails if it cannot be"
+              + " read. The namespace need not exist.")
+  @Performs(Action.BRIDGE_PREVIEW)
+  public Uni<Versioned<BridgePreview>> preview(
+      @BeanParam BridgePath path,
+      @Parameter(description = "Plans a forced sync") @RestQuery boolean force,
+      BridgeBody body) {
+    return previews.preview(call(), path.key(), body.toSettings(), body.credential(), force);
+  }
+
+  @POST
+  @Path("/{bridge}/sync")
+  @Operation(
+      operationId = "syncBridge",
+      summary = "Sync a bridge's configuration now",
+      description =
+          "Responds with 202. `status.config.state` is `syncing` until the sync has ended.")
+  @Performs(Action.BRIDGE_SYNC)
+  @Statuses(202)
+  public Uni<Versioned<BridgeSyncStarted>> sync(
+      @BeanParam BridgePath path,
+      @Parameter(description = "Overwrites the edits made on Muster, and confirms a mass deletion")
+          @RestQuery
+          boolean force) {
+    return syncs.sync(call(), path.key(), force);
   }
 
   @DELETE
