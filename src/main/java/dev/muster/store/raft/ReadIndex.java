@@ -145,7 +145,8 @@ final class ReadIndex {
     }
 
     void start() {
-      List<String> voters = own.configuration().voters();
+      // An abstaining member needs the barrier, so that it is not ready before it has caught up.
+      List<String> voters = own.abstaining() ? List.of() : own.configuration().voters();
       candidates.addAll(voters);
       List.of(own.raftId(), leader).forEach(this::ask);
       fastest.forEach(this::ask);

@@ -79,10 +79,10 @@ class ReadIndexTest {
   @Test
   void doesNotCountAMemberThatLostItsDisk() {
     b.abstaining = true;
-    assertEquals(7, b.read());
+    assertEquals(7, a.read());
+    assertEquals(REVISION_AFTER_BARRIER, b.read());
     c.term = 6;
     assertEquals(REVISION_AFTER_BARRIER, a.read());
-    assertEquals(REVISION_AFTER_BARRIER, b.read());
   }
 
   @Test
