@@ -124,12 +124,13 @@ public class KvService {
     public Observation<List<KvEntry>> observe(State state) {
       NamespaceChecks.requireExists(state, id.namespace());
       var stored = new StoredKey(state, key, id, Configs.asItem(state.tree().find(path)));
-      long index = stored.index();
-      if (stored.item() == null) {
-        return observation(index, List.of(), List::of);
+      KvEntry entry = stored.entry();
+      if (entry == null) {
+        return observation(stored.index(), List.of(), List::of);
       }
+      long index = entry.modifyIndex();
       return Observation.of(
-              index, () -> List.of(new ValueReader(call, secrets, tracker).read(stored)))
+              index, () -> List.of(new ValueReader(call, secrets, tracker).read(stored, entry)))
           .withFingerprint(() -> fingerprint(1, index))
           .slowIf(cost(stored) > Workers.INLINE_BYTES_MAX);
     }

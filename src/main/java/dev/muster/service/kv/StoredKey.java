@@ -73,9 +73,13 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
     if (item == null) {
       return Scope.NODE.lastChangeUpperBound(state, id.path());
     }
-    Node lock = lockNode();
+    return index(item, lockNode());
+  }
+
+  private long index(Node existing, @Nullable Node lock) {
     return Math.max(
-        Math.max(item.stat().modifiedRevision(), lock == null ? 0 : lock.stat().modifiedRevision()),
+        Math.max(
+            existing.stat().modifiedRevision(), lock == null ? 0 : lock.stat().modifiedRevision()),
         Rollouts.lastChanged(state, id.namespace(), id.name()));
   }
 
@@ -95,7 +99,7 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
         lockAttributes.getOrDefault(SESSION, ""),
         Long.parseLong(lockAttributes.getOrDefault(LOCK_INDEX, "0")),
         created,
-        index());
+        index(item, lock));
   }
 
   static long flags(ItemMetadata metadata) {

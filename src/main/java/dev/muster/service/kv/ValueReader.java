@@ -30,6 +30,11 @@ final class ValueReader {
 
   /** Returns an existing key with its value, and records the delivery. Decryption may block. */
   KvEntry read(StoredKey stored) {
+    return read(stored, Objects.requireNonNull(stored.entry()));
+  }
+
+  /** Like {@link #read(StoredKey)}, for a caller that already has the key's entry. */
+  KvEntry read(StoredKey stored, KvEntry entry) {
     ItemKey id = stored.id();
     Node selected =
         Rollouts.select(
@@ -42,7 +47,7 @@ final class ValueReader {
     if (keys++ < TRACKED_KEYS_MAX) {
       tracker.delivered(call, id.namespace(), id.name(), 0, selected.stat().modifiedRevision());
     }
-    return countBytes(Objects.requireNonNull(stored.entry()).withValue(value));
+    return countBytes(entry.withValue(value));
   }
 
   KvEntry countBytes(KvEntry entry) {
