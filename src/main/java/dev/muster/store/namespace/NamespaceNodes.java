@@ -2,6 +2,7 @@ package dev.muster.store.namespace;
 
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.PlainText;
 import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +31,7 @@ public final class NamespaceNodes {
   private NamespaceNodes() {}
 
   public static boolean isName(String name) {
-    // Every request checks a name several times, so this avoids a regular expression.
-    for (int i = 0; i < name.length(); i++) {
-      char c = name.charAt(i);
-      boolean alphanumeric = c < 0x80 && Character.isLetterOrDigit(c);
-      if (!alphanumeric && (i == 0 || (c != '.' && c != '_' && c != '-'))) {
-        return false;
-      }
-    }
-    return !name.isEmpty() && name.length() <= NAME_CHARS_MAX;
+    return PlainText.isName(name, "._-", NAME_CHARS_MAX);
   }
 
   /** Returns the path of the node that holds the namespace's settings. */
