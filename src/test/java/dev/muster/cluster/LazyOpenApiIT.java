@@ -22,14 +22,23 @@ class LazyOpenApiIT {
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
   @Test
-  void preparesTheDocumentOnItsFirstRequest(@TempDir Path directory) throws IOException {
+  void preparesTheDocumentOnAWorkerAtItsFirstRequest(@TempDir Path directory) throws IOException {
     Path classes = directory.resolve("classes.log");
     try (var node = new MusterProcess("n1", directory.resolve("data"), directory)) {
-      node.jvm("-XX:TieredStopAtLevel=1", "-Xlog:class+load:file=" + classes).start().awaitReady();
+      node.jvm("-XX:TieredStopAtLevel=1", "-Xlog:class+load:file=" + classes + ":tid")
+          .start()
+          .awaitReady();
       assertFalse(Files.readString(classes).contains(BUILDER));
 
-      JsonNode served = client.get(node.uri(), "/q/openapi?format=json").expect(200).json();
-      assertTrue(Files.readString(classes).contains(BUILDER));
+      JsonNode served = client.get(node.uri(), "/q/openapi.json").expect(200).json();
+      String loaded =
+          Files.readAllLines(classes).stream()
+              .filter(line -> line.contains(BUILDER))
+              .findFirst()
+              .orElseThrow();
+      String thread = loaded.substring(1, loaded.indexOf(']')).strip();
+      String name = Files.readString(Path.of("/proc/" + node.pid(), "task", thread, "comm"));
+      assertTrue(name.matches("(?s)(executor-thread|vert.x-worker).*"), name);
       JsonNode built = new ObjectMapper().readTree(Path.of("target/openapi/openapi.json").toFile());
       assertEquals(built.get("paths"), served.get("paths"));
       assertEquals(built.get("components"), served.get("components"));

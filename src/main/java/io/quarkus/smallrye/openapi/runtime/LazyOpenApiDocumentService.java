@@ -5,10 +5,12 @@ import io.quarkus.arc.profile.UnlessBuildProfile;
 import io.quarkus.smallrye.openapi.OpenApiFilter.RunStage;
 import io.quarkus.smallrye.openapi.runtime.filter.AutoSecurityFilter;
 import io.smallrye.openapi.runtime.io.Format;
+import io.vertx.ext.web.Router;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.inject.Singleton;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -28,18 +30,37 @@ import org.jspecify.annotations.Nullable;
 @UnlessBuildProfile(anyOf = {"dev", "test"})
 @NullMarked
 class LazyOpenApiDocumentService extends OpenApiDocumentService {
-  private final Map<String, Runnable> unprepared = new HashMap<>();
+  private static final int BEFORE_QUARKUS = -100;
+
+  private final List<Runnable> unprepared = new ArrayList<>();
+
+  /** Quarkus serves {@code /q/openapi} on a worker, but its file names on the event loop. */
+  void prepareOnWorker(@Observes Router router) {
+    router
+        .routeWithRegex("/q/openapi\\.(json|ya?ml)/?")
+        .order(BEFORE_QUARKUS)
+        .blockingHandler(
+            context -> {
+              prepareNow();
+              context.next();
+            },
+            false);
+  }
 
   @Override
   synchronized void prepareDocument(
       @Nullable AutoSecurityFilter security, Map<RunStage, List<String>> filters, String name) {
-    unprepared.put(name, () -> super.prepareDocument(security, filters, name));
+    unprepared.add(() -> super.prepareDocument(security, filters, name));
   }
 
   @Override
-  public synchronized byte[] getDocument(String name, Format format) {
-    unprepared.getOrDefault(name, () -> {}).run();
-    unprepared.remove(name);
+  public byte[] getDocument(String name, Format format) {
+    prepareNow();
     return super.getDocument(name, format);
+  }
+
+  private synchronized void prepareNow() {
+    unprepared.forEach(Runnable::run);
+    unprepared.clear();
   }
 }
