@@ -26,7 +26,6 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
@@ -273,10 +272,11 @@ public class Namespaces {
     // A bridge needs the namespace's data keys to remove its copies from the other registry.
     Node bridges = state.tree().find(bridges(name));
     if (bridges != null) {
-      throw new MusterException(
-          ErrorCode.NAMESPACE_HAS_BRIDGES,
-          "Namespace '%s' has the bridges %s. Delete them first, or use ?force=true."
-              .formatted(name, bridges.children().keySet()));
+      throw new Rejected(
+              ErrorCode.NAMESPACE_HAS_BRIDGES,
+              "Namespace '%s' has the bridges %s. Delete them first, or use ?force=true."
+                  .formatted(name, bridges.children().keySet()))
+          .toException();
     }
     List<Guard> guards = new ArrayList<>();
     guards.add(new Guard.Absent(bridges(name)));

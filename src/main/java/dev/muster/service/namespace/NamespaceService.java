@@ -109,8 +109,10 @@ public class NamespaceService {
   /** Deletes a namespace, which must be empty unless {@code force} is set. */
   public Uni<Versioned<Deleted>> delete(
       Call call, String name, boolean force, Precondition precondition) {
-    Uni<WriteResult> delete =
-        Uni.createFrom().completionStage(() -> namespaces.delete(name, force, precondition));
+    Uni<Versioned<Deleted>> delete =
+        Uni.createFrom()
+            .completionStage(() -> namespaces.delete(name, force, precondition))
+            .map(result -> WriteResults.deleted(result, name));
     // The bridges are deleted only once nothing else prevents the deletion.
     return call.perform(Action.NAMESPACE_DELETE, address(name))
         .run(
@@ -119,8 +121,7 @@ public class NamespaceService {
                     .onFailure(
                         failure ->
                             force && Errors.of(failure).code() == ErrorCode.NAMESPACE_HAS_BRIDGES)
-                    .recoverWithUni(() -> bridges.deleteAll(name).chain(() -> delete))
-                    .map(result -> WriteResults.deleted(result, name)));
+                    .recoverWithUni(() -> bridges.deleteAll(name).chain(() -> delete)));
   }
 
   private static Address address(String name) {

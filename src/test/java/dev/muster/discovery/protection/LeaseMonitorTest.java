@@ -159,6 +159,19 @@ class LeaseMonitorTest extends LeaseFixture {
   }
 
   @Test
+  void copiesOfABridgeDoNotHideAMassFailure() {
+    register(1, 4, "");
+    for (long id = 5; id <= 20; id++) {
+      register(id, "bridge", "legacy", "");
+    }
+    electLeader();
+    advance(10_000);
+    stopHeartbeats(1, 4);
+    advance(TTL + 3_000);
+    assertEquals(4, protectedCount());
+  }
+
+  @Test
   void marksInstancesInSameRevisionAsProtection() {
     register(1, 10, "");
     electLeader();

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.ServiceSettingsStore;
 import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
@@ -188,6 +189,22 @@ class CuratorDiscoveryTest {
         .sslPort(8443)
         .payload(new Payload("pay \"team\"", 4))
         .build();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"p1", "renamed"})
+  void registrationReplacesTheCopyOfABridge(String id) throws Exception {
+    Registration copy = Registration.of("10.0.0.1", 8080);
+    submit(
+        new Change.Ensure(NamespaceNodes.bridges("shop"), NodeLifetime.persistent()),
+        new Change.Ensure(KEY.servicePath(), NodeLifetime.container()),
+        new Change.Put(
+            KEY.path(),
+            copy.encode(),
+            Copies.writeTo(Change.attributes(Map.of()), "legacy", copy.instance())));
+    String path = KEY.servicePath().child(id).toString();
+    assertEquals(path, client.create().withMode(CreateMode.EPHEMERAL).forPath(path, JSON));
+    assertEquals(List.of(id), client.getChildren().forPath(KEY.servicePath().toString()));
   }
 
   @Test

@@ -51,6 +51,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
 
   // Guarded by the lock.
   private State committed = State.EMPTY;
+  private long restoredPosition;
   private boolean stalled;
   private boolean heldBack;
   private boolean closed;
@@ -124,7 +125,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
                 clockMillis.getAsLong(),
                 "local",
                 1,
-                position,
+                position - restoredPosition,
                 command == null ? List.of() : List.of(command)));
     committed = step.state();
     HeldBack committedEntry = new HeldBack(step, reply);
@@ -285,6 +286,16 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
           live.restore(committed);
           heldBackEntries.forEach(this::complete);
           heldBackEntries.clear();
+        });
+  }
+
+  /** Continues as a cluster that was restored from a backup of the committed state. */
+  public void restoreFromBackup() {
+    locked(
+        () -> {
+          restoredPosition = committed.applied();
+          committed = committed.restoredAt(restoredPosition, committed.revision() + 1_000);
+          live.restore(committed);
         });
   }
 
