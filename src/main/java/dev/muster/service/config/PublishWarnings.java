@@ -1,6 +1,7 @@
 package dev.muster.service.config;
 
 import dev.muster.access.permission.Verb;
+import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.PublishCheck;
@@ -83,13 +84,14 @@ public class PublishWarnings {
     Set<String> items = Set.of(key.name());
     PublishCheck check = check(call, state, key.namespace(), items);
     boolean needed = check.isNeeded();
+    Map<String, Content> contents = contents(state, key.namespace(), items);
+    long bytes = contents.values().stream().mapToLong(content -> content.data().length()).sum();
+    // The current thread also wakes long polls, so it must not parse a large item.
     return Workers.run(
-        needed,
+        needed || ParseExecutor.isLarge(bytes),
         () -> {
           List<String> warnings =
-              concat(
-                  needed ? describe(call, check) : List.of(),
-                  ofContents(contents(state, key.namespace(), items)));
+              concat(needed ? describe(call, check) : List.of(), ofContents(contents));
           return result.apply(warnings.isEmpty() ? null : warnings);
         });
   }
