@@ -48,6 +48,8 @@
             <include>dev/muster/cluster/Ensemble.java</include>
             <include>dev/muster/cluster/JavaProgram.java</include>
             <include>dev/muster/cluster/CompareCommand.java</include>
+            <include>dev/muster/cluster/FleetMigration.java</include>
+            <include>dev/muster/cluster/TestBridge.java</include>
             <include>dev/muster/cluster/MusterCluster.java</include>
             <include>dev/muster/cluster/MusterProcess.java</include>
             <include>dev/muster/cluster/MusterClient.java</include>

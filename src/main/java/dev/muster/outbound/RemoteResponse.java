@@ -4,11 +4,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.vertx.core.MultiMap;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A complete response of a {@link RemoteServer}. Its body is available only after a success. */
 public final class RemoteResponse {
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** The only parts of an error's body that are quoted. Any other part may contain a secret. */
+  private static final Pattern KNOWN_CAUSE =
+      Pattern.compile(
+          "No path to datacenter|No cluster leader|Invalid Service Meta"
+              + "|Param '[A-Za-z/]{1,30}' is illegal, "
+              + "(illegal characters|the param length should not exceed [0-9]{1,9})");
 
   private final String request;
   private final int status;
@@ -44,10 +54,15 @@ public final class RemoteResponse {
             case 404 -> ": check the URL and the type";
             case 410 ->
                 ": Nacos 3 needs nacos.core.api.compatibility.console.enabled and .admin.enabled";
-            default -> status / 100 == 3 ? ": redirects are not followed" : "";
+            default -> status / 100 == 3 ? ": redirects are not followed" : knownCause();
           };
       throw failure("HTTP " + status + hint);
     }
+  }
+
+  private String knownCause() {
+    Matcher cause = KNOWN_CAUSE.matcher(new String(body, StandardCharsets.UTF_8));
+    return cause.find() ? ": " + cause.group() : "";
   }
 
   public byte[] bytes() {

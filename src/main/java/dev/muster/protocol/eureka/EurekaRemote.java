@@ -157,6 +157,15 @@ final class EurekaRemote implements RemoteRegistry {
     sendUnlessGone("PUT", path(copy, copy.handle()) + "?lastDirtyTimestamp=" + COPY_DIRTY_MILLIS);
   }
 
+  @Override
+  public boolean isGone(RemoteInstance listed) {
+    RemoteResponse current = server.send("GET", path(listed, listed.handle()), "");
+    return current.isMissing()
+        || (current.status() == 200
+            && convert(List.of(current.json("/instance"))).instances().stream()
+                .anyMatch(now -> OriginMark.of(now.instance()) != null));
+  }
+
   private void sendUnlessGone(String method, String path) {
     RemoteResponse response = server.send(method, path, "");
     if (!response.isMissing()) {

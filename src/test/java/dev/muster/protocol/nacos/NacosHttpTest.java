@@ -283,6 +283,10 @@ class NacosHttpTest {
     assertEquals(
         List.of(80),
         get("v1/ns/catalog/instances?serviceName=cart&clusterName=east").getList("list.port"));
+    assertEquals(
+        List.of(false),
+        get("v1/ns/catalog/services?withInstances=true")
+            .getList("[0].clusterMap.DEFAULT.hosts.valid"));
     given().delete(url(cart)).then().statusCode(400);
   }
 

@@ -33,7 +33,8 @@ final class Servers {
       cluster = new MusterCluster(3, newDirectory("data"), Path.of("target", "muster"));
       for (MusterProcess node : cluster.nodes()) {
         DNS_PORTS.add(Ports.free());
-        node.set("muster.dns.enabled", "true")
+        node.set("muster.outbound.allow", "127.0.0.1/32")
+            .set("muster.dns.enabled", "true")
             .set("muster.dns.port", DNS_PORTS.get(DNS_PORTS.size() - 1).toString());
       }
     }

@@ -28,7 +28,8 @@ final class SpringApps {
   static class Server {}
 
   /** Starts a client that uses Netflix's Jersey transport or Spring's own. */
-  static ConfigurableApplicationContext client(String name, String urls, boolean jersey) {
+  static ConfigurableApplicationContext client(
+      String name, String urls, boolean jersey, String... properties) {
     return builder(jersey ? JerseyClient.class : Client.class, urls)
         .web(WebApplicationType.NONE)
         .properties(
@@ -40,6 +41,7 @@ final class SpringApps {
             "eureka.instance.lease-renewal-interval-in-seconds=1",
             "eureka.instance.instance-id=localhost:" + name,
             "eureka.instance.metadata-map.team=shop")
+        .properties(properties)
         .run();
   }
 
