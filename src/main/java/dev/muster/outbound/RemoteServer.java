@@ -114,21 +114,18 @@ public final class RemoteServer {
 
   private RemoteResponse authenticated(String method, String path, String type, String body) {
     if (loginForm.isEmpty() || !authentication.isEmpty()) {
-      RemoteResponse response = exchange(method, path, type, body);
+      RemoteResponse response = exchange(method, path, type, body, authentication);
       if (loginForm.isEmpty() || (response.status() != 401 && response.status() != 403)) {
         return response;
       }
     }
-    authentication = Map.of();
-    authentication =
-        bearer(
-            exchange("POST", "/v1/auth/users/login", FORM, loginForm)
-                .json("/accessToken")
-                .asText());
-    return exchange(method, path, type, body);
+    RemoteResponse login = exchange("POST", "/v1/auth/users/login", FORM, loginForm, Map.of());
+    authentication = bearer(login.json("/accessToken").asText());
+    return exchange(method, path, type, body, authentication);
   }
 
-  private RemoteResponse exchange(String method, String path, String type, String body) {
+  private RemoteResponse exchange(
+      String method, String path, String type, String body, Map<String, String> headers) {
     String name = method + " " + basePath + path.split("\\?", 2)[0];
     var result = new CompletableFuture<RemoteResponse>();
     try {
@@ -140,10 +137,10 @@ public final class RemoteServer {
       if (!body.isEmpty()) {
         options.putHeader("content-type", type);
       }
-      if (!authentication.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
+      if (!headers.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
         throw new RemoteException("The credential must be one line of ASCII");
       }
-      authentication.forEach(options::putHeader);
+      headers.forEach(options::putHeader);
       http.request(options)
           .onFailure(result::completeExceptionally)
           .onSuccess(request -> transmit(name, request, body, result));
