@@ -47,6 +47,7 @@ test("a token signs in, shows only permitted pages and stops working when delete
     "Git source",
     "Effective",
     "Services",
+    "Migration",
     "Coordination",
     "Events",
   ]);

@@ -7,6 +7,7 @@ import { routes as configs } from "./configs/routes";
 import { routes as coordination } from "./coordination/routes";
 import { routes as events } from "./events/routes";
 import { routes as inbox } from "./inbox/routes";
+import { routes as migration } from "./migration/routes";
 import { routes as overview } from "./overview/routes";
 import { routes as search } from "./search/routes";
 import { routes as services } from "./services/routes";
@@ -38,6 +39,7 @@ export const router = createHashRouter([
           ...configs,
           ...sources,
           ...services,
+          ...migration,
           ...coordination,
           ...webhooks,
           ...tree,

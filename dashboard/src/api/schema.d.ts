@@ -325,7 +325,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists clients that watch configuration or services, most out of date first
+         * Lists clients that watch or read configuration or services, most out of date first
          * @description Covers all nodes. Each client has a sample of its subscriptions, with outdated ones first.
          */
         get: operations["listClients"];
@@ -640,6 +640,88 @@ export interface paths {
         post?: never;
         /** Lifts a barrier and releases all waiters (idempotent) */
         delete: operations["liftBarrier"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/bridges": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List a namespace's bridges */
+        get: operations["listBridges"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/bridges/{bridge}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a bridge and its status */
+        get: operations["getBridge"];
+        /**
+         * Link a namespace to a Consul, Eureka or Nacos server
+         * @description Stores the bridge even if the server fails. The response waits up to 5 seconds for the first result, which is in `status`.
+         */
+        put: operations["putBridge"];
+        post?: never;
+        /**
+         * Delete a bridge and its copies on both sides
+         * @description 202 means that some copies remain. The bridge has the state `deleting` until they are removed.
+         */
+        delete: operations["deleteBridge"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/bridges/{bridge}/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Preview a bridge
+         * @description Reads the other server with these settings, and changes nothing. Fails if it cannot be read. The namespace need not exist.
+         */
+        post: operations["previewBridge"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/bridges/{bridge}/sync": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sync a bridge's configuration now
+         * @description Responds with 202. `status.config.state` is `syncing` until the sync has ended.
+         */
+        post: operations["syncBridge"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -1267,6 +1349,26 @@ export interface paths {
          * @description Creates a `described` release with unchanged content.
          */
         put: operations["putMetadata"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/migration": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Show which instances and consumers of each service have moved to Muster
+         * @description Instances on another registry are known only if a bridge imports them.
+         */
+        get: operations["getMigration"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -2485,6 +2587,165 @@ export interface components {
              */
             version: number;
         };
+        BridgeBody: {
+            /** @description The configuration to follow; absent for none */
+            config?: components["schemas"]["BridgeConfigBody"];
+            /** @description A token or `USER:PASSWORD`; kept if omitted, removed if empty, and required again for another URL */
+            credential?: string;
+            /** @description The Consul datacenter; the agent's own by default */
+            datacenter?: string;
+            /**
+             * @description `both` (default), `import` into Muster only, or `export` from Muster only
+             * @enum {string}
+             */
+            direction?: "both" | "import" | "export";
+            /** @description The only Nacos group to copy; all by default */
+            group?: string;
+            /** @description The id of the Nacos namespace; the public one by default */
+            remoteNamespace?: string;
+            /**
+             * Format: int32
+             * @description How long copies stay while the two sides cannot reach each other; 300 by default
+             */
+            retainSeconds?: number;
+            /** @description The services to copy, by name, in which `*` matches any text; all by default */
+            services?: string[];
+            /**
+             * @description The other registry: `consul`, `eureka` or `nacos`
+             * @enum {string}
+             */
+            type: "consul" | "eureka" | "nacos";
+            /** @description Its HTTP or HTTPS base URL, within `muster.outbound.allow` */
+            url: string;
+        };
+        BridgeCleanupView: {
+            /** @description Why the first attempt failed; absent if none has */
+            error?: string;
+            /**
+             * Format: int64
+             * @description When the bridge was deleted or pointed elsewhere
+             */
+            sinceMillis: number;
+            /** @description The registry's URL */
+            url: string;
+        };
+        BridgeConfigBody: {
+            /**
+             * Format: int32
+             * @description How often the leader reads the keys; 2 by default
+             */
+            intervalSeconds?: number;
+            /** @description The key prefixes to follow; empty for all keys */
+            prefixes?: string[];
+        };
+        BridgeList: {
+            /** @description The namespace's bridges, by name */
+            bridges: components["schemas"]["BridgeView"][];
+        };
+        BridgePreview: {
+            /** @description The first 1,000 changes to items */
+            changes: components["schemas"]["KeyChange"][];
+            /** @description The status after a sync, with the changes as `pending`; absent without `config` */
+            config?: components["schemas"]["FollowStatus"];
+            /**
+             * Format: int64
+             * @description The number of instances of the selected services in the other registry, without copies
+             */
+            instances: number;
+        };
+        BridgeProblem: {
+            /** @description Why it cannot be copied */
+            detail: string;
+            /** @description The instance's id */
+            id: string;
+            /** @description The instance's service */
+            service: string;
+        };
+        BridgeProgress: {
+            /** @description The registries from which the bridge still has to remove its copies */
+            cleanup: components["schemas"]["BridgeCleanupView"][];
+            /** @description The result of following the configuration; absent if it is not followed */
+            config?: components["schemas"]["FollowStatus"];
+            /** @description Why the bridge is failing or paused */
+            error?: string;
+            /**
+             * Format: int32
+             * @description The number of copies in the other registry, when it was last listed
+             */
+            exported: number;
+            /**
+             * Format: int32
+             * @description The number of copies in Muster
+             */
+            imported: number;
+            /**
+             * Format: int64
+             * @description When a failing bridge last worked; absent if that is unknown
+             */
+            lastSuccessMillis?: number;
+            /** @description The first 20 instances that cannot be copied */
+            problems: components["schemas"]["BridgeProblem"][];
+            /**
+             * Format: int32
+             * @description The number of instances that cannot be copied
+             */
+            problemsTotal: number;
+            /**
+             * Format: int64
+             * @description When the imported copies are removed, if the other registry cannot be listed until then
+             */
+            retainedUntilMillis?: number;
+            /**
+             * Format: int64
+             * @description Since when the bridge has been synced, or failing
+             */
+            sinceMillis?: number;
+            /** @description One of `starting`, `synced`, `failing`, `paused` and `deleting` */
+            state: string;
+        };
+        BridgeSyncStarted: {
+            /** @description The bridge's name */
+            name: string;
+            /**
+             * Format: int64
+             * @description The revision of the request
+             */
+            revision: number;
+        };
+        BridgeView: {
+            /** @description The configuration to follow; absent for none */
+            config?: components["schemas"]["ConfigSettings"];
+            /** @description The Consul datacenter; the agent's own by default */
+            datacenter?: string;
+            /** @description `both` (default), `import` into Muster only, or `export` from Muster only */
+            direction: string;
+            /** @description The only Nacos group to copy; all by default */
+            group?: string;
+            /** @description Whether a credential is stored */
+            hasCredential: boolean;
+            /** @description The bridge's name */
+            name: string;
+            /** @description The id of the Nacos namespace; the public one by default */
+            remoteNamespace?: string;
+            /**
+             * Format: int32
+             * @description How long copies stay while the two sides cannot reach each other; 300 by default
+             */
+            retainSeconds: number;
+            /**
+             * Format: int64
+             * @description The revision that last changed the settings
+             */
+            revision: number;
+            /** @description The services to copy, by name, in which `*` matches any text; all by default */
+            services: string[];
+            /** @description What the leader has recorded */
+            status: components["schemas"]["BridgeProgress"];
+            /** @description The other registry: `consul`, `eureka` or `nacos` */
+            type: string;
+            /** @description Its HTTP or HTTPS base URL, within `muster.outbound.allow` */
+            url: string;
+        };
         BulkBody: {
             /** @description The instances to deregister */
             deregister?: components["schemas"]["BulkDeregister"][];
@@ -2735,7 +2996,7 @@ export interface components {
         ClientStatus: {
             /** @description The client's network address */
             address: string;
-            /** @description The client's `User-Agent` header */
+            /** @description The client's `User-Agent` header, or the version that a Nacos or Eureka client reports instead */
             agent: string;
             /**
              * Format: int32
@@ -2748,7 +3009,7 @@ export interface components {
             connected: boolean;
             /**
              * Format: int32
-             * @description The number of items, prefixes and services that the client watches
+             * @description The number of items, prefixes and services that the client watches or has recently read
              */
             follows: number;
             /**
@@ -2756,10 +3017,14 @@ export interface components {
              * @description The seconds since a request of the client last arrived or ended
              */
             heardSecondsAgo: number;
-            /** @description How the client watches: `poll` or `stream` */
+            /** @description How the client watches: `poll`, `stream`, or `read` if its requests do not wait for changes */
             kind: string;
+            /** @description The first product in `agent`, as `name/version`; absent if there is none */
+            library?: string;
             /** @description The node that the client last contacted */
             node: string;
+            /** @description `rest`, `spring`, `eureka`, `consul`, `nacos`, `apollo` or `zookeeper`; absent if the client's node runs an earlier release */
+            protocol?: string;
             /** @description A sample of the client's subscriptions */
             some: components["schemas"]["ClientSubscription"][];
         };
@@ -2782,7 +3047,7 @@ export interface components {
              * @description The revision that the client has
              */
             revision: number;
-            /** @description The watched service; absent for an item or a prefix */
+            /** @description The watched service, or `*` for all in the namespace; absent for an item or a prefix */
             service?: string;
             /**
              * Format: int64
@@ -3026,6 +3291,15 @@ export interface components {
              */
             sinceMillis: number;
         };
+        ConfigSettings: {
+            /**
+             * Format: int32
+             * @description How often the leader reads the keys; 2 by default
+             */
+            intervalSeconds: number;
+            /** @description The key prefixes to follow; empty for all keys */
+            prefixes: string[];
+        };
         Configuration: {
             /** @description The profiles that apply, with defaults added and groups expanded */
             activeProfiles: string[];
@@ -3072,6 +3346,26 @@ export interface components {
              * @description The revision that was confirmed
              */
             confirmed: number;
+        };
+        ConsumerGroup: {
+            /** @description The name or address of one of the clients */
+            client: string;
+            /**
+             * Format: int32
+             * @description The number of clients
+             */
+            clients: number;
+            /**
+             * Format: int64
+             * @description The seconds since the latest request of any of them; 0 while one is waiting
+             */
+            heardSecondsAgo: number;
+            /** @description The first product in the user agent, as `name/version`; absent if there is none */
+            library?: string;
+            /** @description The protocol that the clients use */
+            protocol: string;
+            /** @description The service in the clients' names, or else the only one with an instance at their address; absent if there is none */
+            service?: string;
         };
         CounterBody: {
             /**
@@ -3131,14 +3425,14 @@ export interface components {
         Deleted: {
             /** @description The name of the deleted resource */
             name: string;
-            /** @description Always `deleted` */
+            /** @description `deleted`, or `deleting` for a bridge that is still removing its copies */
             result: string;
             /**
              * Format: int64
              * @description The revision of the deletion
              */
             revision: number;
-            /** @description The effective configurations that fail after an item's deletion; absent if there are none */
+            /** @description The effective configurations that fail after an item's deletion, or the copies that remain after a bridge's; absent if there are none */
             warnings?: string[];
         };
         DeliveryStatus: {
@@ -3394,6 +3688,41 @@ export interface components {
         };
         FlatConfiguration: {
             [key: string]: string;
+        };
+        /** @enum {string} */
+        FollowState: "syncing" | "synced" | "incomplete" | "in-review" | "rejected" | "blocked" | "failed";
+        FollowStatus: {
+            /** @description Why the sync has failed or is blocked */
+            error?: string;
+            /**
+             * Format: int32
+             * @description The number of selected keys on the other server, without those of locks
+             */
+            keys: number;
+            /**
+             * Format: int32
+             * @description The number of Consul keys that are skipped because they are used for locking
+             */
+            locks: number;
+            /**
+             * Format: int32
+             * @description The number of changes that wait for a review or a freeze, or that a preview would make
+             */
+            pending: number;
+            /**
+             * Format: int32
+             * @description The number of keys that are not followed
+             */
+            problemCount: number;
+            /** @description The first 50 of those keys; empty without `read` on all items */
+            problems: components["schemas"]["KeyProblem"][];
+            /**
+             * Format: int64
+             * @description The change request with the pending changes
+             */
+            request?: number;
+            /** @description Whether all keys are synced, or why not */
+            state: components["schemas"]["FollowState"];
         };
         Freeze: {
             /** @description The start of the freeze (RFC 3339) */
@@ -3890,6 +4219,8 @@ export interface components {
             reason?: string;
             /** @description The group of nearby zones that the instance is in, if any */
             region?: string;
+            /** @description The client whose registration created or last changed the instance; absent for a bridge's copy, or if an earlier release stored it */
+            registeredBy?: components["schemas"]["Registrant"];
             /**
              * Format: int64
              * @description The revision that last modified the instance
@@ -4124,6 +4455,18 @@ export interface components {
             items: string[];
             /** @description The property's dotted key, such as `db.url` or `hosts[0]` */
             key: string;
+        };
+        KeyChange: {
+            /** @description `create`, `replace` or `delete` */
+            action: string;
+            /** @description The item's name */
+            item: string;
+        };
+        KeyProblem: {
+            /** @description The item's name */
+            item: string;
+            /** @description Why it does not have the other server's value */
+            reason: string;
         };
         Keys: {
             /** @description The applications and profiles that define or reference the key; only with `key=` */
@@ -4478,6 +4821,82 @@ export interface components {
             before?: string;
             /** @description `contentType`, `description`, `owner`, `secret`, or `labels.` and a label's name */
             field: string;
+        };
+        MigratingService: {
+            /** @description The number of copies by the name of their bridge */
+            bridges: {
+                [key: string]: number;
+            };
+            /** @description The clients that read this service from Muster, apart from `registryConsumers`; the 50 largest groups */
+            consumers: components["schemas"]["ConsumerGroup"][];
+            /**
+             * Format: int32
+             * @description The number of those clients
+             */
+            consumersTotal: number;
+            /** @description The service's name */
+            name: string;
+            /**
+             * Format: int32
+             * @description The number of instances that are registered only with another registry, and copied by a bridge
+             */
+            onlyRemote: number;
+            /**
+             * Format: int32
+             * @description The number of instances that are registered with Muster
+             */
+            onMuster: number;
+            /** @description The instances on Muster by protocol and library; the 50 largest groups */
+            providers: components["schemas"]["ProviderGroup"][];
+        };
+        Migration: {
+            /** @description The `cursor` for the next page; absent on the last page */
+            next?: string;
+            /**
+             * Format: int32
+             * @description The number of requests and consumers that are not included because a limit was reached
+             */
+            notKept: number;
+            /** @description The clients that read all services at once, as Eureka's do; the 50 largest groups */
+            registryConsumers: components["schemas"]["ConsumerGroup"][];
+            /**
+             * Format: int32
+             * @description The number of those clients
+             */
+            registryConsumersTotal: number;
+            /** @description The services with instances on this page, by name */
+            services: components["schemas"]["MigratingService"][];
+            /** @description The nodes that did not respond, whose data is missing from the result */
+            silentNodes: string[];
+            /** @description The counts for the whole namespace, regardless of `search` and paging */
+            totals: components["schemas"]["MigrationTotals"];
+        };
+        MigrationTotals: {
+            /**
+             * Format: int32
+             * @description The number of clients that read services from Muster
+             */
+            consumers: number;
+            /**
+             * Format: int32
+             * @description The number of instances that are registered only with another registry, and copied by a bridge
+             */
+            onlyRemote: number;
+            /**
+             * Format: int32
+             * @description The number of instances that are registered with Muster
+             */
+            onMuster: number;
+            /**
+             * Format: int32
+             * @description The number of services with instances
+             */
+            services: number;
+            /**
+             * Format: int32
+             * @description The number of services whose instances are all registered with Muster
+             */
+            servicesMoved: number;
         };
         Namespace: {
             /** @description Whether effective configurations include files named after the application, and those of profiles that the client did not request itself */
@@ -4981,7 +5400,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -5108,6 +5527,17 @@ export interface components {
              */
             untilMillis: number;
         };
+        ProviderGroup: {
+            /**
+             * Format: int32
+             * @description The number of instances
+             */
+            instances: number;
+            /** @description The first product in the user agent, as `name/version`; absent if there is none */
+            library?: string;
+            /** @description The protocol that the instances registered through; absent if an earlier release stored them */
+            protocol?: string;
+        };
         QueueDetail: {
             /**
              * Format: int32
@@ -5226,6 +5656,14 @@ export interface components {
             changes: components["schemas"]["RecentChange"][];
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
+        };
+        Registrant: {
+            /** @description The address that the registration came from; absent for ZooKeeper */
+            address?: string;
+            /** @description The first product in the client's user agent, as `name/version`; absent if it sent none */
+            library?: string;
+            /** @description `rest`, `eureka`, `consul`, `nacos` or `zookeeper` */
+            protocol: string;
         };
         ReleasePage: {
             /** @description The item's hierarchical name, such as `checkout/application.yaml` */
@@ -5928,6 +6366,8 @@ export interface components {
             reason?: string;
             /** @description The group of nearby zones that the instance is in, if any */
             region?: string;
+            /** @description The client whose registration created or last changed the instance; absent for a bridge's copy, or if an earlier release stored it */
+            registeredBy?: components["schemas"]["Registrant"];
             /**
              * Format: int64
              * @description The revision that last modified the instance
@@ -7854,7 +8294,7 @@ export interface operations {
                 behind?: boolean;
                 /** @description The maximum number of results */
                 limit?: number;
-                /** @description Searches client names, addresses and user agents (case-insensitive) */
+                /** @description Searches client names, addresses, user agents and protocols (case-insensitive) */
                 search?: string;
             };
             header?: never;
@@ -8860,6 +9300,273 @@ export interface operations {
             404: components["responses"]["Status404"];
             409: components["responses"]["Status409"];
             412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    listBridges: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BridgeList"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    getBridge: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                bridge: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BridgeView"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    putBridge: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                bridge: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BridgeBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BridgeView"];
+                };
+            };
+            /** @description Created */
+            201: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BridgeView"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    deleteBridge: {
+        parameters: {
+            query?: {
+                /** @description Leaves the copies in the other registry, which may be gone */
+                force?: boolean;
+            };
+            header?: never;
+            path: {
+                bridge: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Deleted"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Deleted"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    previewBridge: {
+        parameters: {
+            query?: {
+                /** @description Plans a forced sync */
+                force?: boolean;
+            };
+            header?: never;
+            path: {
+                bridge: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BridgeBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BridgePreview"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    syncBridge: {
+        parameters: {
+            query?: {
+                /** @description Overwrites the edits made on Muster, and confirms a mass deletion */
+                force?: boolean;
+            };
+            header?: never;
+            path: {
+                bridge: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BridgeSyncStarted"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BridgeSyncStarted"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
@@ -11901,6 +12608,49 @@ export interface operations {
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
             507: components["responses"]["Status507"];
+        };
+    };
+    getMigration: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The `next` value of the previous page */
+                cursor?: string;
+                /** @description The maximum number of results */
+                limit?: number;
+                /** @description Searches service names (case-insensitive) */
+                search?: string;
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Migration"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     promoteConfigs: {

@@ -6,9 +6,11 @@ import { InstanceStatusLabel } from "../ui/StatusLabel";
 import { itemAddress, serviceAddress } from "../ui/addresses";
 import { ProblemAlert } from "../ui/Loaded";
 import { EmptyHelp } from "../ui/EmptyHelp";
+import { Software } from "../ui/Software";
 import { RelativeTime } from "../ui/time";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useConfigurations, useDeliveries, type Application } from "./api";
+import { matchClients } from "./clients";
 import { deliveriesOf, type Delivery } from "./deliveries";
 
 interface Props {
@@ -21,16 +23,14 @@ interface Row {
   readonly name: string;
   readonly instance?: Instance;
   readonly delivery?: Delivery;
+  /** Whether other instances have the same client name, and so the same delivery. */
+  readonly isShared?: boolean;
 }
 
 const COLORS = { failed: "red", behind: "orange", canary: "purple", current: "green" } as const;
 
 /** Limits the profiles checked, because finding the shared items of each takes a request. */
 const PROFILES_MAX = 16;
-
-function clientOf({ id, metadata }: Instance): string {
-  return metadata["muster.client"] ?? id;
-}
 
 /** The application's instances, with the software version and configuration that each runs. */
 export function InstancesTab(props: Props) {
@@ -89,13 +89,18 @@ function InstanceTable({
       .filter(({ name }) => application.items.includes(name))
       .flatMap((page) => page.reports.map(({ client }) => client)),
   );
-  for (const instance of instances) unregistered.delete(clientOf(instance));
+  const clients = matchClients(application.name, instances, deliveries.keys());
+  const instanceCounts = new Map<string, number>();
+  for (const client of clients.values()) {
+    unregistered.delete(client);
+    instanceCounts.set(client, (instanceCounts.get(client) ?? 0) + 1);
+  }
   const rows: Row[] = [
-    ...instances.map((instance) => ({
-      name: instance.id,
-      instance,
-      delivery: deliveries.get(clientOf(instance)),
-    })),
+    ...instances.map((instance) => {
+      const client = clients.get(instance.id) ?? "";
+      const isShared = (instanceCounts.get(client) ?? 0) > 1;
+      return { name: instance.id, instance, delivery: deliveries.get(client), isShared };
+    }),
     ...[...unregistered].sort().map((name) => ({ name, delivery: deliveries.get(name) })),
   ];
 
@@ -122,6 +127,12 @@ function InstanceTable({
           columns={columnsOf(namespace, application.name)}
           keyOf={({ name, instance }) => `${instance ? "instance" : "client"} ${name}`}
         />
+      )}
+      {rows.some(({ isShared }) => isShared) && (
+        <p className="muster-subtle">
+          * These instances have the same address, so Muster cannot tell their requests apart. They
+          show the configuration that any of them loaded last.
+        </p>
       )}
       {unregistered.size > 0 && (
         <p className="muster-subtle">
@@ -164,9 +175,10 @@ function columnsOf(namespace: string, service: string): Column<Row>[] {
     {
       name: "Configuration",
       width: "8rem",
-      cell: ({ delivery }) => (
+      cell: ({ delivery, isShared }) => (
         <Label isCompact color={delivery ? COLORS[delivery.status] : "grey"}>
           {delivery?.status ?? "no report"}
+          {isShared && " *"}
         </Label>
       ),
     },
@@ -194,6 +206,16 @@ function columnsOf(namespace: string, service: string): Column<Row>[] {
               <RelativeTime at={delivery.report.reported} />
             </small>
           </div>
+        ),
+    },
+    {
+      name: "Registered by",
+      wideOnly: true,
+      cell: ({ instance }) =>
+        instance?.registeredBy && (
+          <span title={instance.registeredBy.library}>
+            <Software {...instance.registeredBy} />
+          </span>
         ),
     },
   ];

@@ -1,13 +1,14 @@
 import { Label } from "@patternfly/react-core";
 import { ExpandableRowContent, Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { formatCount, formatNumber } from "../ui/numbers";
+import { protocolName } from "../ui/Software";
 import { formatDuration } from "../ui/time";
 import { useUrlState } from "../ui/useUrlState";
 import type { Client } from "./api";
 import { WatchTable } from "./WatchTable";
 
 function keyOf(client: Client): string {
-  return client.client ?? `${client.address} ${client.agent}`;
+  return client.client ?? `${client.address} ${client.agent} ${client.protocol ?? ""}`;
 }
 
 export function ClientTable({ clients }: { clients: readonly Client[] }) {
@@ -19,7 +20,8 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
           <Th screenReaderText="Details" />
           <Th>Client</Th>
           <Th className="muster-wide">Address</Th>
-          <Th className="muster-wide">User agent</Th>
+          <Th>Protocol</Th>
+          <Th className="muster-wide">Library</Th>
           <Th className="muster-wide">Node</Th>
           <Th className="muster-wide">Connection</Th>
           <Th>Watches</Th>
@@ -32,14 +34,18 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
         return (
           <Tbody key={key} isExpanded={isOpen}>
             <Tr isContentExpanded={isOpen}>
-              <Td
-                expand={{
-                  rowIndex: index,
-                  isExpanded: isOpen,
-                  onToggle: () => setOpen(isOpen ? "" : key),
-                  expandId: "client",
-                }}
-              />
+              {client.follows === 0 ? (
+                <Td />
+              ) : (
+                <Td
+                  expand={{
+                    rowIndex: index,
+                    isExpanded: isOpen,
+                    onToggle: () => setOpen(isOpen ? "" : key),
+                    expandId: "client",
+                  }}
+                />
+              )}
               <Td modifier="breakWord">
                 {client.client ?? <span className="muster-subtle">unnamed</span>}
                 {client.client === undefined && (
@@ -47,29 +53,32 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
                 )}
               </Td>
               <Td className="muster-wide">{client.address}</Td>
-              <Td className="muster-wide" modifier="truncate">
-                {client.agent}
+              <Td>{protocolName(client.protocol)}</Td>
+              <Td className="muster-wide" modifier="breakWord">
+                <span title={client.agent}>{client.library ?? client.agent}</span>
               </Td>
               <Td className="muster-wide">{client.node}</Td>
               <Td className="muster-wide">
                 <Connection client={client} />
               </Td>
-              <Td>{formatNumber(client.follows)}</Td>
+              <Td>{client.follows > 0 && formatNumber(client.follows)}</Td>
               <Td>
                 {client.behind > 0 ? (
                   <Label isCompact color="orange">
                     {formatNumber(client.behind)} outdated
                   </Label>
                 ) : (
-                  <Label isCompact color="green" variant="outline">
-                    up to date
-                  </Label>
+                  client.follows > 0 && (
+                    <Label isCompact color="green" variant="outline">
+                      up to date
+                    </Label>
+                  )
                 )}
               </Td>
             </Tr>
             {isOpen && (
               <Tr isExpanded>
-                <Td colSpan={8} noPadding>
+                <Td colSpan={9} noPadding>
                   <ExpandableRowContent>
                     <WatchTable watches={client.some} />
                     {client.follows > client.some.length && (
@@ -89,12 +98,14 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
 }
 
 function Connection({ client }: { client: Client }) {
+  const idle = formatDuration(client.heardSecondsAgo * 1000);
+  if (client.kind === "read") return <span className="muster-subtle">last read {idle} ago</span>;
   const transport = client.kind === "stream" ? "stream" : "long poll";
   return client.connected ? (
     transport
   ) : (
     <span className="muster-subtle">
-      {transport}, last seen {formatDuration(client.heardSecondsAgo * 1000)} ago
+      {transport}, last seen {idle} ago
     </span>
   );
 }

@@ -12,7 +12,7 @@ import { ClientTable } from "./ClientTable";
 
 const DEBOUNCE_MILLIS = 300;
 
-/** Lists the clients that watch for changes, and whether they are up to date. */
+/** Lists the clients that watch or read configuration and services, and whether they are up to date. */
 export function ClientsPage() {
   const [search, setSearch] = useUrlState("find");
   const [only, setOnly] = useUrlState("only");
@@ -22,7 +22,7 @@ export function ClientsPage() {
     <Screen title="Clients">
       <div className="clients-bar">
         <SearchField
-          label="Search by name, address or user agent"
+          label="Search by name, address, protocol or library"
           value={search}
           onChange={setSearch}
         />
@@ -79,7 +79,8 @@ function NoClients({ searched, behind }: { searched: boolean; behind: boolean })
       title="No connected clients"
       curl="curl -N $api/namespaces/shop/configs -H 'Accept: text/event-stream' -H 'Muster-Client: me'"
     >
-      Clients appear here while they watch for changes with a long poll or a stream. For example:
+      Clients appear here while they watch for changes with a long poll or a stream, and after they
+      read through another product's protocol. For example:
     </EmptyHelp>
   );
 }

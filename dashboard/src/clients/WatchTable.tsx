@@ -53,6 +53,12 @@ export function WatchTable({ watches }: { watches: readonly ClientWatch[] }) {
 }
 
 function targetOf({ namespace, item, prefix, service }: ClientWatch) {
+  if (service === "*") {
+    return {
+      name: `all services in ${namespace}`,
+      to: `/ns/${encodeURIComponent(namespace)}/services`,
+    };
+  }
   if (service !== undefined) {
     return {
       name: `service ${namespace}/${service}`,

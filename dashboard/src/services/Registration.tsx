@@ -9,6 +9,7 @@ import {
 import type { ReactNode } from "react";
 import { formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
+import { Software } from "../ui/Software";
 import type { InstanceDetail } from "./api";
 
 /** Shows the data that an instance registered with. */
@@ -35,6 +36,7 @@ export function Registration({ instance }: { instance: InstanceDetail }) {
           </Label>
         )),
     ],
+    ["Registered by", instance.registeredBy && <Software key="by" {...instance.registeredBy} />],
     ["Lease", leaseOf(instance)],
     ["Session", instance.session && <SessionLink key="session" id={instance.session} />],
     ["Revision", formatNumber(instance.revision)],

@@ -72,6 +72,12 @@ const NAVIGATION: NavGroups = [
         needs: "read /namespaces/:namespace/services",
       },
       {
+        name: "Migration",
+        path: "/ns/:namespace/migration",
+        keywords: "bridges eureka consul nacos registry moved",
+        needs: "read /namespaces/:namespace/services",
+      },
+      {
         name: "Coordination",
         path: "/ns/:namespace/coordination",
         keywords: "locks elections semaphores queues counters barriers groups",
@@ -97,7 +103,7 @@ const NAVIGATION: NavGroups = [
       {
         name: "Clients",
         path: "/clients",
-        keywords: "watchers pollers listeners",
+        keywords: "watchers pollers listeners readers protocols libraries",
         needs: "read /clients",
       },
       { name: "Tree", path: "/tree", keywords: "zookeeper nodes data", needs: "read /" },

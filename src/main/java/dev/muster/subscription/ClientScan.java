@@ -97,12 +97,12 @@ final class ClientScan {
                   ? covered.stream().anyMatch(targets -> targets.indexOf(target.path()) >= 0)
                   : services.contains(target.path());
           if (!isCovered) {
-            addRead(target, read.status(identity, view));
+            addRead(target, read.status(identity, view), read.hasMoved);
           }
         });
   }
 
-  private void addRead(Target target, SubscriberStatus status) {
+  private void addRead(Target target, SubscriberStatus status, boolean hasMoved) {
     Group group = groups.computeIfAbsent(status.identity().key(), key -> new Group(status));
     group.watching++;
     group.connected |= status.connected();
@@ -112,6 +112,7 @@ final class ClientScan {
     // A waiting request would have returned if its target had changed.
     boolean isBehind =
         !status.connected()
+            && !hasMoved
             && held < current
             && !(target.type() == TargetType.ITEM && view.isCanary(target.path(), held));
     if (isBehind) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * costs two map lookups and takes no lock. Thread-safe.
  */
 final class ReaderTable {
-  /** A client that starts up may send several requests, each to a different node. */
+  /** Requests that are closer together belong to one round, even if they go to different nodes. */
   private static final long MOVED_IDLE_MILLIS_MIN = 5_000;
+
+  private static final long EXPIRY_INTERVAL_MILLIS = 10_000;
 
   record Target(TargetType type, String path) {}
 
@@ -28,8 +31,12 @@ final class ReaderTable {
     private volatile long revision = SubscriberStatus.NONE;
     private volatile long lastSeenMillis = clockMillis.getAsLong();
 
+    /** Whether the client has since read from another node, and so may have a newer revision. */
+    volatile boolean hasMoved;
+
     void markSent(long sent) {
       revision = sent;
+      hasMoved = false;
       lastSeenMillis = clockMillis.getAsLong();
     }
 
@@ -71,26 +78,31 @@ final class ReaderTable {
 
   final UntrackedRequests untracked;
   private final LongSupplier clockMillis;
+  private final Consumer<String> announce;
   private final int sizeMax = Heap.scaled(SubscriberLimits.READS_MAX);
 
   /** Approximate: {@link #expire} recounts it. */
   private final AtomicInteger size = new AtomicInteger();
 
-  ReaderTable(LongSupplier clockMillis) {
+  private long nextExpiryMillis = Long.MIN_VALUE;
+
+  /** Creates a table that announces the clients that may have come from another node. */
+  ReaderTable(LongSupplier clockMillis, Consumer<String> announce) {
+    this.announce = announce;
     this.clockMillis = clockMillis;
     this.untracked = new UntrackedRequests(clockMillis);
-  }
-
-  /** Returns whether a client keeps what it read, usually until it restarts. */
-  static boolean readsOnce(ClientIdentity identity) {
-    return identity.protocol().equals(Protocols.SPRING);
   }
 
   /** Finds or creates a read. Returns null if that would exceed a limit. */
   @Nullable Read find(ClientIdentity identity, Target target) {
     Map<Target, Read> reads = clients.getOrDefault(identity, Map.of());
     Read read = reads.get(target);
-    if (read != null || reads.size() >= SubscriberLimits.READS_PER_CLIENT_MAX) {
+    if (read == null || read.isIdleSince(clockMillis.getAsLong() - MOVED_IDLE_MILLIS_MIN)) {
+      announce.accept(arrivalName(identity));
+    }
+    if (read != null
+        || reads.size() >= SubscriberLimits.READS_PER_CLIENT_MAX
+        || target.path.length() > SubscriberLimits.READ_PATH_LENGTH_MAX) {
       return read;
     }
     if (size.get() >= sizeMax) {
@@ -112,36 +124,44 @@ final class ReaderTable {
 
   void expire() {
     long now = clockMillis.getAsLong();
+    if (now < nextExpiryMillis) {
+      return;
+    }
+    nextExpiryMillis = now + EXPIRY_INTERVAL_MILLIS;
     int remaining = 0;
     for (ClientIdentity identity : clients.keySet()) {
       long retentionMillis =
-          readsOnce(identity)
+          identity.protocol().equals(Protocols.SPRING)
               ? SubscriberLimits.READ_ONCE_RETENTION_MILLIS
               : SubscriberLimits.READ_RETENTION_MILLIS;
-      remaining += removeIdle(identity, now - retentionMillis);
+      Map<Target, Read> retained =
+          clients.computeIfPresent(
+              identity,
+              (same, reads) -> {
+                reads.values().removeIf(read -> read.isIdleSince(now - retentionMillis));
+                return reads.isEmpty() ? null : reads;
+              });
+      remaining += retained == null ? 0 : retained.size();
     }
     size.set(remaining);
   }
 
-  /** Removes the reads of clients that have since loaded their configuration from another node. */
-  void removeMoved(Set<String> names) {
+  /** Marks the idle reads of clients that another node has announced. */
+  void markMoved(Set<String> arrivals) {
     long cutoffMillis = clockMillis.getAsLong() - MOVED_IDLE_MILLIS_MIN;
-    for (ClientIdentity identity : clients.keySet()) {
-      if (readsOnce(identity) && identity.client() != null && names.contains(identity.client())) {
-        removeIdle(identity, cutoffMillis);
-      }
-    }
+    clients.forEach(
+        (identity, reads) -> {
+          if (arrivals.contains(arrivalName(identity))) {
+            reads.values().stream()
+                .filter(read -> read.isIdleSince(cutoffMillis))
+                .forEach(read -> read.hasMoved = true);
+          }
+        });
   }
 
-  /** Returns the number of the client's reads that remain. */
-  private int removeIdle(ClientIdentity identity, long cutoffMillis) {
-    Map<Target, Read> remaining =
-        clients.computeIfPresent(
-            identity,
-            (same, reads) -> {
-              reads.values().removeIf(read -> read.isIdleSince(cutoffMillis));
-              return reads.isEmpty() ? null : reads;
-            });
-    return remaining == null ? 0 : remaining.size();
+  /** The space keeps an anonymous client from being taken for a named one. */
+  private static String arrivalName(ClientIdentity identity) {
+    String name = identity.client();
+    return name == null ? identity.protocol() + " " + identity.address() : name;
   }
 }

@@ -35,6 +35,9 @@ public final class SubscriberLimits {
 
   static final int READS_PER_CLIENT_MAX = 1_000;
 
+  /** A read of a longer path is not retained. */
+  static final int READ_PATH_LENGTH_MAX = 512;
+
   /** How long a read is retained. Clients repeat theirs about every 30 seconds. */
   static final long READ_RETENTION_MILLIS = 5 * 60_000;
 

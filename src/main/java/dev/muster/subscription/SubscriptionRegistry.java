@@ -69,7 +69,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
     this.clockMillis = clockMillis;
     this.startedAtMillis = clockMillis.getAsLong();
     this.listeners = new ListenerTable(clockMillis);
-    this.readers = new ReaderTable(clockMillis);
+    this.readers = new ReaderTable(clockMillis, listeners::addArrival);
     this.untracked = new UntrackedRequests(clockMillis);
   }
 
@@ -146,9 +146,6 @@ public final class SubscriptionRegistry implements AutoCloseable {
     ReaderTable.Read read = readers.find(identity, new ReaderTable.Target(type, path));
     if (read != null) {
       read.markSent(revision);
-    }
-    if (ReaderTable.readsOnce(identity)) {
-      listeners.addArrival(identity.client());
     }
   }
 
@@ -301,7 +298,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
         () -> {
           Set<String> names = new HashSet<>(clients);
           listeners.removeMoved(names);
-          readers.removeMoved(names);
+          readers.markMoved(names);
         },
         scanner);
   }

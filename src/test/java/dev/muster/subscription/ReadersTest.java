@@ -137,23 +137,29 @@ class ReadersTest {
   }
 
   @Test
-  void refreshThroughAnotherNodeEndsBeingBehind() {
-    second.recordRead(SPRING, TargetType.ITEM, ITEM, put(ITEM));
-    cluster.announceArrivals();
-    first.recordRead(SPRING, TargetType.ITEM, ITEM, store.local().revision());
-    cluster.announceArrivals();
-    clients(false); // Runs after the announcement, on the same thread.
-    assertEquals(1, second.clients().size(), "a client may start up against several nodes");
+  void readThroughAnotherNodeEndsBeingBehind() {
+    for (ClientIdentity client : List.of(SPRING, CONSUL)) {
+      second.recordRead(client, TargetType.ITEM, ITEM, put(ITEM));
+      advance(30_000);
+      first.recordRead(client, TargetType.ITEM, ITEM, put(ITEM));
+      assertTrue(isBehind(client), "the second node has not been notified yet");
+      cluster.announceArrivals();
+      assertFalse(isBehind(client));
+      put(ITEM);
+      assertTrue(isBehind(client));
+    }
+  }
 
-    advance(60_000);
-    first.recordRead(SPRING, TargetType.ITEM, ITEM, put(ITEM));
-    cluster.announceArrivals();
-    assertEquals(List.of(), clients(true));
+  private boolean isBehind(ClientIdentity client) {
+    return clients(true).stream().map(ClientSummary::identity).anyMatch(client::equals);
   }
 
   @Test
   void limitsReads() {
     int max = Heap.scaled(SubscriberLimits.READS_MAX);
+    first.recordRead(
+        CONSUL, TargetType.ITEM, ITEM + "x".repeat(SubscriberLimits.READ_PATH_LENGTH_MAX), 1);
+    assertEquals(List.of(), clients(false));
     for (int i = 0; i < 2 * SubscriberLimits.READS_PER_CLIENT_MAX; i++) {
       first.recordRead(CONSUL, TargetType.ITEM, ITEM + i, 1);
     }

@@ -1,6 +1,7 @@
 package dev.muster.service.agent;
 
 import dev.muster.access.permission.Verb;
+import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
@@ -10,6 +11,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ReaderTracker;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.discovery.NamespaceView;
@@ -20,6 +22,7 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.ClientSummary.TargetType;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -36,16 +39,19 @@ public class AgentService {
   private final HealthReports reports;
   private final InstanceRegistry registry;
   private final BlockingQueries queries;
+  private final ReaderTracker readers;
 
   AgentService(
       ReplicatedStore store,
       InstanceRegistry registry,
       HealthReports reports,
-      BlockingQueries queries) {
+      BlockingQueries queries,
+      ReaderTracker readers) {
     this.store = store;
     this.reports = reports;
     this.registry = registry;
     this.queries = queries;
+    this.readers = readers;
   }
 
   /** Reads or watches the services that the caller may read. The others are left out. */
@@ -68,7 +74,15 @@ public class AgentService {
       ReadOptions options,
       Function<NamespaceView, Observation<T>> render) {
     return call.perform(Action.READ, Addresses.service(namespace, service))
-        .run(() -> poll(call, namespace, Set.of(Verb.READ), options, render));
+        .run(
+            () -> {
+              var read = poll(call, namespace, Set.of(Verb.READ), options, render);
+              String path = InstanceKey.namespacePath(namespace) + "/" + service;
+              boolean waits = !options.timeout().isZero();
+              return DiscoveryLimits.isName(service)
+                  ? readers.track(call, TargetType.SERVICE, path, waits, read)
+                  : read;
+            });
   }
 
   /** Returns the service names on this node that differ from the text at most in case. */

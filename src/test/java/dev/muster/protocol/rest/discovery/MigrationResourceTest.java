@@ -107,10 +107,10 @@ class MigrationResourceTest extends LongPollTestBase {
   @Test
   void reportsProvidersAndConsumers() {
     registerWithEureka("Java/17");
+    // One consumer starts before its provider.
+    as("lib/1").header("Muster-Client", "cart@a").get(adapter("v1/health/service/payment"));
     registerWithConsul("Go-http-client/1.1");
-    for (String name : new String[] {"cart@a", "cart@b"}) {
-      as("lib/1").header("Muster-Client", name).get(adapter("v1/health/service/payment"));
-    }
+    as("lib/1").header("Muster-Client", "cart@b").get(adapter("v1/health/service/payment"));
     as("Mozilla/5.0").get(adapter("v1/health/service/payment"));
     as("Java-EurekaClient/v2.0.6")
         .header("DiscoveryIdentity-Name", "DefaultClient")
