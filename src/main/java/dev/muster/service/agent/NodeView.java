@@ -1,5 +1,6 @@
 package dev.muster.service.agent;
 
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.discovery.NamespaceView;
 import java.util.List;
 import java.util.Optional;
@@ -47,16 +48,26 @@ public record NodeView(
         : namespace.nodeRecords().withIdPrefix(prefix).count() > INLINE_ENTRIES_MAX;
   }
 
+  /**
+   * Returns whether no other service has an instance's id and its node has no standalone checks.
+   * Unlike {@link #of}, this decodes nothing.
+   */
+  public static boolean isAlone(NamespaceView namespace, String node, InstanceKey instance) {
+    String ownRecord = InstanceIds.of(node, NodeRecords.NODE_ID);
+    return namespace
+            .servicesWithId(instance.id())
+            .allMatch(each -> each.name().equals(instance.service()))
+        && namespace
+            .nodeRecords()
+            .withIdPrefix(InstanceIds.prefix(node))
+            .allMatch(record -> record.id().equals(ownRecord));
+  }
+
   /** Returns the node's own record if it is the only one: the node has no standalone checks. */
   public Optional<ServiceEntry> soleRecord() {
     return recordCount == 1 && !records.isEmpty() && records.get(0).id().equals(NodeRecords.NODE_ID)
         ? Optional.of(records.get(0))
         : Optional.empty();
-  }
-
-  /** Returns whether any service has a standalone check, even a hidden or removed service. */
-  public boolean hasServiceRecords() {
-    return records.stream().filter(ServiceEntry::belongsToNode).count() < recordCount;
   }
 
   public Optional<ServiceEntry> service(String id) {

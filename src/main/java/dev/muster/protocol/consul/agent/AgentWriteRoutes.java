@@ -105,7 +105,7 @@ class AgentWriteRoutes implements ConsulRoutes {
     NodeAgent agent = agents.local(exchange);
     return agent
         .register(
-            agent.localView(service.serviceId()),
+            agent.reader().localView(service.serviceId()),
             service,
             NodeAgent.nodeOf(exchange),
             extras -> {},
@@ -117,8 +117,9 @@ class AgentWriteRoutes implements ConsulRoutes {
     String id = exchange.path("id");
     NodeAgent agent = agents.local(exchange);
     return agent
+        .reader()
         .view(id)
-        .call(view -> agent.deregister(view, agent.requireService(view, id)))
+        .call(view -> agent.deregister(view, agent.reader().requireService(view, id)))
         .call(agent::propagateChecks);
   }
 
@@ -129,7 +130,7 @@ class AgentWriteRoutes implements ConsulRoutes {
     Uni<Void> written =
         serviceId.isEmpty()
             ? agent.putNodeChecks(batch)
-            : agent.service(serviceId).chain(service -> agent.putChecks(service, batch));
+            : agent.reader().service(serviceId).chain(service -> agent.putChecks(service, batch));
     return written.call(agent::propagateChecks);
   }
 
@@ -137,6 +138,7 @@ class AgentWriteRoutes implements ConsulRoutes {
     String id = exchange.path("id");
     NodeAgent agent = agents.local(exchange);
     return agent
+        .reader()
         .findCheckHolder(id)
         .call(
             checkHolder ->
@@ -159,6 +161,7 @@ class AgentWriteRoutes implements ConsulRoutes {
     String id = exchange.path("id");
     NodeAgent agent = agents.local(exchange);
     return agent
+        .reader()
         .findCheckHolder(id)
         .call(
             entry -> {
@@ -182,6 +185,7 @@ class AgentWriteRoutes implements ConsulRoutes {
     String reason = maintenanceReason(exchange);
     return agents
         .local(exchange)
+        .reader()
         .service(exchange.path("id"))
         .call(entry -> setMaintenance(exchange, entry, reason));
   }

@@ -73,6 +73,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
         serviceId.isEmpty()
             || !List.of("", serviceId).containsAll(groupChecksByService(body, "").keySet());
     return agent
+        .reader()
         .view(affectsOtherServices ? null : serviceId)
         .call(view -> register(agent, view, body));
   }
@@ -114,7 +115,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
       Uni<NodeView> before =
           keepsRecords
               ? Uni.createFrom().item(view)
-              : Uni.createFrom().deferred(() -> agent.localView(serviceId));
+              : Uni.createFrom().deferred(() -> agent.reader().localView(serviceId));
       writes =
           writes.chain(
               () -> agent.register(before, service, address, putNodeFields, serviceChecks));
@@ -164,6 +165,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
     String serviceId = or(body.serviceId, "");
     String checkId = or(body.checkId, "");
     return agent
+        .reader()
         .view(serviceId.isEmpty() ? null : serviceId)
         .call(
             view -> {

@@ -1,21 +1,16 @@
 package dev.muster.protocol.consul.agent;
 
-import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.health.HealthReports;
-import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.Safeguards;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulConfig;
-import dev.muster.protocol.consul.GoFields;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Call;
-import dev.muster.service.Versioned;
 import dev.muster.service.agent.AgentService;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.InstanceIds;
@@ -23,17 +18,13 @@ import dev.muster.service.agent.NodeCheckPropagation;
 import dev.muster.service.agent.NodeRecords;
 import dev.muster.service.agent.NodeView;
 import dev.muster.service.agent.ServiceEntry;
-import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.kv.KvSessionService;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
@@ -42,16 +33,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds and changes the registrations of one node on behalf of one request. A check is stored in
- * its service's instance if it fits there, and otherwise as one of the {@link NodeRecords}.
+ * Changes the registrations of one node on behalf of one request. A check is stored in its
+ * service's instance if it fits there, and otherwise as one of the {@link NodeRecords}.
  */
 final class NodeAgent {
-  private static final String DEFAULT_CHECK_PREFIX = "service:";
-
   private final Factory dependencies;
   private final Call call;
   private final String namespace;
   private final String node;
+  private final NodeReader reader;
+  private final RecordWriter records;
 
   @Singleton
   record Factory(AgentService agents, KvSessionService sessions, ConsulConfig config) {
@@ -61,15 +52,18 @@ final class NodeAgent {
     }
 
     NodeAgent named(Exchange exchange, String node) {
-      return new NodeAgent(this, exchange, node);
+      return new NodeAgent(this, exchange.call(), exchange.namespace(), node);
     }
   }
 
-  private NodeAgent(Factory dependencies, Exchange exchange, String node) {
+  NodeAgent(Factory dependencies, Call call, String namespace, String node) {
     this.dependencies = dependencies;
-    this.call = exchange.call();
-    this.namespace = exchange.namespace();
+    this.call = call;
+    this.namespace = namespace;
     this.node = node;
+    this.reader = new NodeReader(dependencies.agents, call, namespace, node);
+    this.records =
+        new RecordWriter(dependencies.agents, dependencies.config, call, namespace, node);
   }
 
   /** Returns the name of the client's node, which is its address. */
@@ -82,45 +76,8 @@ final class NodeAgent {
         ErrorCode.UNKNOWN_INSTANCE, "Unknown " + kind + " ID \"" + id + "\" on node " + node + ".");
   }
 
-  /** Reads the node with the given service, or with all services if the ID is null. */
-  Uni<NodeView> view(@Nullable String serviceId) {
-    return locate(ReadOptions.LINEARIZABLE, serviceId, view -> NodeView.of(view, node, serviceId));
-  }
-
-  /** Reads the local replica, which already has every write made through this server. */
-  Uni<NodeView> localView(@Nullable String serviceId) {
-    return locate(ReadOptions.LOCAL, serviceId, view -> NodeView.of(view, node, serviceId));
-  }
-
-  Uni<ServiceEntry> service(String id) {
-    return view(id).map(view -> requireService(view, id));
-  }
-
-  ServiceEntry requireService(NodeView view, String id) {
-    return view.service(id).orElseThrow(() -> unknownIdError("service", id, node));
-  }
-
-  /**
-   * Finds the instance or record that stores a check. Heartbeats call this, so it reads locally
-   * first.
-   */
-  Uni<ServiceEntry> findCheckHolder(String checkId) {
-    String likelyService =
-        checkId.substring(
-            checkId.startsWith(DEFAULT_CHECK_PREFIX) ? DEFAULT_CHECK_PREFIX.length() : 0);
-    Function<NamespaceView, Optional<ServiceEntry>> search =
-        view ->
-            ServiceEntry.registeredOn(view, node, likelyService)
-                .filter(entry -> entry.storesCheck(checkId))
-                .findFirst()
-                .or(() -> NodeView.of(view, node).holdersOf(checkId).findFirst());
-    return locate(ReadOptions.LOCAL, null, search)
-        .flatMap(
-            found ->
-                found.isPresent()
-                    ? Uni.createFrom().item(found)
-                    : locate(ReadOptions.LINEARIZABLE, null, search))
-        .map(found -> found.orElseThrow(() -> unknownIdError("check", checkId, node)));
+  NodeReader reader() {
+    return reader;
   }
 
   boolean mayRegisterNodes() {
@@ -150,17 +107,25 @@ final class NodeAgent {
           putNodeFields.accept(editor.extras());
         };
     var initial = new Registration(instance, new Presence.Persistent());
-    Function<NamespaceView, Boolean> isRenamed =
-        view -> view.servicesWithId(key.id()).anyMatch(each -> !each.name().equals(key.service()));
-    return before
-        .chain(view -> write(view, key, id, initial, edit, checks))
-        .chain(() -> locate(ReadOptions.LOCAL, id, isRenamed))
-        .chain(renamed -> renamed ? deregisterOthers(key, id) : Uni.createFrom().voidItem());
+    return before.chain(
+        view ->
+            write(view, key, id, initial, edit, checks)
+                .chain(alone -> alone ? Uni.createFrom().voidItem() : reconcile(view, key, id)));
+  }
+
+  /** Completes a registration on a node that has standalone checks, or the ID under two names. */
+  private Uni<Void> reconcile(NodeView before, InstanceKey key, String id) {
+    // If the view showed no checks, the instance was written without their results.
+    return deregisterOthers(key, id)
+        .chain(
+            () ->
+                before.soleRecord().isPresent() ? propagateChecks() : Uni.createFrom().voidItem());
   }
 
   /** Removes the services that have the ID under another name. */
   private Uni<Void> deregisterOthers(InstanceKey key, String id) {
-    return localView(id)
+    return reader
+        .localView(id)
         .chain(
             view ->
                 inSequence(
@@ -178,16 +143,20 @@ final class NodeAgent {
 
   private Uni<Void> update(
       ServiceEntry service, Consumer<RegistrationEditor> edit, CheckBatch checks) {
-    return localView(service.id())
-        .chain(view -> write(view, service.key(), service.id(), null, edit, checks));
+    return reader
+        .localView(service.id())
+        .chain(view -> write(view, service.key(), service.id(), null, edit, checks))
+        .replaceWithVoid();
   }
 
   /**
    * Writes an instance, and then the records of the checks that do not fit into it.
    *
+   * @param before may be stale, so it must not decide what is left to do after the write
    * @param initial the registration to start from if there is none, or null to fail
+   * @return whether the instance {@linkplain NodeView#isAlone was alone} right after its write
    */
-  private Uni<Void> write(
+  private Uni<Boolean> write(
       NodeView before,
       InstanceKey key,
       String id,
@@ -217,49 +186,33 @@ final class NodeAgent {
                 // Searching the node for duplicates is slow, so it is skipped for generated
                 // IDs, which no other service can have.
                 if (before.holdersOf(check).allMatch(ServiceEntry::belongsToNode)
-                    && !check.startsWith(DEFAULT_CHECK_PREFIX + id)) {
-                  newHolders.put(check, standalone.containsKey(check) ? checkKey(check) : key);
+                    && !check.startsWith(NodeReader.DEFAULT_CHECK_PREFIX + id)) {
+                  newHolders.put(
+                      check, standalone.containsKey(check) ? records.checkKey(check) : key);
                 }
               }
               return editor.build().with(dependencies.config.safeguards());
             })
         .chain(
-            written ->
-                standalone.isEmpty() && !before.hasServiceRecords()
-                    ? Uni.createFrom().voidItem()
-                    : localView(id)
-                        .chain(
-                            view ->
-                                replaceRecords(
-                                    view,
-                                    key,
-                                    written.created(),
-                                    new CheckBatch(
-                                        standalone, checks.catalog(), checks.replace()))))
-        .chain(() -> removeDuplicates(newHolders));
+            written -> {
+              var remaining = new CheckBatch(standalone, checks.catalog(), checks.replace());
+              return replaceRecords(key, id, written.created(), remaining);
+            })
+        .call(() -> removeDuplicates(newHolders));
   }
 
-  /**
-   * Stores an instance's standalone checks. A new instance must not inherit the checks of an
-   * expired one with the same key.
-   */
-  private Uni<Void> replaceRecords(
-      NodeView view, InstanceKey key, boolean created, CheckBatch checks) {
-    ServiceEntry owner =
-        view.services().stream().filter(each -> each.key().equals(key)).findFirst().orElse(null);
-    if (owner == null) {
-      return Uni.createFrom().voidItem(); // The service was deregistered concurrently.
-    }
-    List<ServiceEntry> obsolete =
-        view.records().stream()
-            .filter(record -> record.belongsTo(owner))
-            .filter(
-                record ->
-                    created
-                        || (checks.replace()
-                            && checks.byId().keySet().stream().noneMatch(record::storesCheck)))
-            .toList();
-    return inSequence(obsolete, this::remove).chain(() -> putRecords(view, owner, checks));
+  /** Replaces an instance's standalone checks, and returns whether it was alone before that. */
+  private Uni<Boolean> replaceRecords(
+      InstanceKey key, String id, boolean created, CheckBatch checks) {
+    return reader
+        .locate(ReadOptions.LOCAL, id, view -> NodeView.isAlone(view, node, key))
+        .call(
+            alone ->
+                alone && checks.byId().isEmpty()
+                    ? Uni.createFrom().voidItem()
+                    : reader
+                        .localView(id)
+                        .chain(view -> records.replaceChecks(view, key, created, checks)));
   }
 
   /**
@@ -289,33 +242,14 @@ final class NodeAgent {
   }
 
   Uni<Void> putNodeChecks(CheckBatch checks) {
-    return localView(null)
-        .chain(view -> putRecords(view, null, checks))
+    return reader
+        .localView(null)
+        .chain(view -> records.putChecks(view, null, checks))
         .chain(
             () ->
                 removeDuplicates(
                     checks.byId().keySet().stream()
-                        .collect(Collectors.toMap(id -> id, this::checkKey))));
-  }
-
-  /** Stores standalone checks of a service, or of the node if the owner is null. */
-  private Uni<Void> putRecords(NodeView view, @Nullable ServiceEntry owner, CheckBatch checks) {
-    String nodeAddress = view.address().orElse(node);
-    String target = owner == null ? nodeAddress : GoFields.or(owner.address(), nodeAddress);
-    return inSequence(
-        List.copyOf(checks.byId().entrySet()),
-        check ->
-            putRecord(
-                view,
-                NodeRecords.checkId(check.getKey()),
-                target,
-                editor -> {
-                  editor
-                      .extras()
-                      .put(Extras.Key.OWNER, owner == null ? "" : NodeRecords.owner(owner.key()));
-                  editor.extras().put(Extras.Key.NODE_ADDRESS, checks.catalog() ? nodeAddress : "");
-                  checks.put(editor, check.getKey(), check.getValue());
-                }));
+                        .collect(Collectors.toMap(id -> id, records::checkKey))));
   }
 
   /**
@@ -323,7 +257,7 @@ final class NodeAgent {
    */
   Uni<Void> putNode(NodeView view, String address, Consumer<Extras> putNodeFields) {
     Uni<Void> stored =
-        putRecord(
+        records.put(
             view, NodeRecords.NODE_ID, address, editor -> putNodeFields.accept(editor.extras()));
     if (view.records().stream()
         .anyMatch(
@@ -332,7 +266,7 @@ final class NodeAgent {
       return stored;
     }
     return stored
-        .chain(() -> localView(null))
+        .chain(() -> reader.localView(null))
         .chain(
             all ->
                 inSequence(
@@ -347,52 +281,6 @@ final class NodeAgent {
                     moved -> update(moved, editor -> editor.setNodeAddress(address))));
   }
 
-  private Uni<Void> putRecord(
-      NodeView view, String id, String address, Consumer<RegistrationEditor> edit) {
-    if (!view.extended()) {
-      throw new MusterException(
-          ErrorCode.BAD_REQUEST,
-          "Node checks and nodes without services need all members of the cluster to be upgraded.");
-    }
-    Extras extras = new Extras(Map.of());
-    extras.put(Extras.Key.NODE, node);
-    extras.put(Extras.Key.ID, id);
-    var instance =
-        new Instance(
-            address,
-            ServiceDefinition.PORT_PLACEHOLDER,
-            List.of(),
-            DiscoveryLimits.WEIGHT_DEFAULT,
-            null,
-            null,
-            null,
-            Collections.emptySortedSet(),
-            extras.metadata());
-    return dependencies
-        .agents
-        .upsertRecord(
-            call,
-            NodeRecords.key(namespace, node, id),
-            current -> {
-              if (current == null) {
-                Limits.requireAtMost(
-                    "node.checks", view.recordCount() + 1L, NodeRecords.PER_NODE_MAX, "checks");
-              }
-              var editor =
-                  new RegistrationEditor(
-                      AgentOptions.NODES_SERVICE,
-                      id,
-                      current == null
-                          ? new Registration(instance, new Presence.Persistent())
-                          : current,
-                      true);
-              editor.replaceDefinition(instance, address);
-              edit.accept(editor);
-              return editor.build().with(new Safeguards(dependencies.config.flapDamping(), false));
-            })
-        .replaceWithVoid();
-  }
-
   /**
    * Removes newly registered checks from their previous owners, because a check ID is unique on its
    * node.
@@ -401,7 +289,8 @@ final class NodeAgent {
     return inSequence(
         List.copyOf(newHolders.entrySet()),
         check ->
-            locate(
+            reader
+                .locate(
                     ReadOptions.LOCAL,
                     null,
                     view ->
@@ -410,10 +299,6 @@ final class NodeAgent {
                             .filter(other -> !other.key().equals(check.getValue()))
                             .toList())
                 .chain(others -> inSequence(others, other -> removeCheck(other, check.getKey()))));
-  }
-
-  private InstanceKey checkKey(String check) {
-    return NodeRecords.key(namespace, node, NodeRecords.checkId(check));
   }
 
   Uni<Void> removeCheck(ServiceEntry holder, String id) {
@@ -474,14 +359,5 @@ final class NodeAgent {
         .transformToUniAndConcatenate(action::apply)
         .onItem()
         .ignoreAsUni();
-  }
-
-  /** Searches the node's records and one service, or all services if the ID is null. */
-  private <T> Uni<T> locate(
-      ReadOptions options, @Nullable String serviceId, Function<NamespaceView, T> search) {
-    return dependencies
-        .agents
-        .locate(call, namespace, options, view -> NodeView.isLarge(view, node, serviceId), search)
-        .map(Versioned::get);
   }
 }
