@@ -102,7 +102,12 @@ final class Migration {
       }
     } else {
       spec = BridgeClient.spec(existing);
-      if (!spec.path("type").asText().equals(protocol) || !spec.path("url").asText().equals(url)) {
+      String defaultPath = "/" + protocol + "$";
+      if (!spec.path("type").asText().equals(protocol)
+          || !spec.path("url")
+              .asText()
+              .replaceFirst(defaultPath, "")
+              .equals(url.replaceFirst(defaultPath, ""))) {
         throw new CliException(
             "Bridge %s connects to %s at %s. Choose another --name, or delete it first."
                 .formatted(name, spec.path("type").asText(), spec.path("url").asText()));
@@ -157,7 +162,12 @@ final class Migration {
             .forEach(kind -> comparison.only.add(kind + prefix + "*"));
       }
     }
+    String group = spec.path("group").asText("");
     for (String service : texts(spec.path("services"), "*")) {
+      if (service.equals("*") && !group.isEmpty()) {
+        comparison.only.add("service " + group + "@@*");
+        continue;
+      }
       comparison.only.add("service " + service);
       comparison.only.add("service DEFAULT_GROUP@@" + service);
       comparison.only.add("instance " + service.toUpperCase(Locale.ROOT) + "/*");
@@ -187,7 +197,7 @@ final class Migration {
       compare(planner);
     }
     after.add(
-        "Until all have moved, make each change on both servers. To go back, restore the address.");
+        "Until all have moved, both servers need each change. To go back, restore the address.");
   }
 
   private boolean hasNamespace() throws IOException {
@@ -213,7 +223,6 @@ final class Migration {
   }
 
   private void compare(CompareOptions.Planner planner) throws IOException {
-    String again = command("compare " + protocol + " --with " + comparison.baseUrl());
     try {
       ComparisonReport report = comparison.compare(connection, terminal, planner);
       json.set("comparison", CompareOutput.json(report));
@@ -223,11 +232,15 @@ final class Migration {
               ? "There was nothing to compare."
               : CompareOutput.text(report));
       if (!isEqual) {
-        before.add("Resolve the differences. Check with: " + again);
+        before.add(
+            "Resolve the differences, and run this command again."
+                + (json.has("bridge")
+                    ? " A new instance differs until the old server's cache has it."
+                    : ""));
       }
     } catch (ReadException failure) {
       paragraphs.add("Cannot compare the servers: " + failure.getMessage());
-      before.add("Compare the servers: " + again);
+      before.add("Run this command again to compare the servers.");
     }
   }
 

@@ -99,6 +99,9 @@ public final class FollowPlan {
       }
     }
     steps.removeIf(step -> problems.containsKey(step.item()));
+    if (listing.isPartial()) {
+      problems.put("*", "The credential may not read all keys. Extend it, or select fewer keys.");
+    }
   }
 
   /** Returns the followed items whose keys the old server has deleted. */
@@ -258,8 +261,12 @@ public final class FollowPlan {
     List<Blocker> blockers = first.blockers();
     return blockers.isEmpty()
         ? status(first.opensRequest() ? FollowState.IN_REVIEW : publishedStatus().state(), 0, null)
-        : status(FollowState.BLOCKED, 0, null)
-            .withState(FollowState.BLOCKED, blockers.get(0).detail());
+        : blockedStatus(blockers.get(0), 0, null);
+  }
+
+  FollowStatus blockedStatus(Blocker blocker, int published, @Nullable Long request) {
+    return status(FollowState.BLOCKED, published, request)
+        .withState(FollowState.BLOCKED, blocker.detail());
   }
 
   FollowStatus publishedStatus() {

@@ -151,9 +151,7 @@ public final class Follower {
       }
       List<Blocker> blockers = submission.blockers();
       if (!blockers.isEmpty()) {
-        FollowStatus blocked =
-            plan.status(FollowState.BLOCKED, published, number)
-                .withState(FollowState.BLOCKED, blockers.get(0).detail());
+        FollowStatus blocked = plan.blockedStatus(blockers.get(0), published, number);
         save(record, new SyncResult(blocked, revision, record.result().proposal()));
         return;
       }

@@ -18,8 +18,10 @@ public interface RemoteKeys {
    * @param changes give each item its key's value
    * @param rejected the keys that cannot be stored
    * @param locks the keys that are used for locking, which are not followed
+   * @param isPartial whether the server reports that it has hidden some keys
    */
-  record Listing(List<ItemChange> changes, List<KeyProblem> rejected, Set<String> locks) {}
+  record Listing(
+      List<ItemChange> changes, List<KeyProblem> rejected, Set<String> locks, boolean isPartial) {}
 
   /** Reads all selected keys. */
   Listing list(State state, String namespace);

@@ -37,9 +37,11 @@ final class ConsulKeys implements RemoteKeys {
   public Listing list(State state, String namespace) {
     Map<String, ItemChange> changes = new HashMap<>();
     Set<String> locks = new HashSet<>();
+    boolean isPartial = false;
     for (String prefix : prefixes) {
       RemoteResponse response = get(prefix, "recurse");
       indexes.put(prefix, response.header(INDEX));
+      isPartial |= response.header("X-Consul-Results-Filtered-By-ACLs").equals("true");
       if (isMissing(response)) {
         continue;
       }
@@ -59,7 +61,7 @@ final class ConsulKeys implements RemoteKeys {
       }
       Limits.requireAtMost("bridge.keys", changes.size(), KEYS_MAX, "keys");
     }
-    return new Listing(List.copyOf(changes.values()), List.of(), locks);
+    return new Listing(List.copyOf(changes.values()), List.of(), locks, isPartial);
   }
 
   @Override

@@ -60,7 +60,8 @@ final class NacosKeys implements RemoteKeys {
         return new Listing(
             BundleChanges.of(state, namespace, "", bundle, BundleChanges.Mode.MERGE),
             rejected,
-            Set.of());
+            Set.of(),
+            false);
       }
     }
     throw new RemoteException("The pages of Nacos's configurations do not add up to their total");
@@ -106,13 +107,12 @@ final class NacosKeys implements RemoteKeys {
             config.path("type").asText("").toLowerCase(Locale.ROOT),
             config.path("appName").asText(""),
             config.path("desc").asText("")));
-    String md5 = config.path("md5").asText("");
     hashes.add(
         String.join(
                 "\2",
                 config.path("dataId").asText(),
                 config.path("group").asText(),
-                md5.isEmpty() ? ContentHashService.md5(new String(content, UTF_8)) : md5)
+                ContentHashService.md5(new String(content, UTF_8)))
             + (tenant.isEmpty() ? "\1" : "\2" + tenant + "\1"));
     return content.length;
   }
