@@ -30,7 +30,7 @@ record MigrateCommands(ConnectionOptions connection, Terminal terminal) {
     var migration = new Migration("consul", connection, terminal, options);
     migration.connect(spec(), bridge, follow, spec -> ConsulReader::plan);
     return migration.finish(
-        "Point it at %s, or at a proxy in place of its agent.".formatted(base("")));
+        "Point its Consul client at %s, or put a proxy in place of its agent.".formatted(base("")));
   }
 
   @Command(description = "Copy instances to and from Eureka, such as http://host:8761/eureka.")

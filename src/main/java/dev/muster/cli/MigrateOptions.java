@@ -43,7 +43,10 @@ final class MigrateOptions {
 
   /** The options for a protocol that has a bridge. An omitted one keeps the bridge's setting. */
   static final class BridgeOptions {
-    @Option(names = "--name", description = "The bridge's name. Default: the protocol.")
+    @Option(
+        names = "--name",
+        paramLabel = "NAME",
+        description = "The bridge's name. Default: the protocol.")
     @Nullable String name;
 
     @Option(
@@ -69,6 +72,7 @@ final class MigrateOptions {
 
     @Option(
         names = "--prefix",
+        paramLabel = "PREFIX",
         description = "Follow only the keys that start with this. Can be repeated.")
     @Nullable List<String> prefixes;
 

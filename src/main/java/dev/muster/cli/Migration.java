@@ -81,7 +81,7 @@ final class Migration {
     selectBridged(spec);
     compare(planner.apply(spec));
     after.add(
-        "Check each move on the dashboard's Migration page. To go back, restore the address.");
+        "Check each move on the dashboard's Migration page. To go back, restore the old address.");
     if (spec.hasNonNull("config")) {
       after.add(
           "Keep editing the configuration on the old server. When its last reader has moved: "

@@ -15,6 +15,10 @@ import java.util.TreeMap;
 final class BridgeCopies {
   private static final String MARK = "muster-origin";
 
+  /** Consul cannot store other metadata keys, so no copy there can have them. */
+  private static final String PAIRED_FIELDS =
+      "(?!\\w+\\." + MARK + "$)(Tags|Meta\\.[\\w-]+|metadata\\..*)";
+
   /** Hints for {@link #pair}, which removes them. No server's field has such a name. */
   private static final String ENDPOINT = " endpoint";
 
@@ -90,7 +94,7 @@ final class BridgeCopies {
 
   private static Map<String, ComparedValue> reduce(Map<String, ComparedValue> fields) {
     Map<String, ComparedValue> kept = new TreeMap<>(fields);
-    kept.keySet().removeIf(key -> !key.matches("Tags|(Meta|metadata)\\.(?!" + MARK + "$).*"));
+    kept.keySet().removeIf(key -> !key.matches(PAIRED_FIELDS));
     kept.put("gets traffic", ComparedValue.of(text(fields, TRAFFIC), false));
     return kept;
   }

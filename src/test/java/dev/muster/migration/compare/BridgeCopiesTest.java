@@ -13,7 +13,7 @@ class BridgeCopiesTest {
 
   @Test
   void comparesCopyWithItsOriginalInWhatClientsUse() {
-    old.put("web-1", instance("a:80", true, "Meta.team", "Weights.Passing"));
+    old.put("web-1", instance("a:80", true, "Meta.team", "Meta.a.b", "Weights.Passing"));
     muster.put("node:web-1", instance("a:80", false, "Meta.muster-origin"));
     BridgeCopies.pair(old, muster);
     assertEquals(Set.of("web-1"), muster.keySet());
