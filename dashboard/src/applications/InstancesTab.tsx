@@ -148,6 +148,7 @@ function columnsOf(namespace: string, service: string): Column<Row>[] {
   return [
     {
       name: "Instance",
+      width: "minmax(8rem, 2fr)",
       cell: ({ name, instance }) => (
         <span title={name}>
           {instance ? (
@@ -210,6 +211,7 @@ function columnsOf(namespace: string, service: string): Column<Row>[] {
     },
     {
       name: "Registered by",
+      width: "minmax(7rem, 1.5fr)",
       wideOnly: true,
       cell: ({ instance }) =>
         instance?.registeredBy && (

@@ -17,6 +17,11 @@ function focusFirstField(form: HTMLFormElement | null): void {
   form.querySelector<HTMLElement>("input:enabled, select:enabled, textarea:enabled")?.focus();
 }
 
+/** Shows an error that appears at the end of a form that is taller than the dialog. */
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "nearest" });
+}
+
 /** A modal form. If the submission fails, it stays open and shows the error. */
 export function FormDialog({
   title,
@@ -63,7 +68,11 @@ export function FormDialog({
           }}
         >
           {children}
-          {mutation?.error && <ProblemAlert problem={mutation.error} />}
+          {mutation?.error && (
+            <div ref={reveal}>
+              <ProblemAlert problem={mutation.error} />
+            </div>
+          )}
         </Form>
       </ModalBody>
       <ModalFooter>
