@@ -15,6 +15,7 @@ import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,10 @@ public final class FollowScheduler implements LeaderTask {
       bridgesRevision = revision;
       reschedule(state);
     }
-    schedules.values().forEach(schedule -> schedule.tick(state, termMillis));
+    // The longest wait goes first, or else unreachable servers could keep all slots.
+    schedules.values().stream()
+        .sorted(Comparator.comparingLong(schedule -> schedule.startedMillis))
+        .forEachOrdered(schedule -> schedule.tick(state, termMillis));
     Node records = state.tree().find(FollowRecord.ALL);
     if (records != null && cleanup.isDone()) {
       records.children().keySet().stream()
