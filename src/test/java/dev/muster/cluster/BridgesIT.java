@@ -189,6 +189,19 @@ class BridgesIT {
   }
 
   @Test
+  void followingConfigurationCannotTestAGuessOfASecret() throws IOException {
+    send("PUT", here + "/configs/password?secret=true", "{}").expect(201);
+    send("PUT", "/ns/" + name + "-old/v1/kv/password", "{}").expect(200);
+    String spec = spec(",'config':{},'credential':'" + remoteToken() + "'");
+    String verbs = "'admin','read','register','publish'";
+    String token = token("writer", verbs, "/namespaces/" + name);
+    sendAs(token, "POST", bridge + "/preview", spec).expect(403);
+    sendAs(token, "PUT", bridge, spec).expect(403);
+    token = token("revealer", verbs + ",'reveal'", "/namespaces/" + name);
+    sendAs(token, "POST", bridge + "/preview", spec).expect(200);
+  }
+
+  @Test
   void callerNeedsThePermissionsForWhatTheBridgeDoes() throws IOException {
     String token = token("admin", "'admin','read'", "/namespaces/" + name);
     sendAs(token, "PUT", bridge, spec("")).expect(403);

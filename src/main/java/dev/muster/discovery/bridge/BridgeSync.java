@@ -70,7 +70,7 @@ final class BridgeSync {
     try {
       open = connect();
       listing = open.remote.list();
-      current = reuseOr(listing, () -> plan(open.remote, listing));
+      current = reuseOr(listing, () -> plan(open, listing));
     } catch (CompletionException storeFailure) {
       throw storeFailure;
     } catch (RuntimeException failure) {
@@ -143,16 +143,18 @@ final class BridgeSync {
     return planned;
   }
 
-  private Planned plan(RemoteRegistry remote, Listing listing) {
+  private Planned plan(Connection open, Listing listing) {
     long revision = servicesRevision();
     Map<String, List<Entry>> theirs = new HashMap<>();
     List<RemoteInstance> ownCopies = new ArrayList<>();
     for (RemoteInstance listed : listing.instances()) {
       Entry entry = Entry.of(bridge, listed);
-      theirs.computeIfAbsent(listed.service(), name -> new ArrayList<>()).add(entry);
       if (entry.role() == Role.OWN_COPY) {
         ownCopies.add(listed);
+        // Otherwise an instance that restarts would seem to have its copy, and be missing later.
+        entry = open.writer.isOutdated(listed) ? entry.outdated() : entry;
       }
+      theirs.computeIfAbsent(listed.service(), name -> new ArrayList<>()).add(entry);
     }
     Set<String> imported =
         theirs.keySet().stream()
@@ -171,7 +173,12 @@ final class BridgeSync {
                         bridge::importMark,
                         RemoteRegistry::defaultCopyIds));
     return new Planned(
-        listing, revision, context.nowMillis(), imports, planExports(remote, theirs), ownCopies);
+        listing,
+        revision,
+        context.nowMillis(),
+        imports,
+        planExports(open.remote, theirs),
+        ownCopies);
   }
 
   private Map<String, CopyPlan> planExports(

@@ -10,6 +10,7 @@ import dev.muster.discovery.instance.OriginMark;
 import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Node;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +98,20 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
   int generation() {
     OriginMark mark = OriginMark.of(instance);
     return mark == null ? 0 : mark.generation();
+  }
+
+  /** Returns this copy with a digest that no original has, so that a plan puts or removes it. */
+  Entry outdated() {
+    OriginMark mark = Objects.requireNonNull(OriginMark.of(instance));
+    var unknown =
+        new OriginMark(
+            mark.origin(),
+            mark.namespace(),
+            mark.bridge(),
+            mark.bridgeId(),
+            mark.generation(),
+            "0");
+    return new Entry(id, unknown.addTo(instance), health, role, handle);
   }
 
   RemoteInstance toRemote(String service) {

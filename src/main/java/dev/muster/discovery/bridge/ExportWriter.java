@@ -3,10 +3,12 @@ package dev.muster.discovery.bridge;
 import dev.muster.discovery.bridge.CopyPlan.Put;
 import dev.muster.discovery.bridge.RemoteRegistry.Problem;
 import dev.muster.discovery.bridge.RemoteRegistry.RejectedCopyException;
+import dev.muster.discovery.instance.OriginMark;
 import dev.muster.store.core.LimitExceededException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a bridge's writes to the other registry. It remembers recent ones only to avoid repeating
- * them in every pass. Blocks.
+ * Sends a bridge's writes to the other registry. It remembers recent ones to avoid repeating them
+ * in every pass, and to correct a stale listing. Blocks.
  */
 final class ExportWriter {
   static final int REQUESTS_IN_FLIGHT_MAX = 8;
@@ -35,6 +37,7 @@ final class ExportWriter {
   private final RemoteRegistry remote;
   private final BooleanSupplier cancelled;
   private final Map<Write, Outcome> recent = new ConcurrentHashMap<>();
+  private final Map<CopyId, Sent> sent = new ConcurrentHashMap<>();
 
   private enum Kind {
     PUT,
@@ -48,6 +51,15 @@ final class ExportWriter {
   /** The result of a write, which is not repeated before {@code repeatMillis}. */
   private record Outcome(long repeatMillis, @Nullable Problem problem, @Nullable String error) {}
 
+  private record CopyId(String service, String id) {}
+
+  /**
+   * The latest change of a copy, which a listing may miss until {@code listedMillis}.
+   *
+   * @param mark null after a removal or a failure
+   */
+  private record Sent(@Nullable OriginMark mark, long listedMillis) {}
+
   ExportWriter(SyncContext context, RemoteRegistry remote, BooleanSupplier cancelled) {
     this.context = context;
     this.remote = remote;
@@ -57,6 +69,12 @@ final class ExportWriter {
   /** Forgets the recent writes, which a registry that was down may have lost. */
   void reset() {
     recent.clear();
+  }
+
+  /** Returns whether a listed copy may have been removed or replaced since the listing was made. */
+  boolean isOutdated(RemoteInstance listed) {
+    Sent last = sent.get(new CopyId(listed.service(), listed.id()));
+    return last != null && !Objects.equals(last.mark, OriginMark.of(listed.instance()));
   }
 
   /**
@@ -88,6 +106,7 @@ final class ExportWriter {
     }
     plans.forEach((service, plan) -> plan.additions().forEach(put -> addPut.accept(service, put)));
     recent.keySet().retainAll(writes.keySet());
+    sent.values().removeIf(last -> last.listedMillis <= context.nowMillis());
     result.hasBacklog = !sendDue(writes);
     writes.keySet().forEach(write -> report(write, result));
     return result;
@@ -131,6 +150,7 @@ final class ExportWriter {
   }
 
   private Outcome remove(RemoteInstance copy) {
+    markSent(copy, null);
     remote.remove(copy);
     return outcome(remote.staleMillis(), null, null);
   }
@@ -142,7 +162,10 @@ final class ExportWriter {
 
   private Outcome put(String service, Put put) {
     try {
-      remote.put(put.copy().toRemote(service));
+      RemoteInstance copy = put.copy().toRemote(service);
+      markSent(copy, null);
+      remote.put(copy);
+      markSent(copy, put.mark());
       return outcome(remote.staleMillis(), null, null);
     } catch (RejectedCopyException | LimitExceededException rejected) {
       if (put.replaced() != null) {
@@ -151,6 +174,14 @@ final class ExportWriter {
       var problem =
           new Problem(service, put.original().id(), String.valueOf(rejected.getMessage()));
       return outcome(REJECTED_RETRY_MILLIS, problem, null);
+    }
+  }
+
+  private void markSent(RemoteInstance copy, @Nullable OriginMark mark) {
+    if (remote.staleMillis() > 0) {
+      sent.put(
+          new CopyId(copy.service(), copy.id()),
+          new Sent(mark, context.nowMillis() + remote.staleMillis()));
     }
   }
 

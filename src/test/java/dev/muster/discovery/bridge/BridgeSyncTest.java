@@ -147,6 +147,38 @@ class BridgeSyncTest extends BridgeFixture {
     assertEquals(1, remote.writes);
   }
 
+  private void exportToACachingRegistry() {
+    remote.staleMillis = 30_000;
+    register(key("x"), A);
+    put(DEFAULTS);
+    remote.refreshCache();
+    passes(40);
+  }
+
+  @Test
+  void exportsARestartedInstanceWhileTheCacheStillListsItsRemovedCopy() {
+    exportToACachingRegistry();
+    registry.deregister(key("x"), null).join();
+    passes(2);
+    assertEquals(List.of(), remote.copyNames());
+    register(key("x"), A);
+    pass();
+    assertEquals(List.of("cart/x"), remote.copyNames());
+    passes(60);
+    assertEquals(3, remote.writes);
+  }
+
+  @Test
+  void exportsARecoveryWhileTheCacheStillListsTheCopyAsHealthy() {
+    exportToACachingRegistry();
+    changeStatus(key("x"), BridgeFixture::expireLease);
+    passes(2);
+    assertEquals(List.of(CRITICAL), remote.copies().map(RemoteInstance::health).toList());
+    changeStatus(key("x"), status -> InstanceStatus.none());
+    pass();
+    assertEquals(List.of(PASSING), remote.copies().map(RemoteInstance::health).toList());
+  }
+
   @Test
   void reportsBadInstancesAndCopiesTheRest() {
     remote.rejects = copy -> copy.instance().metadata().containsKey("bad");

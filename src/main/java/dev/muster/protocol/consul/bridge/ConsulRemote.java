@@ -7,6 +7,7 @@ import dev.muster.discovery.bridge.BridgeSettings;
 import dev.muster.discovery.bridge.RemoteInstance;
 import dev.muster.discovery.bridge.RemoteRegistry;
 import dev.muster.discovery.bridge.remote.CopyWrites;
+import dev.muster.discovery.bridge.remote.ListingBuilder;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.RemoteServer;
@@ -94,7 +95,22 @@ final class ConsulRemote implements RemoteRegistry {
         .put("ServiceID", service.id())
         .put("Status", copy.health().text())
         .put("Notes", "The instance's health in Muster");
+    requireRecognizable(request, copy);
     write("register", request);
+  }
+
+  private static void requireRecognizable(ObjectNode request, RemoteInstance copy) {
+    ObjectNode entry = ConsulDocuments.object();
+    entry.set("Node", request);
+    entry.set("Service", request.get("Service"));
+    var readBack = new ListingBuilder();
+    readBack.add(
+        copy.service(),
+        copy.id(),
+        () ->
+            new RemoteInstance(
+                copy.service(), copy.id(), RemoteCatalog.instance(entry), copy.health(), ""));
+    CopyWrites.requireRecognizable(readBack.build(), copy);
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.muster.discovery.bridge.RemoteRegistry.Listing;
 import dev.muster.discovery.bridge.remote.ListingBuilder;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.OriginMark;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.protocol.consul.ConsulJson;
@@ -136,12 +137,17 @@ final class RemoteCatalog {
   }
 
   /** Returns what a catalog registration of the entry would store. */
-  private static Instance instance(JsonNode entry) {
+  static Instance instance(JsonNode entry) {
     JsonNode node = entry.path("Node");
     String address = node.path("Address").asText();
     Instance instance =
         ConsulJson.decode(ConsulJson.encode(entry.path("Service")), ServiceDefinition.class)
             .toInstance(node.path("Node").asText(), address);
+    // The conversion replaces port 0, which would invalidate the mark of a copy without a port.
+    if (entry.at("/Service/Port").asInt() == 0) {
+      Instance portless = Instance.of(instance.address(), 0).withMetadata(instance.metadata());
+      instance = OriginMark.of(portless) == null ? instance : portless;
+    }
     Extras extras = new Extras(instance.metadata());
     extras.put(Extras.Key.NODE_ADDRESS, address);
     extras.put(Extras.Key.NODE_ID, node.path("ID").asText());

@@ -1,6 +1,5 @@
 package dev.muster.service.discovery.bridge;
 
-import dev.muster.access.permission.Verb;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.source.follow.FollowPlan;
@@ -15,7 +14,6 @@ import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.outbound.RemoteException;
 import dev.muster.service.Action;
-import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.ConcurrencyLimit;
 import dev.muster.service.Versioned;
@@ -77,9 +75,6 @@ public class BridgePreviewService {
       @Nullable String credential,
       boolean force) {
     var operation = BridgeService.authorize(call, Action.BRIDGE_PREVIEW, key, settings);
-    if (settings.config() != null) {
-      operation.requiring(Verb.READ, Addresses.configs(key.namespace()));
-    }
     return operation.run(
         () ->
             limit.run(

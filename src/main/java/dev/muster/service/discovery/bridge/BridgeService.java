@@ -225,7 +225,9 @@ public class BridgeService {
     }
     operation.requiring(Verb.READ, Addresses.services(key.namespace()));
     if (settings.config() != null) {
-      operation.requiring(Verb.PUBLISH, Addresses.configs(key.namespace()));
+      // The result shows whether a key equals its item, which would confirm a guess of a secret.
+      List.of(Verb.PUBLISH, Verb.READ, Verb.REVEAL)
+          .forEach(verb -> operation.requiring(verb, Addresses.configs(key.namespace())));
     }
     return operation;
   }

@@ -201,6 +201,27 @@ class RemoteRegistriesTest {
     assertTrue(registry.isGone(listed));
   }
 
+  private static RemoteInstance copyOf(Instance original) {
+    Instance marked = new OriginMark("muster", "shop", "old", "b1", 1, "d1").addTo(original);
+    return new RemoteInstance("cart", "a", marked, Health.PASSING, "");
+  }
+
+  @Test
+  void recognizesAConsulCopyWithoutAPort() {
+    RemoteRegistry registry = open(BridgeSettings.Type.CONSUL);
+    RemoteInstance copy = copyOf(Instance.of("127.0.0.2", 0));
+    registry.put(copy);
+    assertEquals(summary(List.of(copy)), summary(registry.list().instances()));
+  }
+
+  @Test
+  void rejectsAConsulCopyThatWouldBeListedAsAnOriginal() {
+    RemoteRegistry registry = open(BridgeSettings.Type.CONSUL);
+    RemoteInstance copy = copyOf(NATIVE.withMetadata("consul.no-port", "true"));
+    assertThrows(RemoteRegistry.RejectedCopyException.class, () -> registry.put(copy));
+    assertEquals(List.of(), registry.list().instances());
+  }
+
   @Test
   void doesNotCopyOverConsulsOwnService() {
     RemoteRegistry registry = open(BridgeSettings.Type.CONSUL);
