@@ -67,7 +67,9 @@ final class Migration {
     // Also in a real run, so that a wrong address or credential leaves nothing behind.
     JsonNode preview = client.preview(spec, force);
     if (dryRun) {
-      describePreview(name, existing == null, preview);
+      boolean isSame = existing != null && BridgeClient.spec(existing).equals(spec);
+      describePreview(name, existing == null ? "create" : isSame ? "keep" : "update", preview);
+      checkSelection(spec, preview, existing);
       return;
     }
     createNamespace();
@@ -78,8 +80,12 @@ final class Migration {
     if (!BridgeClient.isSynced(bridge)) {
       before.add("Resolve what is not synced. Check with: " + command("bridge status " + name));
     }
+    checkSelection(spec, preview, bridge);
     selectBridged(spec);
     compare(planner.apply(spec));
+    if (follow != null && !spec.hasNonNull("config")) {
+      paragraphs.add("The configuration is not followed, so it was not compared.");
+    }
     after.add(
         "Check each move on the dashboard's Migration page. To go back, restore the old address.");
     if (spec.hasNonNull("config")) {
@@ -134,12 +140,12 @@ final class Migration {
     }
   }
 
-  private void describePreview(String name, boolean isNew, JsonNode preview) {
+  private void describePreview(String name, String action, JsonNode preview) {
     json.set("preview", preview);
     List<String> lines = new ArrayList<>();
     lines.add(
         "Would %s bridge %s. The old server has %d instances in the selected services."
-            .formatted(isNew ? "create" : "keep", name, preview.path("instances").asInt()));
+            .formatted(action, name, preview.path("instances").asInt()));
     JsonNode config = preview.path("config");
     if (config.isObject()) {
       for (JsonNode change : preview.path("changes")) {
@@ -152,6 +158,25 @@ final class Migration {
       }
     }
     paragraphs.add(String.join("\n", lines));
+  }
+
+  /** Reports prefixes or service names that select nothing, which suggests a typing error. */
+  private void checkSelection(JsonNode spec, JsonNode preview, @Nullable JsonNode bridge) {
+    JsonNode prefixes = spec.at("/config/prefixes");
+    if (!prefixes.isEmpty() && preview.at("/config/keys").asInt() == 0) {
+      before.add("Check --prefix: the old server has no key to follow in " + prefixes + ".");
+    }
+    JsonNode services = spec.path("services");
+    boolean hasMoved =
+        bridge != null
+            && bridge.path("services").equals(services)
+            && bridge.at("/status/exported").asInt() > 0;
+    if (!texts(services, "*").contains("*")
+        && !spec.path("direction").asText().equals("export")
+        && preview.path("instances").asInt() == 0
+        && !hasMoved) {
+      before.add("Check --service: the old server has no instance of " + services + ".");
+    }
   }
 
   /** Limits the comparison to the keys and services that the bridge copies. */

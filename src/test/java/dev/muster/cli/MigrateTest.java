@@ -71,6 +71,15 @@ class MigrateTest {
   }
 
   @Test
+  void reportsPrefixesAndServicesThatSelectNothing() {
+    publish(old, "app", "yaml", "pool: 1");
+    assertContains("Check --prefix", nacos(3, "--dry-run", "--prefix=pap").out());
+    assertContains("Check --service", nacos(3, "--dry-run", "--service=wbe").out());
+    nacos(0, "--dry-run", "--prefix=app", "--service=web", "--direction=export");
+    assertContains("starts with '/'", nacos(1, "--dry-run", "--prefix=/app").err());
+  }
+
+  @Test
   void namespaceMayHaveTheNameOfACommand() {
     assertContains("'bridge' does not exist", run(1, "-n", "bridge", "bridge", "list").err());
   }

@@ -82,6 +82,9 @@ public final class BridgeRules {
       Limits.requireAtMost(
           "bridge.config.prefix", prefix.length(), ConfigSettings.PREFIX_CHARS_MAX, "characters");
       DisplayText.requirePlain("config.prefixes", prefix);
+      if (prefix.startsWith("/")) {
+        throw invalidField("config.prefixes", "must not have an entry that starts with '/'");
+      }
     }
     Limits.requireBetween(
         "bridge.config.intervalSeconds",
