@@ -76,9 +76,20 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
   int delete(
       @Parameters(paramLabel = "NAME") String name,
       @Option(names = "--force", description = "Leave the copies on an unreachable old server.")
-          boolean force)
+          boolean force,
+      @Option(names = "--anyway", description = "Delete it even if some instances have not moved.")
+          boolean anyway)
       throws IOException {
     var client = new BridgeClient(connection, name);
+    JsonNode bridge = client.get();
+    int notMoved = bridge.at("/status/imported").asInt();
+    if (notMoved > 0 && !anyway && !force) {
+      terminal.result(
+          bridge,
+          "Instances that are only on the old server: %d.\nNot deleted, because Muster's consumers would lose them. Move them, or pass --anyway."
+              .formatted(notMoved));
+      return Cli.EXIT_CHECK_FAILED;
+    }
     JsonNode result = client.delete(force);
     boolean isGone = client.find() == null;
     terminal.result(

@@ -106,7 +106,9 @@ class MigrateIT {
           () -> "instances are still copied",
           () -> http.get(node, "/v1/health/service/web").json().size() == 3);
       muster(0, migrate);
-      muster(0, "bridge delete consul");
+      assertContains("only on the old server: 2", muster(3, "bridge delete consul"));
+      assertEquals(3, http.get(node, "/v1/health/service/web").json().size());
+      muster(0, "bridge delete consul --anyway");
       assertEquals("mine", http.get(node, "/v1/kv/edited?raw").text());
       assertEquals(404, http.get(node, "/v1/kv/late").status());
     }

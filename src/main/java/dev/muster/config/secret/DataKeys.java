@@ -208,8 +208,8 @@ public final class DataKeys {
     if (master == null) {
       throw new SecretException(
           ErrorCode.NO_MASTER_KEY,
-          "This node has no master key, so it cannot store secrets. Set muster.secrets.key-file"
-              + " or muster.secrets.keys.");
+          "This node has no master key, so it cannot store secrets or credentials. Set"
+              + " muster.secrets.key-file or muster.secrets.keys.");
     }
     byte[] key = Aes.newKey();
     Path path = of(namespace, number);
