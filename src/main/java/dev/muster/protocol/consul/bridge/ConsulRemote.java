@@ -78,6 +78,9 @@ final class ConsulRemote implements RemoteRegistry {
     if (service.name().equalsIgnoreCase(RemoteCatalog.OWN_SERVICE)) {
       throw new RejectedCopyException("Consul reserves the name for its servers");
     }
+    if (!RemoteCatalog.isReadable(service.name())) {
+      throw new RejectedCopyException(RemoteCatalog.UNREADABLE_DETAIL);
+    }
     ObjectNode definition = documents.agentService(service);
     definition.set("Meta", acceptedMeta(service.meta()));
     // Consul requires a positive weight. An instance without one is critical.

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks each client's contract against Muster's own adapter for that protocol. The tests in {@code
@@ -222,12 +223,13 @@ class RemoteRegistriesTest {
     assertEquals(List.of(), registry.list().instances());
   }
 
-  @Test
-  void doesNotCopyOverConsulsOwnService() {
+  @ParameterizedTest
+  @ValueSource(strings = {"consul", "0$$$2fx", "0$$.."})
+  void rejectsAConsulCopyOfAReservedOrUnreadableService(String service) {
     RemoteRegistry registry = open(BridgeSettings.Type.CONSUL);
     assertThrows(
         RemoteRegistry.RejectedCopyException.class,
-        () -> registry.put(copy(registry, "consul", Health.PASSING)));
+        () -> registry.put(copy(registry, service, Health.PASSING)));
   }
 
   @ParameterizedTest
