@@ -144,13 +144,32 @@ final class NacosRemote implements RemoteRegistry {
   @Override
   public void remove(RemoteInstance copy) {
     RemoteResponse current = server.send("GET", path("", copy), "");
-    // An instance that registered over gRPC is listed beside the copy, and may be returned instead.
-    if (!current.isMissing() && (isCopy(current, copy) || CopyWrites.contains(list(), copy))) {
-      for (boolean ephemeral : List.of(true, false)) {
-        CopyWrites.requireAccepted(
-            server.send("DELETE", path("", copy) + "&ephemeral=" + ephemeral, ""));
-      }
+    if (current.isMissing()) {
+      return;
     }
+    if (isCopy(current, copy)) {
+      delete(copy, true);
+      delete(copy, false);
+    } else if (isListedBesideAnother(copy)) {
+      delete(copy, true); // The other one may be persistent.
+    }
+  }
+
+  /**
+   * An instance that registers over gRPC is listed beside the copy, but one that registers over
+   * HTTP replaces it. A list with only the copy may be stale, and proves neither.
+   */
+  private boolean isListedBesideAnother(RemoteInstance copy) {
+    Listing listing = list();
+    return CopyWrites.contains(listing, copy)
+        && listing.instances().stream()
+            .filter(each -> each.service().equals(copy.service()) && each.id().equals(copy.id()))
+            .anyMatch(each -> OriginMark.of(each.instance()) == null);
+  }
+
+  private void delete(RemoteInstance copy, boolean ephemeral) {
+    CopyWrites.requireAccepted(
+        server.send("DELETE", path("", copy) + "&ephemeral=" + ephemeral, ""));
   }
 
   @Override
