@@ -70,7 +70,8 @@ final class BridgeSync {
     try {
       open = connect();
       listing = open.remote.list();
-      current = reuseOr(listing, () -> plan(open, listing));
+      Object inputs = List.of(listing, open.writer.sentVersion());
+      current = reuseOr(inputs, () -> plan(open, listing, inputs));
     } catch (CompletionException storeFailure) {
       throw storeFailure;
     } catch (RuntimeException failure) {
@@ -143,7 +144,7 @@ final class BridgeSync {
     return planned;
   }
 
-  private Planned plan(Connection open, Listing listing) {
+  private Planned plan(Connection open, Listing listing, Object inputs) {
     long revision = servicesRevision();
     Map<String, List<Entry>> theirs = new HashMap<>();
     List<RemoteInstance> ownCopies = new ArrayList<>();
@@ -173,7 +174,7 @@ final class BridgeSync {
                         bridge::importMark,
                         RemoteRegistry::defaultCopyIds));
     return new Planned(
-        listing,
+        inputs,
         revision,
         context.nowMillis(),
         imports,

@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -38,6 +39,10 @@ final class ExportWriter {
   private final BooleanSupplier cancelled;
   private final Map<Write, Outcome> recent = new ConcurrentHashMap<>();
   private final Map<CopyId, Sent> sent = new ConcurrentHashMap<>();
+  private final AtomicLong sentVersion = new AtomicLong();
+
+  /** Until then, a listing may miss the writes of an earlier leader or of earlier settings. */
+  private final long earlierListedMillis;
 
   private enum Kind {
     PUT,
@@ -64,6 +69,7 @@ final class ExportWriter {
     this.context = context;
     this.remote = remote;
     this.cancelled = cancelled;
+    this.earlierListedMillis = context.nowMillis() + remote.staleMillis();
   }
 
   /** Forgets the recent writes, which a registry that was down may have lost. */
@@ -74,7 +80,14 @@ final class ExportWriter {
   /** Returns whether a listed copy may have been removed or replaced since the listing was made. */
   boolean isOutdated(RemoteInstance listed) {
     Sent last = sent.get(new CopyId(listed.service(), listed.id()));
-    return last != null && !Objects.equals(last.mark, OriginMark.of(listed.instance()));
+    return last == null
+        ? remote.staleMillis() > 0 && context.nowMillis() < earlierListedMillis
+        : !Objects.equals(last.mark, OriginMark.of(listed.instance()));
+  }
+
+  /** Returns a number that changes with each write that affects {@link #isOutdated}. */
+  long sentVersion() {
+    return sentVersion.get();
   }
 
   /**
@@ -179,6 +192,7 @@ final class ExportWriter {
 
   private void markSent(RemoteInstance copy, @Nullable OriginMark mark) {
     if (remote.staleMillis() > 0) {
+      sentVersion.incrementAndGet();
       sent.put(
           new CopyId(copy.service(), copy.id()),
           new Sent(mark, context.nowMillis() + remote.staleMillis()));

@@ -169,6 +169,32 @@ class BridgeSyncTest extends BridgeFixture {
   }
 
   @Test
+  void newLeaderDoesNotTrustACachedCopy() {
+    exportToACachingRegistry();
+    registry.deregister(key("x"), null).join();
+    passes(2);
+    register(key("x"), A);
+    elect();
+    pass();
+    assertEquals(List.of("cart/x"), remote.copyNames());
+    passes(60);
+    assertEquals(3, remote.writes);
+  }
+
+  @Test
+  void newSettingsPutEachCachedCopyOnce() {
+    exportToACachingRegistry();
+    changeStatus(key("x"), BridgeFixture::expireLease);
+    passes(2);
+    changeStatus(key("x"), status -> InstanceStatus.none());
+    remote.staleMillis = 3_000;
+    put(settings(URL, Direction.EXPORT, "*"));
+    assertEquals(List.of(PASSING), remote.copies().map(RemoteInstance::health).toList());
+    passes(60);
+    assertEquals(3, remote.writes);
+  }
+
+  @Test
   void exportsARecoveryWhileTheCacheStillListsTheCopyAsHealthy() {
     exportToACachingRegistry();
     changeStatus(key("x"), BridgeFixture::expireLease);
