@@ -55,12 +55,22 @@ final class Registrations {
     return new Change.Create(path, parsed.stored(), attributes, lifetime, sequential);
   }
 
+  /**
+   * Fails if the node is a bridge's copy, which no client may change or delete. If a registration
+   * has replaced it by the time of the commit, the client gets a retryable error.
+   */
+  void rejectCopy(Path path) {
+    Node node = InstanceKey.isInstance(path) ? state.tree().find(path) : null;
+    if (node != null && Copies.isCopy(node)) {
+      command.require(
+          new Guard.Created(path, node.stat().createdRevision()), KeeperCode.OPERATION_TIMEOUT);
+      throw new ZnodeException(KeeperCode.NO_NODE);
+    }
+  }
+
   /** Updates an instance. Its attributes update too if it has moved to another host. */
   Change update(Path path, byte @Nullable [] data) {
     Node node = state.tree().find(path);
-    if (node != null && Copies.isCopy(node)) {
-      throw new ZnodeException(KeeperCode.NO_NODE);
-    }
     CuratorInstances.Parsed parsed = CuratorInstances.read(data);
     PSortedMap<String, String> attributes = admit(path, path.name(), parsed.instance());
     if (node == null || node.attributes().equals(attributes)) {

@@ -210,6 +210,7 @@ public final class ZnodeTransaction {
     if (path == null || ZnodeVisibility.isHidden(path)) {
       throw new ZnodeException(KeeperCode.NO_NODE);
     }
+    rejectCopy(path);
     requireVersion(path, version);
     add(new Change.Delete(path));
   }
@@ -218,6 +219,7 @@ public final class ZnodeTransaction {
     authorize(Action.NODE_PUT, path);
     rejectReservedUnlessInstance(path);
     requireAcl(path, Acl.WRITE);
+    rejectCopy(path);
     Change change =
         InstanceKey.isInstance(path)
             ? registrations.update(path, newData)
@@ -305,6 +307,13 @@ public final class ZnodeTransaction {
   private void rejectReservedUnlessInstance(Path path) {
     if (!InstanceKey.isInstance(path)) {
       rejectReserved(path);
+    }
+  }
+
+  /** Rejects a write to a bridge's copy, unless this transaction has replaced it. */
+  private void rejectCopy(Path path) {
+    if (!dataLengths.containsKey(path)) {
+      registrations.rejectCopy(path);
     }
   }
 

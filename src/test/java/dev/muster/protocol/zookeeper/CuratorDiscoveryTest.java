@@ -191,9 +191,7 @@ class CuratorDiscoveryTest {
         .build();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"p1", "renamed"})
-  void registrationReplacesTheCopyOfABridge(String id) throws Exception {
+  private void importCopy() throws Exception {
     Registration copy = Registration.of("10.0.0.1", 8080);
     submit(
         new Change.Ensure(NamespaceNodes.bridges("shop"), NodeLifetime.persistent()),
@@ -202,6 +200,24 @@ class CuratorDiscoveryTest {
             KEY.path(),
             copy.encode(),
             Copies.writeTo(Change.attributes(Map.of()), "legacy", copy.instance())));
+  }
+
+  @Test
+  void clientCannotChangeOrDeleteTheCopyOfABridge() throws Exception {
+    importCopy();
+    String path = KEY.path().toString();
+    assertThrows(KeeperException.NoNodeException.class, () -> client.setData().forPath(path, JSON));
+    assertThrows(KeeperException.NoNodeException.class, () -> client.delete().forPath(path));
+    assertNotNull(instanceNode());
+    var op = client.transactionOp();
+    client.transaction().forOperations(op.create().forPath(path, JSON), op.delete().forPath(path));
+    assertNull(instanceNode());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"p1", "renamed"})
+  void registrationReplacesTheCopyOfABridge(String id) throws Exception {
+    importCopy();
     String path = KEY.servicePath().child(id).toString();
     assertEquals(path, client.create().withMode(CreateMode.EPHEMERAL).forPath(path, JSON));
     assertEquals(List.of(id), client.getChildren().forPath(KEY.servicePath().toString()));
