@@ -53,7 +53,10 @@ function Actions({ namespace, source }: { namespace: string; source: Source | nu
   const [dialog, setDialog] = useState<"edit" | "reapply" | "disconnect">();
   const sync = useSyncSource(namespace);
   const canSync = useCan("publish", resourceIn(namespace, "configs"));
-  const canEdit = useCan("admin", resourceIn(namespace));
+  const canRead = useCan("read", resourceIn(namespace, "configs"));
+  const canReveal = useCan("reveal", resourceIn(namespace, "configs"));
+  const isAdmin = useCan("admin", resourceIn(namespace));
+  const canEdit = isAdmin && canSync && canRead && canReveal;
   const props = { namespace, onClose: () => setDialog(undefined) };
   const syncNow = () =>
     sync.mutate(false, {
@@ -78,7 +81,7 @@ function Actions({ namespace, source }: { namespace: string; source: Source | nu
           {source ? "Edit" : "Connect a repository"}
         </Button>
       )}
-      {source && canEdit && (
+      {source && isAdmin && (
         <Button variant="secondary" isDanger onClick={() => setDialog("disconnect")}>
           Disconnect
         </Button>

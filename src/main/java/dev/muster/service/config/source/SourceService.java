@@ -66,10 +66,16 @@ public class SourceService {
         .run(() -> queries.readOnWorker(call, options, state -> view(call, state, namespace)));
   }
 
-  /** Stores a source. The leader then syncs it in the background. */
+  /**
+   * Stores a source. The leader then syncs it in the background. A sync publishes, and shows
+   * whether a file equals its item, which would confirm a guess of a secret.
+   */
   public Uni<Versioned<GitSource>> put(
       Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
     return administer(call, Action.SOURCE_PUT, namespace)
+        .requiring(Verb.PUBLISH, configs(namespace))
+        .requiring(Verb.READ, configs(namespace))
+        .requiring(Verb.REVEAL, configs(namespace))
         .run(
             () ->
                 Uni.createFrom()
