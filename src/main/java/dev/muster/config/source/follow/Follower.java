@@ -67,6 +67,7 @@ public final class Follower {
   private @Nullable RemoteKeys remote;
   private List<Object> syncedInputs = List.of();
   private long syncedMillis;
+  private volatile boolean hasFailed;
 
   /**
    * Creates a follower without connecting.
@@ -106,12 +107,19 @@ public final class Follower {
         syncedMillis = nowMillis;
       }
       syncedInputs = inputs;
+      hasFailed = false;
     } catch (RuntimeException failure) {
+      hasFailed = true;
       if (GuardedStore.isInterruption(failure)) {
         throw failure;
       }
       recordFailure(record, revision, GuardedStore.unwrap(failure));
     }
+  }
+
+  /** Returns whether the last poll failed. Any thread may call this. */
+  public boolean hasFailed() {
+    return hasFailed;
   }
 
   /** Returns a value that changes with everything on Muster that a sync's result depends on. */

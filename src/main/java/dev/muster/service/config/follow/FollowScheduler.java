@@ -31,7 +31,9 @@ import org.jboss.logging.Logger;
  * deletes the records of bridges that no longer follow one.
  */
 public final class FollowScheduler implements LeaderTask {
+  /** The polls that run at once. Bridges whose last poll failed get only half of them. */
   private static final int POLLS_MAX = 16;
+
   private static final Logger LOG = Logger.getLogger(FollowScheduler.class);
 
   private final ReplicatedStore store;
@@ -72,7 +74,7 @@ public final class FollowScheduler implements LeaderTask {
       bridgesRevision = revision;
       reschedule(state);
     }
-    // The longest wait goes first, or else unreachable servers could keep all slots.
+    // The longest wait goes first, or else slow servers could keep all slots.
     schedules.values().stream()
         .sorted(Comparator.comparingLong(schedule -> schedule.startedMillis))
         .forEachOrdered(schedule -> schedule.tick(state, termMillis));
@@ -132,7 +134,8 @@ public final class FollowScheduler implements LeaderTask {
     void tick(State state, long termMillis) {
       long trigger = FollowRecord.find(state, target.recordId()).trigger();
       boolean isDue = termMillis - startedMillis >= intervalMillis || trigger > startedTrigger;
-      if (!running && isDue && slots.tryAcquire()) {
+      boolean mustYield = follower.hasFailed() && slots.availablePermits() <= POLLS_MAX / 2;
+      if (!running && isDue && !mustYield && slots.tryAcquire()) {
         running = true;
         startedMillis = termMillis;
         startedTrigger = trigger;
