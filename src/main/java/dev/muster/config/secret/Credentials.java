@@ -62,6 +62,11 @@ public class Credentials {
     }
   }
 
+  /** Like {@link #decrypt}, for an optional credential, which is empty if it is not set. */
+  public String decryptIfSet(State state, String namespace, String owner, String encrypted) {
+    return encrypted.isEmpty() ? "" : decrypt(state, namespace, owner, encrypted);
+  }
+
   /** No item's name starts with a slash, so a credential cannot be revealed as a secret item. */
   private static String item(String owner) {
     return "/" + owner;

@@ -112,10 +112,8 @@ final class SourceSync {
     SourceSettings settings = atStart.settings();
     String encrypted = atStart.definition().credential();
     String credential =
-        encrypted.isEmpty()
-            ? ""
-            : new Credentials(secrets)
-                .decrypt(store.local(), namespace, Source.CREDENTIAL, encrypted);
+        new Credentials(secrets)
+            .decryptIfSet(store.local(), namespace, Source.CREDENTIAL, encrypted);
     return new Remote(
         settings.gitUrl(),
         settings.username(),

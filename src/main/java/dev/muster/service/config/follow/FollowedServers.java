@@ -41,10 +41,8 @@ public final class FollowedServers {
   /** Decrypts a bridge's credential, which may block. */
   public static String credential(Credentials credentials, State state, Bridge bridge) {
     String encrypted = bridge.definition().target().credential();
-    return encrypted.isEmpty()
-        ? ""
-        : credentials.decrypt(
-            state, bridge.namespace(), Bridge.credentialOwner(bridge.name()), encrypted);
+    return credentials.decryptIfSet(
+        state, bridge.namespace(), Bridge.credentialOwner(bridge.name()), encrypted);
   }
 
   public static RemoteKeys keys(OutboundHttp http, BridgeSettings settings, String credential) {

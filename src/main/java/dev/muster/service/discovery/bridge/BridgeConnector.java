@@ -23,13 +23,8 @@ public class BridgeConnector implements BridgeScheduler.Connector {
   @Override
   public RemoteRegistry open(State state, Bridge bridge, Bridge.Target target) {
     String credential =
-        target.credential().isEmpty()
-            ? ""
-            : credentials.decrypt(
-                state,
-                bridge.namespace(),
-                Bridge.credentialOwner(bridge.name()),
-                target.credential());
+        credentials.decryptIfSet(
+            state, bridge.namespace(), Bridge.credentialOwner(bridge.name()), target.credential());
     return open(target.settings(), credential);
   }
 

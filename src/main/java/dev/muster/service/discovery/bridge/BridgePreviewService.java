@@ -149,7 +149,7 @@ public class BridgePreviewService {
     String owner = Bridge.credentialOwner(key.name());
     if (given == null) {
       String kept = BridgeWriter.keptCredential(stored, settings);
-      return kept.isEmpty() ? "" : credentials.decrypt(state, key.namespace(), owner, kept);
+      return credentials.decryptIfSet(state, key.namespace(), owner, kept);
     }
     if (!given.isEmpty()) {
       credentials.encrypt(
