@@ -131,6 +131,38 @@ class NativeOutboundIT {
     }
   }
 
+  /** The old server is the node's own Consul API in another namespace. */
+  @Test
+  void migratesFromConsulThroughABridge() throws Exception {
+    String shop = "/api/v1/namespaces/shop";
+    String instances = shop + "/services/cart/instances";
+    put(shop + "-old", Map.of());
+    put(
+        shop + "-old/services/cart/instances/c1",
+        Map.of("address", "127.0.0.2", "port", 80, "ephemeral", false));
+    node.send("PUT", "/ns/shop-old/v1/kv/a.yaml", "a: 1").expect(200);
+    node.shell(
+        """
+        export MUSTER_NAMESPACE=shop
+        muster migrate consul --from "$MUSTER_URL/ns/shop-old" --dry-run
+        muster migrate consul --from "$MUSTER_URL/ns/shop-old"
+        muster bridge list
+        muster bridge status consul
+        """);
+    assertEquals(List.of("127.0.0.2"), node.get(instances).json().findValuesAsText("address"));
+    assertEquals("a: 1", node.get(shop + "/configs/a.yaml").text());
+
+    node.send("PUT", "/ns/shop-old/v1/kv/a.yaml", "a: 2").expect(200);
+    node.shell(
+        """
+        export MUSTER_NAMESPACE=shop
+        muster bridge cut-over consul
+        muster bridge delete consul
+        """);
+    assertEquals(List.of(), node.get(instances).json().findValuesAsText("address"));
+    assertEquals("a: 2", node.get(shop + "/configs/a.yaml").text());
+  }
+
   private static void assertSyncs(String namespace, Map<String, ?> source) throws IOException {
     String path = "/api/v1/namespaces/" + namespace;
     put(path, Map.of());

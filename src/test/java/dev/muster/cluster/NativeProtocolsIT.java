@@ -107,6 +107,7 @@ class NativeProtocolsIT {
           /v1/kv/cart/application.properties?raw                  | retries=3
           /v1/health/service/cart                                 | "Address":"10.0.0.7"
           /nacos/v1/ns/instance/list?serviceName=cart             | "ip":"10.0.0.7"
+          /q/openapi                                              | openapi: 3.
           /q/metrics                                              | muster_tree_bytes
           """)
   void servesOtherProtocolsOverHttp(String path, String expected) throws IOException {
