@@ -157,7 +157,7 @@ class NativeOutboundIT {
         """
         export MUSTER_NAMESPACE=shop
         muster bridge cut-over consul
-        muster bridge delete consul
+        muster bridge delete consul --anyway
         """);
     assertEquals(List.of(), node.get(instances).json().findValuesAsText("address"));
     assertEquals("a: 2", node.get(shop + "/configs/a.yaml").text());
