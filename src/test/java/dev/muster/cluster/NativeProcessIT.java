@@ -86,7 +86,7 @@ class NativeProcessIT {
         IntStream.range(0, 55_000)
             .mapToObj(i -> "key%06d: v%05d\n".formatted(i, i))
             .collect(Collectors.joining());
-    node.process.jvm("-Xmx24m");
+    node.process.jvm("-Xmx24m", "-Xmn12m");
     node.start();
     assertThrows(IOException.class, () -> node.send("PUT", API + "/configs/a.yaml", yaml));
     assertEquals(3, node.process.awaitExit(), node.process::output);
