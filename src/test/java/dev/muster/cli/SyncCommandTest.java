@@ -69,8 +69,9 @@ class SyncCommandTest extends CliFixture {
     ok("config", "delete", "web/conf.d/b.txt");
     awaitContent("reloads", "onetwotwotwo");
 
-    assertEquals(
-        Set.of(".muster-sync", "a.txt", "own.txt"), Set.of(Path.of(out()).toFile().list()));
+    // After a reload, the command still replaces its manifest through a temporary file.
+    Set<String> files = Set.of(".muster-sync", "a.txt", "own.txt");
+    Http.await("only " + files, () -> files.equals(Set.of(Path.of(out()).toFile().list())));
   }
 
   @Test
