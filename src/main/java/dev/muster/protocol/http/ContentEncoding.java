@@ -1,8 +1,6 @@
 package dev.muster.protocol.http;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,18 +44,6 @@ final class ContentEncoding {
         || type.endsWith("+json")
         || type.endsWith("+xml")
         || type.endsWith("+yaml");
-  }
-
-  /**
-   * Keeps the server's compressor, which is meant for the dashboard's files, away from a response.
-   * It would compress any size and type on the event loop. It removes the header that this sets.
-   */
-  static void disableServerCompression(HttpServerRequest request) {
-    if (request.headers().contains(HttpHeaderNames.ACCEPT_ENCODING)
-        && request.method() != HttpMethod.HEAD
-        && StrictRequests.serverOptions().isCompressionSupported()) {
-      request.response().putHeader(HttpHeaderNames.CONTENT_ENCODING, HttpHeaders.IDENTITY);
-    }
   }
 
   /** Returns whether the client accepts gzip and does not prefer uncompressed responses. */

@@ -347,7 +347,6 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     String contentType = result.contentType();
     if (contentType != null) {
       response.putHeader(HttpHeaderNames.CONTENT_TYPE, contentType);
-      ContentEncoding.disableServerCompression(context.request());
     }
     List<CharSequence> headers = result.headers();
     for (int i = 0; i + 1 < headers.size(); i += 2) {

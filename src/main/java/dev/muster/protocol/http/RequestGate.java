@@ -113,6 +113,9 @@ public class RequestGate {
     } else if (protocol != null || path.isEmpty()) {
       throw RequestChecks.malformedRequestError(request);
     } else if (isPublic(request, path)) {
+      if (path.startsWith(DashboardAssets.PATH)) {
+        tagMetrics("/assets");
+      }
       context.next();
     } else {
       throw RequestChecks.notFound();

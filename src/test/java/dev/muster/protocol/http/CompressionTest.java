@@ -16,6 +16,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +59,19 @@ class CompressionTest {
     return new String(
         new GZIPInputStream(new ByteArrayInputStream(response.body())).readAllBytes(),
         StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void compressesDashboardAssets() throws Exception {
+    String path = "/assets/sample-1a2b.css";
+    String content = Files.readString(Path.of("src/test/resources/META-INF/resources" + path));
+    HttpResponse<byte[]> response = get(path, "Accept-Encoding", "gzip");
+    assertEquals(content, gunzip(response));
+    assertEquals("text/css;charset=UTF-8", header(response, "Content-Type"));
+    assertEquals("public, immutable, max-age=86400", header(response, "Cache-Control"));
+    assertEquals("nosniff", header(response, "X-Content-Type-Options"));
+    assertEquals(content, new String(get(path, "Accept", "*/*").body(), StandardCharsets.UTF_8));
+    assertEquals(404, get("/assets/missing.js", "Accept", "*/*").statusCode());
   }
 
   /** The sizes cover inline compression, a worker with caching, and a body too large to cache. */
