@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.muster.service.RequestLimits;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -22,10 +23,10 @@ class ResponseCacheTest {
   }
 
   @Test
-  void encodesAgainForAnotherVersionOfTheSameSource() {
-    byte[] first = cache.bytes("a", source, 1, () -> new byte[1]);
-    assertSame(first, cache.bytes("a", source, 1, () -> new byte[2]));
-    assertEquals(3, cache.bytes("a", source, 2, () -> new byte[3]).length);
+  void sharesAnEncodingAmongEqualValues() {
+    byte[] first = cache.bytesOfValue("a", List.of(1, 2), () -> new byte[1]);
+    assertSame(first, cache.bytesOfValue("a", List.of(1, 2), () -> new byte[2]));
+    assertEquals(3, cache.bytesOfValue("a", List.of(1), () -> new byte[3]).length);
   }
 
   @Test

@@ -6,11 +6,16 @@ import dev.muster.service.kv.KvEntry;
 import dev.muster.store.core.Bytes;
 import java.math.BigInteger;
 import java.util.Base64;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes keys as Consul does. */
 final class KvJson {
   private KvJson() {}
+
+  static List<ObjectNode> entries(List<KvEntry> entries) {
+    return entries.stream().map(KvJson::entry).toList();
+  }
 
   static ObjectNode entry(KvEntry entry) {
     ObjectNode json =

@@ -13,6 +13,7 @@ import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.Workers;
 import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.kv.KvEntry;
 import dev.muster.service.kv.KvOperation;
@@ -21,7 +22,7 @@ import dev.muster.service.kv.KvService;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -74,29 +75,29 @@ class KvRoutes implements ConsulRoutes {
                           .toList()));
     }
     if (exchange.has("recurse")) {
-      return query.run(options -> kv.list(call, namespace, prefix, options), KvRoutes::entries);
+      return query.run(
+          options -> kv.list(call, namespace, prefix, options),
+          found -> entries(exchange, "consul-prefix\n" + namespace + '\n' + prefix, found));
     }
     String key = requireKey(exchange);
     return query.run(
         options -> kv.get(call, namespace, key, options),
-        found -> found.isEmpty() ? HttpResult.of(404) : entry(exchange, found.get(0)));
+        found ->
+            exchange.has("raw") && !found.isEmpty()
+                ? HttpResult.of(200).withContent("text/plain; charset=utf-8", found.get(0).value())
+                : entries(exchange, "consul-key\n" + namespace + '\n' + key, found));
   }
 
-  /** Encodes a key once for all clients that get the same value. Secrets are never cached. */
-  private HttpResult entry(Exchange exchange, KvEntry entry) {
-    if (exchange.has("raw")) {
-      return HttpResult.of(200).withContent("text/plain; charset=utf-8", entry.value());
+  /** Encodes entries once for all clients that get the same ones. Secrets are never cached. */
+  private HttpResult entries(Exchange exchange, String cacheKey, List<KvEntry> entries) {
+    if (entries.isEmpty()) {
+      return HttpResult.of(404);
     }
     if (exchange.call().hasRevealedSecret()) {
-      return entries(List.of(entry));
+      return ConsulJson.ok(KvJson.entries(entries));
     }
-    // The index covers the flags and the lock, and the value's identity covers canaries.
     byte[] json =
-        cache.bytes(
-            "consul-kv\n" + exchange.namespace() + '\n' + entry.key(),
-            entry.value(),
-            entry.modifyIndex(),
-            () -> ConsulJson.encode(List.of(KvJson.entry(entry))));
+        cache.bytesOfValue(cacheKey, entries, () -> ConsulJson.encode(KvJson.entries(entries)));
     return HttpResult.of(200).withSharedBody(HttpResult.JSON, json);
   }
 
@@ -104,12 +105,6 @@ class KvRoutes implements ConsulRoutes {
   private static String truncateKey(String key, String prefix, String separator) {
     int separatorIndex = separator.isEmpty() ? -1 : key.indexOf(separator, prefix.length());
     return separatorIndex < 0 ? key : key.substring(0, separatorIndex + separator.length());
-  }
-
-  private static HttpResult entries(List<KvEntry> entries) {
-    return entries.isEmpty()
-        ? HttpResult.of(404)
-        : ConsulJson.ok(entries.stream().map(KvJson::entry).toList());
   }
 
   private Uni<HttpResult> put(Exchange exchange) {
@@ -147,7 +142,8 @@ class KvRoutes implements ConsulRoutes {
 
   /** Responds with whether the operation's condition held. */
   private Uni<HttpResult> write(Exchange exchange, KvOperation operation) {
-    return kv.transact(exchange.call(), exchange.namespace(), List.of(operation))
+    return Workers.resumeOnEventLoop(
+            kv.transact(exchange.call(), exchange.namespace(), List.of(operation)))
         .map(done -> ConsulJson.ok(true))
         .onFailure(error -> !KvService.failures(error).isEmpty())
         .recoverWithItem(
@@ -169,7 +165,8 @@ class KvRoutes implements ConsulRoutes {
 
   /** Returns which of the mutually exclusive parameters is present, or an empty string. */
   private static String oneOf(Exchange exchange, String... names) {
-    List<String> present = Arrays.stream(names).filter(exchange::has).toList();
+    List<String> present = new ArrayList<>(List.of(names));
+    present.retainAll(exchange.parameterNames());
     if (present.size() > 1) {
       throw new MusterException(
           ErrorCode.INVALID_PARAMETER, "Conflicting flags: " + String.join(", ", present));

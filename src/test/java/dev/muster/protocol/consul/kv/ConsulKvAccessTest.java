@@ -54,6 +54,7 @@ class ConsulKvAccessTest {
   void folderTokenReadsAndWritesOnlyItsFolder() {
     ConsulApi web = client("'read','publish'", "configs/web");
     assertEquals(List.of("web/a"), web.json("kv/?keys").getList(""));
+    assertEquals(List.of("db/a", "web/a"), admin.json("kv/?recurse").getList("Key")); // Cached.
     assertEquals(List.of("web/a"), web.json("kv/?recurse").getList("Key"));
     assertEquals(
         List.of("web/a"),
