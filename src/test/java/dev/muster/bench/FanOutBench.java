@@ -13,7 +13,8 @@ import java.util.Map;
 
 /**
  * Measures how delivery time and memory grow with the number of clients that wait on one node. The
- * arguments {@code rest consul apollo nacos} select protocols. See docs/performance.md.
+ * arguments {@code rest consul consul_prefix apollo nacos} select protocols. See
+ * docs/performance.md.
  */
 public final class FanOutBench {
   private static final List<Integer> CLIENTS = List.of(1_000, 2_500, 5_000, 10_000);
@@ -32,7 +33,9 @@ public final class FanOutBench {
 
   public static void main(String[] arguments) throws Exception {
     List<String> protocols =
-        arguments.length > 0 ? List.of(arguments) : List.of("rest", "consul", "apollo", "nacos");
+        arguments.length > 0
+            ? List.of(arguments)
+            : List.of("rest", "consul", "consul_prefix", "apollo", "nacos");
     Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "bench-");
     int nacosPort = Ports.free();
     try (MusterCluster cluster = new MusterCluster(1, directory, directory);
@@ -45,7 +48,7 @@ public final class FanOutBench {
         http.putJson(node.uri(), namespace, Map.of()).expect(200, 201);
       }
       System.out.println(
-          "Protocol  Clients  Last notified, ms  Per client, us  Heap per client, KiB");
+          "Protocol       Clients  Last notified, ms  Per client, us  Heap per client, KiB");
       for (String protocol : protocols) {
         new FanOutBench(cluster, nacosPort, load).measure(protocol);
       }
@@ -70,7 +73,7 @@ public final class FanOutBench {
         double millis = waiters.deliveries(PUBLISHES, servers).percentileMillis(50);
         System.out.printf(
             Locale.ROOT,
-            "%-8s %,8d %18.1f %15.1f %21.1f%n",
+            "%-13s %,8d %18.1f %15.1f %21.1f%n",
             protocol,
             count,
             millis,

@@ -15,6 +15,7 @@ final class HttpWorkloads {
   private static final int MEASURED_SECONDS = Integer.getInteger("bench.seconds", 5);
   private static final int LISTED_INSTANCES = 50;
   private static final int LONG_POLLS = 5_000;
+  private static final int WARM_PUBLISHES = 12;
   private static final int PUBLISHES = 7;
   private static final Duration FAILOVER_WITHIN = Duration.ofSeconds(6);
 
@@ -27,7 +28,7 @@ final class HttpWorkloads {
   private final Results results;
   private final int warmSeconds;
 
-  /** Each workload is warmed up for {@code warmSeconds} before it is measured. */
+  /** Each workload of {@code wrk} is warmed up for {@code warmSeconds} before it is measured. */
   HttpWorkloads(HttpCluster cluster, String subject, int warmSeconds, Results results) {
     this.cluster = cluster;
     this.leader = cluster.leader().uri();
@@ -93,7 +94,7 @@ final class HttpWorkloads {
   private double deliveryMillis(HttpApi api) throws Exception {
     try (Load load = new Load();
         Waiters polls = new LongPolls(load, List.of(leader), api.longPolls(), LONG_POLLS)) {
-      polls.deliveries(warmSeconds, cluster.processes());
+      polls.deliveries(WARM_PUBLISHES, cluster.processes());
       return polls.deliveries(PUBLISHES, cluster.processes()).percentileMillis(50);
     }
   }

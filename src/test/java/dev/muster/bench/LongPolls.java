@@ -32,9 +32,14 @@ final class LongPolls implements Waiters {
     CONSUL("/v1/kv/polled") {
       @Override
       Buffer poll(URI node) throws IOException {
-        String index =
-            HTTP.get(node, item).expect(200).headers().firstValue("X-Consul-Index").orElseThrow();
-        return Connection.encode("GET", node, item + "?wait=60s&index=" + index, null);
+        return blockingQuery(node, item + "?wait=60s");
+      }
+    },
+    /** Watches a folder, as Spring Cloud Consul does. */
+    CONSUL_PREFIX("/v1/kv/folder/polled") {
+      @Override
+      Buffer poll(URI node) throws IOException {
+        return blockingQuery(node, "/v1/kv/folder/?recurse&wait=60s");
       }
     },
     APOLLO("/api/v1/namespaces/default/configs/polled/application.properties") {
@@ -60,6 +65,12 @@ final class LongPolls implements Waiters {
 
     /** Returns a request that waits for the item's next version. */
     abstract Buffer poll(URI node) throws IOException;
+
+    private static Buffer blockingQuery(URI node, String target) throws IOException {
+      String index =
+          HTTP.get(node, target).expect(200).headers().firstValue("X-Consul-Index").orElseThrow();
+      return Connection.encode("GET", node, target + "&index=" + index, null);
+    }
   }
 
   private final Load load;
