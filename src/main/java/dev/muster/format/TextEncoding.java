@@ -48,6 +48,12 @@ public final class TextEncoding {
    * @throws FormatException with the position of the first invalid byte
    */
   public static String decode(byte[] bytes, Charset charset) {
+    if (charset.equals(UTF_8)) {
+      String text = new String(bytes, UTF_8); // Much faster, but replaces invalid bytes.
+      if (text.indexOf('\uFFFD') < 0) {
+        return text;
+      }
+    }
     CharsetDecoder decoder = charset.newDecoder();
     ByteBuffer in = ByteBuffer.wrap(bytes);
     CharBuffer out = CharBuffer.allocate(bytes.length * (int) Math.ceil(decoder.maxCharsPerByte()));

@@ -2,8 +2,7 @@ package dev.muster.service;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.TreeAddresses;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +14,7 @@ public final class Addresses {
 
   /** Returns the address of a namespace, or of something in it. */
   public static Address namespace(String namespace, String... childSegments) {
-    List<String> segments = new ArrayList<>(List.of(TreeAddresses.NAMESPACES, namespace));
-    Collections.addAll(segments, childSegments);
-    return new Address(segments);
+    return concat(childSegments, TreeAddresses.NAMESPACES, namespace);
   }
 
   public static Address configs(String namespace) {
@@ -25,7 +22,13 @@ public final class Addresses {
   }
 
   public static Address item(String namespace, String name) {
-    return namespace(namespace, (TreeAddresses.CONFIGS + "/" + name).split("/", -1));
+    return concat(name.split("/", -1), TreeAddresses.NAMESPACES, namespace, TreeAddresses.CONFIGS);
+  }
+
+  private static Address concat(String[] children, String... parents) {
+    String[] segments = Arrays.copyOf(parents, parents.length + children.length);
+    System.arraycopy(children, 0, segments, parents.length, children.length);
+    return new Address(List.of(segments));
   }
 
   /** Returns the folder that holds every item with the prefix: {@code web} for {@code web/ap}. */

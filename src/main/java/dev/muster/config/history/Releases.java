@@ -102,7 +102,7 @@ public final class Releases {
   }
 
   public static Path path(String namespace, String item) {
-    return ALL.resolve(namespace + '/' + Segments.encode(item));
+    return path(namespace).child(Segments.encode(item));
   }
 
   static long numberOf(String name) {

@@ -77,8 +77,11 @@ public final class Rollouts {
   }
 
   public static @Nullable Rollout find(@Nullable Node namespaceRollouts, String item) {
+    if (namespaceRollouts == null) {
+      return null;
+    }
     String name = Segments.encode(item);
-    Node node = namespaceRollouts == null ? null : namespaceRollouts.child(name);
+    Node node = namespaceRollouts.child(name);
     return node == null ? null : read(name, node);
   }
 

@@ -7,13 +7,15 @@ import dev.muster.service.Workers;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.impl.ContextInternal;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -133,20 +135,23 @@ public final class Bodies {
       long timeoutMillis,
       UniEmitter<? super byte[]> emitter) {
     HttpServerRequest request = context.request();
-    Vertx vertx = context.vertx();
     Buffer body = Buffer.buffer();
     BodyBudget budget = new BodyBudget();
-    long timer =
-        vertx.setTimer(
-            timeoutMillis,
-            fired -> {
-              request.handler(ignored -> {});
-              request.pause();
-              emitter.fail(timedOut(body.length(), timeoutMillis));
-            });
+    // A Vert.x timer would also be registered in maps that all event loops share.
+    ContextInternal loop = (ContextInternal) context.vertx().getOrCreateContext();
+    Runnable timeOut =
+        () -> {
+          request.handler(ignored -> {});
+          request.pause();
+          emitter.fail(timedOut(body.length(), timeoutMillis));
+        };
+    Future<?> timer =
+        loop.nettyEventLoop()
+            .schedule(
+                () -> loop.emit(ignored -> timeOut.run()), timeoutMillis, TimeUnit.MILLISECONDS);
     request.exceptionHandler(
         failure -> {
-          vertx.cancelTimer(timer);
+          timer.cancel(false);
           LOG.debugf(failure, "Request body ended early");
           MusterException problem =
               new MusterException(
@@ -159,12 +164,12 @@ public final class Bodies {
     request.handler(
         part -> {
           if (body.length() + part.length() > bytesMax) {
-            vertx.cancelTimer(timer);
+            timer.cancel(false);
             request.handler(ignored -> {});
             request.pause();
             emitter.fail(tooLarge(body.length() + (long) part.length(), bytesMax));
           } else if (!budget.reserve(context, body.length() + (long) part.length())) {
-            vertx.cancelTimer(timer);
+            timer.cancel(false);
             request.handler(null).endHandler(null).exceptionHandler(null);
             emitter.fail(BodyBudget.exhausted());
           } else {
@@ -173,7 +178,7 @@ public final class Bodies {
         });
     request.endHandler(
         end -> {
-          vertx.cancelTimer(timer);
+          timer.cancel(false);
           // Release the buffer: a long poll keeps the request alive for up to a minute.
           request.handler(null).endHandler(null).exceptionHandler(null);
 

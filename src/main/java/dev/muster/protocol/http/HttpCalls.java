@@ -4,8 +4,14 @@ import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Policy;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.util.AsciiString;
+import io.netty.util.Attribute;
+import io.netty.util.AttributeKey;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
@@ -14,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Associates an HTTP request with its {@link Call}. */
 public final class HttpCalls {
   private static final String KEY = Call.class.getName();
+  private static final AsciiString FORWARDED = AsciiString.cached("Forwarded");
+  private static final AttributeKey<String> PEER_ADDRESS =
+      AttributeKey.valueOf(HttpCalls.class, "peerAddress");
 
   private HttpCalls() {}
 
@@ -47,10 +56,23 @@ public final class HttpCalls {
   static String peerAddress(RoutingContext context) {
     HttpServerRequest request = context.request();
     // The request's address is slow to compute, and differs only with Quarkus' own proxy support.
-    boolean forwarded =
-        request.headers().contains(TrustedProxies.FOR) || request.headers().contains("Forwarded");
-    var remote = forwarded ? request.remoteAddress() : request.connection().remoteAddress();
-    return remote == null ? "" : String.valueOf(remote.hostAddress());
+    MultiMap headers = request.headers();
+    if (headers.contains(TrustedProxies.FOR) || headers.contains(FORWARDED)) {
+      return host(request.remoteAddress());
+    }
+    HttpConnection connection = request.connection();
+    if (!(connection instanceof ConnectionBase base)) {
+      return host(connection.remoteAddress());
+    }
+    Attribute<String> cached = base.channel().attr(PEER_ADDRESS);
+    if (cached.get() == null) {
+      cached.set(host(connection.remoteAddress()));
+    }
+    return cached.get();
+  }
+
+  private static String host(@Nullable SocketAddress address) {
+    return address == null ? "" : String.valueOf(address.hostAddress());
   }
 
   /** Returns the scheme and authority that the client used, which may be a trusted proxy's. */

@@ -3,12 +3,15 @@ package dev.muster.protocol.http;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.util.AsciiString;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Rejects requests that another site makes through a user's browser, or that a proxy relays to a
@@ -16,14 +19,16 @@ import java.util.Locale;
  */
 final class Origins {
   private static final String LOCALHOST = "localhost";
-  private static final List<String> PROXY_HEADERS =
-      List.of(
-          "Forwarded",
-          "Via",
-          "X-Forwarded-For",
-          "X-Forwarded-Host",
-          "X-Forwarded-Proto",
-          "X-Real-IP");
+  private static final List<AsciiString> PROXY_HEADERS =
+      Stream.of(
+              "Forwarded",
+              "Via",
+              "X-Forwarded-For",
+              "X-Forwarded-Host",
+              "X-Forwarded-Proto",
+              "X-Real-IP")
+          .map(AsciiString::cached)
+          .toList();
 
   private Origins() {}
 
@@ -68,14 +73,15 @@ final class Origins {
    * be anywhere.
    */
   static void requireDirect(HttpServerRequest request) {
-    for (String header : PROXY_HEADERS) {
-      if (request.headers().contains(header)) {
+    MultiMap headers = request.headers();
+    for (AsciiString header : PROXY_HEADERS) {
+      if (headers.contains(header)) {
         throw new MusterException(
                 ErrorCode.FOREIGN_HOST,
                 "This node has no authentication and rejects requests from a proxy."
                     + " Set muster.access.tokens-on-loopback=true to require tokens, or"
                     + " muster.insecure.no-tokens=true if the proxy controls access.")
-            .with("header", header);
+            .with("header", header.toString());
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.muster.protocol.http;
 
 import dev.muster.format.selector.AddressRange;
+import io.netty.util.AsciiString;
 import io.netty.util.NetUtil;
 import io.vertx.core.MultiMap;
 import java.net.InetAddress;
@@ -22,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class TrustedProxies {
   public static final String SETTING = "muster.access.trusted-proxies";
 
-  static final String FOR = "X-Forwarded-For";
-  static final String PROTO = "X-Forwarded-Proto";
-  static final String HOST = "X-Forwarded-Host";
-  static final String PREFIX = "X-Forwarded-Prefix";
+  static final AsciiString FOR = AsciiString.cached("X-Forwarded-For");
+  static final AsciiString PROTO = AsciiString.cached("X-Forwarded-Proto");
+  static final AsciiString HOST = AsciiString.cached("X-Forwarded-Host");
+  static final AsciiString PREFIX = AsciiString.cached("X-Forwarded-Prefix");
 
   private static final Logger LOG = Logger.getLogger("muster");
   private static final Pattern SCHEME = Pattern.compile("(?i)https?");
@@ -99,14 +100,14 @@ public final class TrustedProxies {
 
   /** Returns the value that the outermost proxy set. */
   private static @Nullable String first(
-      MultiMap headers, String name, Pattern format, String expected) {
+      MultiMap headers, CharSequence name, Pattern format, String expected) {
     String header = headers.get(name);
     if (header == null || header.isBlank()) {
       return null;
     }
     String value = header.split(",", 2)[0].strip();
     if (!format.matcher(value).matches()) {
-      throw Headers.invalid(name, "must be " + expected);
+      throw Headers.invalid(name.toString(), "must be " + expected);
     }
     return value;
   }

@@ -15,9 +15,15 @@ import java.util.function.LongSupplier;
 public class ReplicaStatus {
   private static final long SAMPLE_MILLIS = 100;
 
+  /** How long a contact is reused. Losing a leader takes far longer to detect. */
+  private static final long REUSE_NANOS = 1_000_000;
+
+  private static final LeaderContact IN_CONTACT = new LeaderContact(true, Duration.ZERO);
+
   private final ReplicatedStore store;
   private final LongSupplier clockNanos;
   private volatile long lastContactNanos;
+  private volatile boolean hadLeader;
 
   @Inject
   ReplicaStatus(ReplicatedStore store, Vertx vertx) {
@@ -39,16 +45,20 @@ public class ReplicaStatus {
   public record LeaderContact(boolean hasLeader, Duration timeWithoutLeader) {}
 
   public final LeaderContact leaderContact() {
+    long now = clockNanos.getAsLong();
+    if (hadLeader && now - lastContactNanos < REUSE_NANOS) {
+      return IN_CONTACT;
+    }
     ClusterStatus status = store.status();
     boolean known =
         status.members().stream()
             .anyMatch(member -> member.name().equals(status.leader()) && member.reachable());
-    long now = clockNanos.getAsLong();
+    hadLeader = known;
     if (known) {
       lastContactNanos = now;
+      return IN_CONTACT;
     }
-    return new LeaderContact(
-        known, Duration.ofNanos(known ? 0 : Math.max(0, now - lastContactNanos)));
+    return new LeaderContact(false, Duration.ofNanos(Math.max(0, now - lastContactNanos)));
   }
 
   /** Returns whether this node knows a leader and has caught up with it. */

@@ -40,13 +40,17 @@ public final class Path implements Comparable<Path> {
 
   private Path(Path parent, String name) {
     int textHash = parent.isRoot() ? parent.hash : 31 * parent.hash + '/';
+    int allBits = 0;
     for (int i = 0; i < name.length(); i++) {
-      textHash = 31 * textHash + name.charAt(i);
+      char character = name.charAt(i);
+      textHash = 31 * textHash + character;
+      allBits |= character;
     }
     this.parent = parent;
     this.name = name;
     this.depth = parent.depth + 1;
-    this.utf8Length = parent.childOffset() + Limits.utf8Length(name);
+    this.utf8Length =
+        parent.childOffset() + (allBits < 0x80 ? name.length() : Limits.utf8Length(name));
     this.hash = textHash;
   }
 

@@ -45,7 +45,7 @@ public final class NamespaceNodes {
 
   /** Returns the path of a configuration item, whose name may contain slashes. */
   public static Path item(String name, String item) {
-    return CONFIG.resolve(name + '/' + item);
+    return configs(name).resolve(item);
   }
 
   public static Path services(String name) {

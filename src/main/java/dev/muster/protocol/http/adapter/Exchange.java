@@ -37,7 +37,10 @@ public final class Exchange {
     this.context = context;
     this.match = match;
     this.namespace = namespace;
-    addParameters(Objects.requireNonNullElse(context.request().query(), ""));
+    String query = context.request().query();
+    if (query != null) {
+      addParameters(query);
+    }
   }
 
   public RoutingContext context() {
@@ -60,7 +63,7 @@ public final class Exchange {
 
   /** Returns a path parameter as it was sent. */
   public String rawPath(String name) {
-    return match.parameters().group(name);
+    return match.parameter(name);
   }
 
   /** Returns every value of a query or {@linkplain #form form} parameter. */

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * An adapter's routes, matched against the raw path in the order in which they were added. JAX-RS
@@ -40,11 +39,20 @@ public final class Routes {
       String template,
       String literalPrefix,
       Pattern pattern,
+      List<String> parameterNames,
       Action action,
       boolean isPublic,
       Handler handler) {}
 
-  record Match(Route route, Matcher parameters) {}
+  record Match(Route route, Matcher matcher) {
+    String parameter(String name) {
+      int index = route.parameterNames().indexOf(name);
+      if (index < 0) {
+        throw new IllegalArgumentException(route.template() + " has no parameter " + name);
+      }
+      return matcher.group(index + 1);
+    }
+  }
 
   public Routes get(String template, Action action, Handler handler) {
     return add(HttpMethod.GET, template, action, false, handler);
@@ -74,19 +82,20 @@ public final class Routes {
 
   private Routes add(
       HttpMethod method, String template, Action action, boolean isPublic, Handler handler) {
-    String regex =
-        TOKEN
-            .matcher(template)
-            .results()
-            .map(
-                token ->
-                    token.group(2) == null
-                        ? Pattern.quote(token.group())
-                        : "(?<" + token.group(2) + (token.group(1).isEmpty() ? ">[^/]+)" : ">.*)"))
-            .collect(Collectors.joining("", "", "/?"));
-    Pattern pattern = Pattern.compile(regex, Pattern.DOTALL);
+    StringBuilder regex = new StringBuilder();
+    List<String> names = new ArrayList<>();
+    for (Matcher token = TOKEN.matcher(template); token.find(); ) {
+      if (token.group(2) == null) {
+        regex.append(Pattern.quote(token.group()));
+      } else {
+        regex.append(token.group(1).isEmpty() ? "([^/]+)" : "(.*)");
+        names.add(token.group(2));
+      }
+    }
+    Pattern pattern = Pattern.compile(regex + "/?", Pattern.DOTALL);
     String literalPrefix = template.split("\\{", 2)[0];
-    routes.add(new Route(method, template, literalPrefix, pattern, action, isPublic, handler));
+    routes.add(
+        new Route(method, template, literalPrefix, pattern, names, action, isPublic, handler));
     return this;
   }
 
