@@ -10,6 +10,7 @@ import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.config.history.HistoryReaper;
+import dev.muster.config.history.PruningStore;
 import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
@@ -78,7 +79,8 @@ class StoreProducer {
   /** This node's store and leader tasks, which start and stop together. */
   static final class ClusterNode {
     final RaftStore raftStore;
-    final EvictingStore store;
+    final EvictingStore evictingStore;
+    final ReplicatedStore store;
     final ReportingStore taskStore;
     final HeartbeatRelay heartbeats;
     final LeaseMonitor leaseMonitor;
@@ -96,7 +98,8 @@ class StoreProducer {
         InstanceLimits instanceLimits,
         Supplier<AuditLog> auditLog) {
       this.raftStore = raft;
-      this.store = new EvictingStore(new NotifyingStore(raft), ForkJoinPool.commonPool());
+      this.evictingStore = new EvictingStore(new NotifyingStore(raft), ForkJoinPool.commonPool());
+      this.store = new PruningStore(evictingStore);
       this.taskStore = new ReportingStore(store, System::nanoTime);
       this.leaseMonitor =
           new LeaseMonitor(
@@ -214,7 +217,7 @@ class StoreProducer {
               instanceLimits,
               auditLog::get);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
-      CapacityMetrics.register(registry, node.store, node.taskStore);
+      CapacityMetrics.register(registry, node.evictingStore, node.taskStore);
       BridgeMetrics.register(registry, node.store);
       NotificationMetrics.register(registry, node.store, node.webhooks);
       var unused = node.raftStore.removed().thenRun(StoreProducer::exitAfterRemoval);

@@ -33,11 +33,11 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   public static final Retention DEFAULT =
       new Retention(ConfigLimits.RETAINED_RELEASES_DEFAULT, 0, ConfigLimits.DELETED_DAYS_DEFAULT);
 
-  /**
-   * Writes prune in batches of this size and tolerate the excess until then, so that concurrent
-   * writers rarely delete the same releases.
-   */
-  private static final int PRUNE_BATCH_MAX = 16;
+  /** Writes tolerate this many excess releases, and then prune them together. */
+  private static final int EXCESS_MAX = 16;
+
+  /** Large enough for one write to prune what hundreds of concurrent ones have added. */
+  private static final int PRUNE_BATCH_MAX = 512;
 
   private static final String RELEASES_MAX = "history.releases-max";
   private static final String DAYS = "history.days";
@@ -88,7 +88,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   List<String> prunedByWrite(
       Releases.Action action, int contentBytes, Node history, long nowMillis) {
     int retained = history.children().size() + 1;
-    boolean withinTolerance = retained <= releasesMax + PRUNE_BATCH_MAX;
+    boolean withinTolerance = retained <= releasesMax + EXCESS_MAX;
     // A deletion needs the previous content for a restore. Other releases have their own.
     boolean keepsNewest = action == Releases.Action.DELETED;
     return selectPrunable(

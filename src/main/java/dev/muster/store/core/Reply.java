@@ -36,7 +36,7 @@ public sealed interface Reply {
       return new Rejected(reason, 0, detail, actual, 0);
     }
 
-    Rejected withIndex(int newIndex) {
+    public Rejected withIndex(int newIndex) {
       return new Rejected(reason, newIndex, detail, actual, revision);
     }
 
