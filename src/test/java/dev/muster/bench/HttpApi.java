@@ -43,7 +43,11 @@ record HttpApi(
 
   /** Writes 150 new bytes to one of 1,000 keys. */
   Request write() {
-    return new Request("PUT", items + "k{key}", "{serial}" + "x".repeat(138), "text/plain");
+    return write("k{key}");
+  }
+
+  Request write(String key) {
+    return new Request("PUT", items + key, "{serial}" + "x".repeat(138), "text/plain");
   }
 
   Request read() {

@@ -53,6 +53,7 @@ final class HttpWorkloads {
     measure(Row.rate("Default reads"), api -> rate(api.read()));
     measure(Row.rate("Stale reads"), api -> rate(api.staleRead()));
     measure(Row.cost("Publish to the last of 5,000 long polls, ms"), this::deliveryMillis);
+    measure(Row.rate("Writes to one key"), api -> rate(api.write("hot")));
     measure(Row.rate("Instance lists"), this::listRate);
     measure(Row.rate("Registrations"), api -> rate(api.registration()));
     results.add(

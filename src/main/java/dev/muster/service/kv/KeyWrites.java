@@ -60,6 +60,10 @@ final class KeyWrites {
     changes.add(change);
   }
 
+  boolean changesItems() {
+    return !items.isEmpty();
+  }
+
   boolean isEmpty() {
     return items.isEmpty() && changes.isEmpty();
   }

@@ -20,11 +20,13 @@ import dev.muster.service.Workers;
 import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.SecretAccess;
+import dev.muster.service.kv.KvOperation.KvVerb;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -38,7 +40,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +66,11 @@ public class KvService {
   private final DeliveryTracker tracker;
   private final ReaderTracker readers;
   private final Planner planner;
+
+  /** The unconditional writes that are in flight. */
+  private final Set<Overwrite> overwrites = ConcurrentHashMap.newKeySet();
+
+  private record Overwrite(Path item, Bytes value) {}
 
   KvService(
       BlockingQueries queries,
@@ -181,24 +193,41 @@ public class KvService {
     if (writes.size() > 1 || writes.stream().anyMatch(write -> write.verb().isTree())) {
       auditKeys(call, operation.action(), namespace, writes);
     }
+    return operation.submit(() -> submit(call, namespace, operations), Function.identity());
+  }
+
+  private CompletableFuture<Versioned<List<KvEntry>>> submit(
+      Call call, String namespace, List<KvOperation> operations) {
     String firstItem = KeyNames.item(operations.isEmpty() ? "" : operations.get(0).key());
+    Path path = Configs.path(namespace, firstItem);
+    KvOperation only = operations.size() == 1 ? operations.get(0) : null;
     boolean setsSmallValue =
-        operations.size() == 1
-            && operations.get(0).verb().isSet()
-            && !ParseExecutor.isLarge(operations.get(0).value().length());
-    return operation.submit(
-        () ->
-            writer.run(
-                Configs.path(namespace, firstItem),
-                state -> !setsSmallValue || planner.isSlowToPublish(state, namespace, firstItem),
-                Infrastructure.getDefaultWorkerPool(),
-                state -> {
-                  NamespaceChecks.requireExists(state, namespace);
-                  var values = new ValueReader(call, secrets, tracker);
-                  return new KvTransaction(call, state, namespace, secrets, values)
-                      .plan(operations, planner);
-                }),
-        Function.identity());
+        only != null && only.verb().isSet() && !ParseExecutor.isLarge(only.value().length());
+    Predicate<State> isSlow =
+        state -> !setsSmallValue || planner.isSlowToPublish(state, namespace, firstItem);
+    Executor workers = Infrastructure.getDefaultWorkerPool();
+    Overwrite overwrite =
+        only != null && setsSmallValue && only.verb() == KvVerb.SET
+            ? new Overwrite(path, only.value())
+            : null;
+    // A duplicate waits for the first write, so that it changes nothing and wakes no watcher.
+    if (overwrite == null || !overwrites.add(overwrite)) {
+      return writer.run(
+          path, isSlow, workers, state -> begin(call, state, namespace).plan(operations, planner));
+    }
+    return writer
+        .runPipelined(
+            path,
+            isSlow,
+            workers,
+            state -> begin(call, state, namespace).overwriting().plan(operations, planner))
+        .whenComplete((result, failure) -> overwrites.remove(overwrite));
+  }
+
+  private KvTransaction begin(Call call, State state, String namespace) {
+    NamespaceChecks.requireExists(state, namespace);
+    var values = new ValueReader(call, secrets, tracker);
+    return new KvTransaction(call, state, namespace, secrets, values);
   }
 
   private static Action action(List<KvOperation> writes) {

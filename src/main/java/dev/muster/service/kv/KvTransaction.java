@@ -39,6 +39,7 @@ final class KvTransaction {
   private final KeyWrites writes;
   private final NavigableMap<String, Draft> drafts = new TreeMap<>(KeyPrefix.ORDER);
   private final List<KvEntry> results = new ArrayList<>();
+  private boolean overwriting;
 
   /** A key's state after the operations evaluated so far. */
   private static final class Draft {
@@ -68,6 +69,15 @@ final class KvTransaction {
     this.secrets = secrets;
     this.values = values;
     this.writes = new KeyWrites(state, namespace);
+  }
+
+  /**
+   * Declares that the only operation ignores the key's previous value. The planner's guards are
+   * then enough for the item, and concurrent writes of other values do not conflict.
+   */
+  KvTransaction overwriting() {
+    overwriting = true;
+    return this;
   }
 
   WriteDecision<Versioned<List<KvEntry>>> plan(List<KvOperation> operations, Planner planner) {
@@ -237,7 +247,6 @@ final class KvTransaction {
   /** Adds the net changes, and returns the keys whose writes changed nothing. */
   private Set<String> write() {
     for (Draft draft : drafts.values()) {
-      writes.require(draft.stored.unchanged());
       if (draft.entry == null && draft.stored.item() != null) {
         writes.delete(draft.stored);
       }
@@ -249,6 +258,10 @@ final class KvTransaction {
           && !put(draft.stored, draft.storedEntry, draft.entry)) {
         unchanged.add(draft.stored.key());
       }
+      writes.require(
+          overwriting && writes.changesItems()
+              ? List.of(draft.stored.lockUnchanged())
+              : draft.stored.unchanged());
     }
     return unchanged;
   }

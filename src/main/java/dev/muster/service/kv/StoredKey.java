@@ -55,8 +55,11 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
 
   /** Returns guards on the item and its lock. */
   List<Guard> unchanged() {
-    return List.of(
-        unchanged(id.path(), state.tree().find(id.path())), unchanged(lockPath(), lockNode()));
+    return List.of(unchanged(id.path(), state.tree().find(id.path())), lockUnchanged());
+  }
+
+  Guard lockUnchanged() {
+    return unchanged(lockPath(), lockNode());
   }
 
   private static Guard unchanged(Path path, @Nullable Node node) {

@@ -80,6 +80,30 @@ public final class OptimisticWriter {
     return queues.run(path, () -> outages.runUnlessTimedOut(queuedNanos, write));
   }
 
+  /**
+   * Like {@link #run(Path, Predicate, Executor, Function)}, but releases the path without waiting
+   * for the commit, so that writes whose guards tolerate each other share a log entry. After a
+   * conflict, the write is queued again and then holds the path.
+   */
+  public <T> CompletableFuture<T> runPipelined(
+      Path path,
+      Predicate<State> isSlow,
+      Executor executor,
+      Function<State, WriteDecision<T>> decide) {
+    if (isSlow.test(store.local())) {
+      return run(path, isSlow, executor, decide);
+    }
+    long queuedNanos = outages.now();
+    Supplier<CompletableFuture<@Nullable T>> first = () -> attempt(isSlow, executor, decide);
+    return queues
+        .<@Nullable T>start(path, () -> outages.<@Nullable T>runUnlessTimedOut(queuedNanos, first))
+        .thenCompose(
+            result ->
+                result == null
+                    ? run(path, isSlow, executor, decide)
+                    : CompletableFuture.completedFuture(result));
+  }
+
   private <T> CompletableFuture<@Nullable T> attempt(
       Predicate<State> isSlow, Executor executor, Function<State, WriteDecision<T>> decide) {
     Function<State, CompletableFuture<WriteDecision<T>>> decideOrFail =

@@ -31,6 +31,14 @@ public final class WriteQueues {
     return write.result;
   }
 
+  /** Like {@link #run}, but later work for the path does not wait for this work to complete. */
+  <T extends @Nullable Object> CompletableFuture<T> start(
+      Path path, Supplier<CompletableFuture<T>> work) {
+    record Started<R extends @Nullable Object>(CompletableFuture<R> result) {}
+    return run(path, () -> CompletableFuture.completedFuture(new Started<T>(work.get())))
+        .thenCompose(Started::result);
+  }
+
   /** Runs queued writes in a loop until one is asynchronous. Recursion could overflow the stack. */
   private void drain(Path path, QueuedWrite<?> head) {
     QueuedWrite<?> write = head;

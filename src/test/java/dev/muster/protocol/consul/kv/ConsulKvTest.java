@@ -104,6 +104,15 @@ class ConsulKvTest {
     assertEquals(1, countSuccessfulConcurrentPuts("kv/new?cas=0"));
   }
 
+  @Test
+  void concurrentWritesOfOneValuePublishItOnce() {
+    api.put("kv/k", "old");
+    String path = "/ns/" + api.namespace() + "/v1/kv/k";
+    var writes = IntStream.range(0, 50).mapToObj(i -> api.sendAsync("PUT", path, "new")).toList();
+    writes.forEach(write -> assertEquals("true", expect(200, write.join())));
+    assertEquals(2, JsonPath.from(api.rest("GET", "/history/k", "")).getList("releases").size());
+  }
+
   private long countSuccessfulConcurrentPuts(String endpoint) {
     String path = "/ns/" + api.namespace() + "/v1/" + endpoint;
     var writes =

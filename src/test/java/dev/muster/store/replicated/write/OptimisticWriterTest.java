@@ -9,12 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.UnavailableException.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +30,7 @@ class OptimisticWriterTest {
 
   private final LocalStore store = new LocalStore(System::currentTimeMillis, Runnable::run);
   private long now;
+  private int attempts;
   private final OptimisticWriter writer =
       new OptimisticWriter(store, new WriteQueues(), new OutageTracker(() -> now));
 
@@ -59,6 +64,35 @@ class OptimisticWriterTest {
       tasks.remove(0).run();
     }
     assertEquals(2, slow.getNow(0));
+  }
+
+  @Test
+  void pipelinedWritesOverlapAndRetryInTurnAfterAConflict() {
+    store.holdBack();
+    List<CompletableFuture<Integer>> writes = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      writes.add(writer.runPipelined(PATH, state -> false, Runnable::run, this::createOrUpdate));
+    }
+    assertEquals(3, attempts, "no write waits for an earlier one");
+
+    store.catchUp();
+    assertEquals(List.of(0, 1, 2), writes.stream().map(CompletableFuture::join).toList());
+    assertEquals(5, attempts);
+  }
+
+  /** Conflicts with any other write, and returns the number of earlier ones. */
+  private WriteDecision<Integer> createOrUpdate(State state) {
+    attempts++;
+    Node node = state.tree().find(PATH);
+    Guard guard =
+        node == null
+            ? new Guard.Absent(PATH)
+            : new Guard.Modified(PATH, node.stat().modifiedRevision());
+    return new WriteDecision.Submit<>(
+        new Command.Transact(
+            List.of(guard),
+            List.of(new Change.Put(PATH, Bytes.EMPTY, Change.attributes(Map.of())))),
+        done -> node == null ? 0 : node.stat().version() + 1);
   }
 
   @Test
