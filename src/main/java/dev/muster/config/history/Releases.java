@@ -41,6 +41,11 @@ public final class Releases {
   /** A transaction with more changes leaves further pruning to the {@link HistoryReaper}. */
   private static final int PRUNING_CHANGES_MAX = 2_048;
 
+  /** Leaves a write of the largest content within the size limit of a transaction. */
+  private static final int PRUNING_BYTES_MAX = 32 << 10;
+
+  private static final int NAME_BYTES = "/r0000000000".length();
+
   private Releases() {}
 
   public enum Action {
@@ -203,6 +208,8 @@ public final class Releases {
     if (history != null && changes.size() < PRUNING_CHANGES_MAX) {
       Retention.of(state, namespace)
           .prunedByWrite(action, content.length(), history, state.timeMillis())
+          .stream()
+          .limit(PRUNING_BYTES_MAX / (path.utf8Length() + NAME_BYTES))
           .forEach(name -> changes.add(new Change.DeleteSubtree(path.child(name))));
     }
     PSortedMap<String, String> attributes =

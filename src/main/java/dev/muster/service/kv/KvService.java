@@ -40,10 +40,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -67,10 +67,8 @@ public class KvService {
   private final ReaderTracker readers;
   private final Planner planner;
 
-  /** The unconditional writes that are in flight. */
-  private final Set<Overwrite> overwrites = ConcurrentHashMap.newKeySet();
-
-  private record Overwrite(Path item, Bytes value) {}
+  /** The value of each item's latest unconditional write, while that write is in flight. */
+  private final Map<Path, Bytes> valuesInFlight = new ConcurrentHashMap<>();
 
   KvService(
       BlockingQueries queries,
@@ -206,22 +204,29 @@ public class KvService {
     Predicate<State> isSlow =
         state -> !setsSmallValue || planner.isSlowToPublish(state, namespace, firstItem);
     Executor workers = Infrastructure.getDefaultWorkerPool();
-    Overwrite overwrite =
-        only != null && setsSmallValue && only.verb() == KvVerb.SET
-            ? new Overwrite(path, only.value())
-            : null;
-    // A duplicate waits for the first write, so that it changes nothing and wakes no watcher.
-    if (overwrite == null || !overwrites.add(overwrite)) {
+    if (only == null || only.verb() != KvVerb.SET) {
       return writer.run(
           path, isSlow, workers, state -> begin(call, state, namespace).plan(operations, planner));
     }
+    AtomicBoolean attempted = new AtomicBoolean();
     return writer
         .runPipelined(
             path,
             isSlow,
             workers,
-            state -> begin(call, state, namespace).overwriting().plan(operations, planner))
-        .whenComplete((result, failure) -> overwrites.remove(overwrite));
+            state -> {
+              // Rewriting a key's value must change nothing. The first attempt therefore guards
+              // the value that it saw, unless it follows a write of another value.
+              boolean overwrite =
+                  attempted.getAndSet(true) || followsOtherValue(path, only.value());
+              return begin(call, state, namespace).overwriting(overwrite).plan(operations, planner);
+            })
+        .whenComplete((result, failure) -> valuesInFlight.remove(path, only.value()));
+  }
+
+  private boolean followsOtherValue(Path item, Bytes value) {
+    Bytes previous = valuesInFlight.put(item, value);
+    return previous != null && !previous.equals(value);
   }
 
   private KvTransaction begin(Call call, State state, String namespace) {

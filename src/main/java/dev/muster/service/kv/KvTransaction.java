@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates operations against one state. Each sees the effects of those before it. Only the net
- * change to each key is written, guarded by everything that was read.
+ * change to each key is written, guarded by everything that was read unless {@link #overwriting}.
  */
 final class KvTransaction {
   /** A placeholder for the transaction's own revision, which is known only after the commit. */
@@ -72,11 +72,11 @@ final class KvTransaction {
   }
 
   /**
-   * Declares that the only operation ignores the key's previous value. The planner's guards are
-   * then enough for the item, and concurrent writes of other values do not conflict.
+   * Sets whether the only operation ignores the key's previous value. The planner's guards are then
+   * enough for the item, and concurrent writes of other values do not conflict.
    */
-  KvTransaction overwriting() {
-    overwriting = true;
+  KvTransaction overwriting(boolean ignoresValue) {
+    overwriting = ignoresValue;
     return this;
   }
 

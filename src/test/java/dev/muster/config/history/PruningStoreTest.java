@@ -11,7 +11,9 @@ import dev.muster.config.namespace.Namespaces;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ForwardingStore;
@@ -19,6 +21,7 @@ import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -60,7 +63,7 @@ class PruningStoreTest {
   }
 
   @Test
-  void withoutItTheSameWritesConflict() {
+  void writesConflictWithoutPruningStore() {
     publishInRounds(List.of(counting(store)));
     assertTrue(conflicts >= WRITERS - 1);
   }
@@ -69,6 +72,27 @@ class PruningStoreTest {
   void aNodeProposesEachWriteOnce() {
     publishInRounds(List.of(new PruningStore(counting(store))));
     assertEquals(0, conflicts);
+  }
+
+  @Test
+  void pruningLeavesSpaceForTheLargestContent() {
+    String item = "x".repeat(1_000);
+    for (int i = 0; i < 1_000; i++) {
+      Path release = Releases.path("n", item).child("r");
+      var create =
+          new Change.Create(
+              release,
+              Bytes.EMPTY,
+              Change.attributes(Map.of("action", "published")),
+              NodeLifetime.persistent(),
+              true);
+      var ensure = new Change.Ensure(release.parent(), NodeLifetime.persistent());
+      store.submit(new Command.Transact(List.of(), List.of(ensure, create))).join();
+    }
+    Bytes largest = Bytes.wrap(new byte[Limits.NODE_DATA_BYTES_MAX]);
+    var write =
+        new ItemWriter(store).put("n", item, "image/png", largest, new Publication("", ""), ANY);
+    assertInstanceOf(WriteResult.Written.class, write.join());
   }
 
   @Test

@@ -80,10 +80,11 @@ class KvRoutes implements ConsulRoutes {
           found -> entries(exchange, "consul-prefix\n" + namespace + '\n' + prefix, found));
     }
     String key = requireKey(exchange);
+    boolean raw = exchange.has("raw");
     return query.run(
         options -> kv.get(call, namespace, key, options),
         found ->
-            exchange.has("raw") && !found.isEmpty()
+            raw && !found.isEmpty()
                 ? HttpResult.of(200).withContent("text/plain; charset=utf-8", found.get(0).value())
                 : entries(exchange, "consul-key\n" + namespace + '\n' + key, found));
   }

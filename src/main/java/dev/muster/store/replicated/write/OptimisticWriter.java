@@ -13,11 +13,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs writes in a {@link RetryLoop}, one at a time for each path. Thread-safe and non-blocking.
- */
+/** Runs writes in a {@link RetryLoop}, in order for each path. Thread-safe and non-blocking. */
 public final class OptimisticWriter {
-  /** The attempts per write. Local writes are queued, so only other nodes can cause a retry. */
+  /** The attempts per write. Only other nodes and earlier pipelined writes can cause a retry. */
   public static final int ATTEMPTS_MAX = 64;
 
   private final ReplicatedStore store;
