@@ -90,6 +90,7 @@ class MigrateIT {
 
       http.put(node, "/v1/kv/edited", "mine").expect(200);
       cluster.leader().kill();
+      chooseFollower(); // The node in use may have become the leader.
       consul.put("edited", "2");
       consul.delete("gone");
       Await.until(

@@ -23,8 +23,11 @@ class SyncCommandTest extends CliFixture {
 
   @AfterEach
   void stopSync() throws InterruptedException {
-    sync.interrupt();
-    sync.join();
+    // On JDK 17, reading a response body can swallow an interrupt.
+    while (sync.isAlive()) {
+      sync.interrupt();
+      sync.join(100);
+    }
   }
 
   private void start(String... arguments) {

@@ -1,5 +1,6 @@
 package dev.muster.cluster;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -251,6 +252,18 @@ public final class MusterProcess implements AutoCloseable {
   /** Sends SIGSTOP, which freezes the process and leaves its sockets open. */
   public void pause() {
     signal("STOP");
+    Await.until(EXIT_WITHIN, () -> name + " has stopped", () -> !hasRunningThread());
+  }
+
+  /** A signal takes effect asynchronously. Only Linux shows when it has reached every thread. */
+  private boolean hasRunningThread() throws IOException {
+    File[] threads = new File("/proc/" + pid() + "/task").listFiles();
+    for (File thread : threads == null ? new File[0] : threads) {
+      if (Files.readString(thread.toPath().resolve("status")).matches("(?s).*State:\\s[RS] .*")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Sends SIGCONT. */

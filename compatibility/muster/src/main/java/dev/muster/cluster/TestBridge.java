@@ -26,6 +26,10 @@ final class TestBridge implements AutoCloseable {
     this.muster = muster;
     this.old = old;
     HTTP.putJson(muster, NAMESPACE, Map.of()).expect(200, 201);
+    Await.until(
+        TIMEOUT,
+        () -> "all members support bridges",
+        () -> HTTP.get(muster, "/api/v1/cluster/settings").text().matches("(?si).*bridges.*"));
     HTTP.putJson(
             muster,
             PATH,
