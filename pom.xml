@@ -243,6 +243,10 @@
       <artifactId>sshd-osgi</artifactId>
       <version>${sshd.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
     <!-- @Min and @Max on query parameters. -->
     <dependency>
       <groupId>jakarta.validation</groupId>
@@ -301,6 +305,11 @@
     <dependency>
       <groupId>io.rest-assured</groupId>
       <artifactId>rest-assured</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -2,10 +2,10 @@ package dev.muster.boot;
 
 import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.config.secret.Credentials;
-import dev.muster.notification.HttpSender;
 import dev.muster.outbound.AllowList;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundPolicy;
+import dev.muster.webhook.HttpSender;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;

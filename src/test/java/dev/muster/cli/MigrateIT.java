@@ -3,12 +3,12 @@ package dev.muster.cli;
 import static dev.muster.cli.CliFixture.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.bridge.follow.ConsulAgent;
 import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterCluster;
 import dev.muster.cluster.MusterProcess;
 import dev.muster.config.secret.TestMasterKeys;
-import dev.muster.service.config.follow.ConsulAgent;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

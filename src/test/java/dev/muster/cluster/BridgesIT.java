@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.MusterClient.Response;
 import dev.muster.config.secret.TestMasterKeys;
-import dev.muster.notification.Receiver;
+import dev.muster.outbox.Receiver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

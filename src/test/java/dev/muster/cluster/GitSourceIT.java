@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.config.secret.TestMasterKeys;
-import dev.muster.config.source.git.GitDaemon;
-import dev.muster.config.source.git.GitSshServer;
-import dev.muster.config.source.git.GitSshServer.SshKey;
-import dev.muster.config.source.git.TestRepository;
+import dev.muster.gitsource.git.GitDaemon;
+import dev.muster.gitsource.git.GitSshServer;
+import dev.muster.gitsource.git.GitSshServer.SshKey;
+import dev.muster.gitsource.git.TestRepository;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package dev.muster.cluster;
 import static dev.muster.cluster.NativeNode.API;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.config.source.git.GitHttpServer;
-import dev.muster.config.source.git.GitSshServer;
-import dev.muster.config.source.git.GitSshServer.SshKey;
-import dev.muster.config.source.git.TestRepository;
+import dev.muster.gitsource.git.GitHttpServer;
+import dev.muster.gitsource.git.GitSshServer;
+import dev.muster.gitsource.git.GitSshServer.SshKey;
+import dev.muster.gitsource.git.TestRepository;
 import dev.muster.store.raft.tls.MemberTlsFiles;
 import dev.muster.store.raft.tls.TestAuthority;
 import dev.muster.store.raft.tls.TestAuthority.CertificateSpec;

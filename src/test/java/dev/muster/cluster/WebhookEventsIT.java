@@ -11,10 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.config.secret.TestMasterKeys;
-import dev.muster.notification.Receiver;
-import dev.muster.notification.Receiver.Request;
-import dev.muster.notification.SigningSecret;
+import dev.muster.outbox.Receiver;
+import dev.muster.outbox.Receiver.Request;
 import dev.muster.protocol.rest.Http;
+import dev.muster.webhook.SigningSecret;
 import io.restassured.filter.log.ErrorLoggingFilter;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;

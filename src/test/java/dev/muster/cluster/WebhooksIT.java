@@ -2,8 +2,8 @@ package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.notification.Receiver;
-import dev.muster.notification.Receiver.Request;
+import dev.muster.outbox.Receiver;
+import dev.muster.outbox.Receiver.Request;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

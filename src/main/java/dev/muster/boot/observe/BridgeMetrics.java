@@ -1,9 +1,9 @@
 package dev.muster.boot.observe;
 
-import dev.muster.config.source.follow.FollowStatus;
-import dev.muster.discovery.bridge.Bridge;
-import dev.muster.discovery.bridge.BridgeStatus.Phase;
-import dev.muster.service.config.follow.FollowedServers;
+import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.BridgeStatus.Phase;
+import dev.muster.bridge.follow.FollowStatus;
+import dev.muster.bridge.follow.FollowedServers;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.Gauge;

@@ -3,10 +3,10 @@ package dev.muster.migration.compare;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.compat.consul.kv.KvLocks;
 import dev.muster.migration.compare.ComparedServer.Response;
 import dev.muster.migration.compare.ComparisonPlan.Query;
 import dev.muster.migration.compare.MusterNamespace.Item;
-import dev.muster.service.kv.KvLocks;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Base64;

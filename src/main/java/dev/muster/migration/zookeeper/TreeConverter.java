@@ -1,6 +1,6 @@
 package dev.muster.migration.zookeeper;
 
-import dev.muster.service.znode.ImportedZnodes;
+import dev.muster.compat.zookeeper.ImportedZnodes;
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;

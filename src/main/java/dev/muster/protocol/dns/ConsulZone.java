@@ -1,13 +1,13 @@
 package dev.muster.protocol.dns;
 
+import dev.muster.compat.consul.agent.Extras;
+import dev.muster.compat.consul.agent.InstanceIds;
+import dev.muster.compat.consul.agent.NodeRecords;
+import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
 import dev.muster.protocol.dns.MusterZone.LookupResult;
-import dev.muster.service.agent.Extras;
-import dev.muster.service.agent.InstanceIds;
-import dev.muster.service.agent.NodeRecords;
-import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.discovery.PublicCatalog.Snapshot;
 import dev.muster.service.discovery.ServiceView;
 import java.net.InetAddress;

@@ -2,12 +2,12 @@ package dev.muster.protocol.eureka;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.muster.discovery.bridge.BridgeSettings;
-import dev.muster.discovery.bridge.RemoteInstance;
-import dev.muster.discovery.bridge.RemoteRegistry;
-import dev.muster.discovery.bridge.remote.CopyWrites;
-import dev.muster.discovery.bridge.remote.ListingBuilder;
-import dev.muster.discovery.bridge.remote.ListingCache;
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.RemoteInstance;
+import dev.muster.bridge.engine.RemoteRegistry;
+import dev.muster.bridge.remote.CopyWrites;
+import dev.muster.bridge.remote.ListingBuilder;
+import dev.muster.bridge.remote.ListingCache;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;

@@ -2,10 +2,10 @@ package dev.muster.protocol.rest;
 
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
-import dev.muster.config.source.PushSignature;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.gitsource.PushSignature;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpCalls;

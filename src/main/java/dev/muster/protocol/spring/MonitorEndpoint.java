@@ -2,13 +2,13 @@ package dev.muster.protocol.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.muster.config.source.PushSignature;
+import dev.muster.gitsource.PushSignature;
+import dev.muster.gitsource.service.SourceService;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
-import dev.muster.service.config.source.SourceService;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.io.IOException;

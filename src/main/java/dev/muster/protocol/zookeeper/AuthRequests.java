@@ -1,9 +1,9 @@
 package dev.muster.protocol.zookeeper;
 
+import dev.muster.compat.zookeeper.KeeperCode;
+import dev.muster.compat.zookeeper.ZnodeException;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.protocol.zookeeper.sasl.SaslExchange;
-import dev.muster.service.znode.KeeperCode;
-import dev.muster.service.znode.ZnodeException;
 import java.util.Objects;
 import org.apache.jute.Record;
 import org.apache.zookeeper.proto.AuthPacket;

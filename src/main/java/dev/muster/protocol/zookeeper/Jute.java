@@ -1,7 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.service.znode.KeeperCode;
-import dev.muster.service.znode.ZnodeStat;
+import dev.muster.compat.zookeeper.KeeperCode;
+import dev.muster.compat.zookeeper.ZnodeStat;
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.NodeLifetime;
 import java.io.IOException;

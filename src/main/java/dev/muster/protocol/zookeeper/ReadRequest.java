@@ -1,8 +1,8 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.service.znode.KeeperCode;
-import dev.muster.service.znode.ZnodeException;
-import dev.muster.service.znode.ZnodeReader;
+import dev.muster.compat.zookeeper.KeeperCode;
+import dev.muster.compat.zookeeper.ZnodeException;
+import dev.muster.compat.zookeeper.ZnodeReader;
 import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package dev.muster.protocol.zookeeper;
 
+import dev.muster.compat.zookeeper.ClientWatches;
+import dev.muster.compat.zookeeper.KeeperCode;
+import dev.muster.compat.zookeeper.ZnodeException;
+import dev.muster.compat.zookeeper.ZnodeReader;
+import dev.muster.compat.zookeeper.ZnodeSession;
+import dev.muster.compat.zookeeper.ZnodeSnapshot;
+import dev.muster.compat.zookeeper.ZnodeTransaction;
 import dev.muster.service.Errors;
-import dev.muster.service.znode.ClientWatches;
-import dev.muster.service.znode.KeeperCode;
-import dev.muster.service.znode.ZnodeException;
-import dev.muster.service.znode.ZnodeReader;
-import dev.muster.service.znode.ZnodeSession;
-import dev.muster.service.znode.ZnodeSnapshot;
-import dev.muster.service.znode.ZnodeTransaction;
 import dev.muster.store.core.LimitExceededException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.muster.protocol.zookeeper;
 
+import dev.muster.compat.zookeeper.ConsistentView;
+import dev.muster.compat.zookeeper.ZnodeService;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
-import dev.muster.service.znode.ConsistentView;
-import dev.muster.service.znode.ZnodeService;
 import io.micrometer.core.instrument.Timer;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.service.znode.ZnodeSession;
-import dev.muster.service.znode.ZnodeSessions;
+import dev.muster.compat.zookeeper.ZnodeSession;
+import dev.muster.compat.zookeeper.ZnodeSessions;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -1,9 +1,9 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.service.znode.ClientWatches;
-import dev.muster.service.znode.ClientWatches.WatchType;
-import dev.muster.service.znode.KeeperCode;
-import dev.muster.service.znode.ZnodeException;
+import dev.muster.compat.zookeeper.ClientWatches;
+import dev.muster.compat.zookeeper.ClientWatches.WatchType;
+import dev.muster.compat.zookeeper.KeeperCode;
+import dev.muster.compat.zookeeper.ZnodeException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.service.znode.CreateMode;
-import dev.muster.service.znode.KeeperCode;
-import dev.muster.service.znode.ZnodeTransaction;
+import dev.muster.compat.zookeeper.CreateMode;
+import dev.muster.compat.zookeeper.KeeperCode;
+import dev.muster.compat.zookeeper.ZnodeTransaction;
 import java.io.IOException;
 import org.apache.jute.InputArchive;
 import org.apache.jute.Record;

@@ -2,9 +2,9 @@ package dev.muster.protocol.zookeeper;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.muster.compat.zookeeper.ZnodeService;
+import dev.muster.compat.zookeeper.ZnodeSession;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
-import dev.muster.service.znode.ZnodeService;
-import dev.muster.service.znode.ZnodeSession;
 import dev.muster.store.memory.ClientMemory.Use;
 import dev.muster.store.memory.Heap;
 import dev.muster.subscription.ClientIdentity;

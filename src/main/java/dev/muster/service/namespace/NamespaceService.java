@@ -2,6 +2,7 @@ package dev.muster.service.namespace;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.role.Roles;
+import dev.muster.bridge.service.BridgeService;
 import dev.muster.config.WriteResult;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.error.ErrorCode;
@@ -14,7 +15,6 @@ import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.WriteResults;
-import dev.muster.service.discovery.bridge.BridgeService;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;

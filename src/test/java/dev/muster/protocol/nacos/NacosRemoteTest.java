@@ -2,9 +2,9 @@ package dev.muster.protocol.nacos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.discovery.bridge.BridgeSettings;
-import dev.muster.discovery.bridge.RemoteInstance;
-import dev.muster.discovery.bridge.RemoteRegistry;
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.RemoteInstance;
+import dev.muster.bridge.engine.RemoteRegistry;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.outbound.StubServer;

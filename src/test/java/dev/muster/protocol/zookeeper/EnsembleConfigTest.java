@@ -3,7 +3,7 @@ package dev.muster.protocol.zookeeper;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.service.znode.EnsembleConfig;
+import dev.muster.compat.zookeeper.EnsembleConfig;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;

@@ -3,7 +3,7 @@ package dev.muster.store.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.service.znode.ZnodeSessions;
+import dev.muster.compat.zookeeper.ZnodeSessions;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;

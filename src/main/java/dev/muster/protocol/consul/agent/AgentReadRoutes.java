@@ -1,6 +1,11 @@
 package dev.muster.protocol.consul.agent;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.consul.agent.AgentService;
+import dev.muster.compat.consul.agent.HealthCheck;
+import dev.muster.compat.consul.agent.InstanceIds;
+import dev.muster.compat.consul.agent.NodeView;
+import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.instance.Health;
 import dev.muster.protocol.consul.ConsulAdapter;
 import dev.muster.protocol.consul.ConsulJson;
@@ -13,11 +18,6 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
-import dev.muster.service.agent.AgentService;
-import dev.muster.service.agent.HealthCheck;
-import dev.muster.service.agent.InstanceIds;
-import dev.muster.service.agent.NodeView;
-import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.watch.Observation;

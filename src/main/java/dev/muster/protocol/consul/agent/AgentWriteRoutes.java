@@ -2,6 +2,10 @@ package dev.muster.protocol.consul.agent;
 
 import static dev.muster.protocol.consul.GoFields.or;
 
+import dev.muster.compat.consul.agent.CheckLabel;
+import dev.muster.compat.consul.agent.Extras;
+import dev.muster.compat.consul.agent.HealthCheck;
+import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.instance.Health;
@@ -15,10 +19,6 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Errors;
-import dev.muster.service.agent.CheckLabel;
-import dev.muster.service.agent.Extras;
-import dev.muster.service.agent.HealthCheck;
-import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.discovery.DrainService;
 import dev.muster.service.discovery.HostService;
 import dev.muster.store.core.Limits;

@@ -1,5 +1,13 @@
 package dev.muster.protocol.consul.agent;
 
+import dev.muster.compat.consul.agent.AgentService;
+import dev.muster.compat.consul.agent.Extras;
+import dev.muster.compat.consul.agent.InstanceIds;
+import dev.muster.compat.consul.agent.NodeCheckPropagation;
+import dev.muster.compat.consul.agent.NodeRecords;
+import dev.muster.compat.consul.agent.NodeView;
+import dev.muster.compat.consul.agent.ServiceEntry;
+import dev.muster.compat.consul.kv.KvSessionService;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.instance.Instance;
@@ -11,14 +19,6 @@ import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Call;
-import dev.muster.service.agent.AgentService;
-import dev.muster.service.agent.Extras;
-import dev.muster.service.agent.InstanceIds;
-import dev.muster.service.agent.NodeCheckPropagation;
-import dev.muster.service.agent.NodeRecords;
-import dev.muster.service.agent.NodeView;
-import dev.muster.service.agent.ServiceEntry;
-import dev.muster.service.kv.KvSessionService;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;

@@ -1,10 +1,10 @@
 package dev.muster.protocol.consul.agent;
 
+import dev.muster.compat.consul.agent.AgentService;
+import dev.muster.compat.consul.agent.NodeView;
+import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
-import dev.muster.service.agent.AgentService;
-import dev.muster.service.agent.NodeView;
-import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;

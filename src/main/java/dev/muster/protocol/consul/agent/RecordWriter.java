@@ -1,5 +1,10 @@
 package dev.muster.protocol.consul.agent;
 
+import dev.muster.compat.consul.agent.AgentService;
+import dev.muster.compat.consul.agent.Extras;
+import dev.muster.compat.consul.agent.NodeRecords;
+import dev.muster.compat.consul.agent.NodeView;
+import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Instance;
@@ -12,11 +17,6 @@ import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.consul.GoFields;
 import dev.muster.service.Call;
-import dev.muster.service.agent.AgentService;
-import dev.muster.service.agent.Extras;
-import dev.muster.service.agent.NodeRecords;
-import dev.muster.service.agent.NodeView;
-import dev.muster.service.agent.ServiceEntry;
 import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
 import java.util.Collections;

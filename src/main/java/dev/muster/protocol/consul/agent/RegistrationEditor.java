@@ -2,6 +2,10 @@ package dev.muster.protocol.consul.agent;
 
 import static dev.muster.protocol.consul.GoFields.or;
 
+import dev.muster.compat.consul.agent.CheckLabel;
+import dev.muster.compat.consul.agent.Extras;
+import dev.muster.compat.consul.agent.InstanceIds;
+import dev.muster.compat.consul.agent.NodeRecords;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.health.check.CheckSpec;
@@ -12,10 +16,6 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
 import dev.muster.error.MusterException;
-import dev.muster.service.agent.CheckLabel;
-import dev.muster.service.agent.Extras;
-import dev.muster.service.agent.InstanceIds;
-import dev.muster.service.agent.NodeRecords;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

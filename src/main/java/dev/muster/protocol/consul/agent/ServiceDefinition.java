@@ -3,14 +3,14 @@ package dev.muster.protocol.consul.agent;
 import static dev.muster.protocol.consul.GoFields.or;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.muster.compat.consul.agent.Extras;
+import dev.muster.compat.consul.agent.InstanceIds;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.GoFields;
-import dev.muster.service.agent.Extras;
-import dev.muster.service.agent.InstanceIds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,8 @@
 package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.consul.agent.AgentService;
+import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
@@ -8,8 +10,6 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Versioned;
-import dev.muster.service.agent.AgentService;
-import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.CatalogView;

@@ -2,12 +2,12 @@ package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.consul.agent.ConsulService;
+import dev.muster.compat.consul.agent.Extras;
+import dev.muster.compat.consul.agent.HealthCheck;
+import dev.muster.compat.consul.agent.InstanceIds;
+import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.protocol.consul.ConsulConfig;
-import dev.muster.service.agent.ConsulService;
-import dev.muster.service.agent.Extras;
-import dev.muster.service.agent.HealthCheck;
-import dev.muster.service.agent.InstanceIds;
-import dev.muster.service.agent.ServiceEntry;
 import io.netty.util.NetUtil;
 import jakarta.inject.Singleton;
 import java.util.List;

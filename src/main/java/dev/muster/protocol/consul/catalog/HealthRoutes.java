@@ -1,13 +1,13 @@
 package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.instance.Health;
 import dev.muster.protocol.consul.ConsulRoutes;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
-import dev.muster.service.agent.ServiceEntry;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Comparator;

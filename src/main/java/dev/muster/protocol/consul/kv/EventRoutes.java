@@ -1,6 +1,12 @@
 package dev.muster.protocol.consul.kv;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.consul.agent.AgentService;
+import dev.muster.compat.consul.agent.ServiceEntry;
+import dev.muster.compat.consul.kv.EventService;
+import dev.muster.compat.consul.kv.EventService.Message;
+import dev.muster.compat.consul.kv.EventService.UserEvent;
+import dev.muster.compat.consul.kv.KvLimits;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.FormatException;
@@ -15,13 +21,7 @@ import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Versioned;
-import dev.muster.service.agent.AgentService;
-import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.cluster.ReplicaStatus;
-import dev.muster.service.kv.EventService;
-import dev.muster.service.kv.EventService.Message;
-import dev.muster.service.kv.EventService.UserEvent;
-import dev.muster.service.kv.KvLimits;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;

@@ -1,8 +1,8 @@
 package dev.muster.protocol.consul.kv;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.consul.kv.KvEntry;
 import dev.muster.protocol.consul.catalog.ConsulDocuments;
-import dev.muster.service.kv.KvEntry;
 import dev.muster.store.core.Bytes;
 import java.math.BigInteger;
 import java.util.Base64;

@@ -1,5 +1,9 @@
 package dev.muster.protocol.consul.kv;
 
+import dev.muster.compat.consul.kv.KvEntry;
+import dev.muster.compat.consul.kv.KvOperation;
+import dev.muster.compat.consul.kv.KvOperation.KvVerb;
+import dev.muster.compat.consul.kv.KvService;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulAdapter;
@@ -15,10 +19,6 @@ import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
 import dev.muster.service.cluster.ReplicaStatus;
-import dev.muster.service.kv.KvEntry;
-import dev.muster.service.kv.KvOperation;
-import dev.muster.service.kv.KvOperation.KvVerb;
-import dev.muster.service.kv.KvService;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;

@@ -2,13 +2,13 @@ package dev.muster.protocol.rest.discovery;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.bridge.migration.Migration;
+import dev.muster.bridge.migration.MigrationService;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.ServiceSet.ServiceFilter;
-import dev.muster.service.discovery.migration.Migration;
-import dev.muster.service.discovery.migration.MigrationService;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;

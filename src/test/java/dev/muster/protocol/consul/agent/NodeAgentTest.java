@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.access.identity.Identity;
+import dev.muster.compat.consul.agent.NodeView;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.protocol.consul.ConsulJson;
@@ -12,7 +13,6 @@ import dev.muster.protocol.rest.Http;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Policy;
-import dev.muster.service.agent.NodeView;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.smallrye.mutiny.Uni;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
+import dev.muster.compat.consul.kv.SessionReaper;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.protocol.rest.Http;
-import dev.muster.service.kv.SessionReaper;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;

@@ -2,10 +2,10 @@ package dev.muster.protocol.rest.config.source;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.muster.config.source.SourceSettings;
-import dev.muster.config.source.SourceWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.gitsource.SourceSettings;
+import dev.muster.gitsource.SourceWriter;
 import dev.muster.service.config.review.RequestedItem.PlannedRollout;
 import dev.muster.service.config.rollout.RolloutSpec;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

@@ -2,12 +2,12 @@ package dev.muster.protocol.rest.discovery.bridge;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.muster.discovery.bridge.BridgeSettings;
-import dev.muster.discovery.bridge.BridgeSettings.Direction;
-import dev.muster.discovery.bridge.ConfigSettings;
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.BridgeSettings.Direction;
+import dev.muster.bridge.engine.ConfigSettings;
+import dev.muster.bridge.service.BridgeRules;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.service.discovery.bridge.BridgeRules;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;

@@ -2,20 +2,20 @@ package dev.muster.protocol.rest.discovery.bridge;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.bridge.service.BridgeKey;
+import dev.muster.bridge.service.BridgePreviewService;
+import dev.muster.bridge.service.BridgePreviewService.BridgePreview;
+import dev.muster.bridge.service.BridgeService;
+import dev.muster.bridge.service.BridgeSyncService;
+import dev.muster.bridge.service.BridgeSyncService.BridgeSyncStarted;
+import dev.muster.bridge.service.BridgeView;
+import dev.muster.bridge.service.BridgeView.BridgeList;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
-import dev.muster.service.discovery.bridge.BridgeKey;
-import dev.muster.service.discovery.bridge.BridgePreviewService;
-import dev.muster.service.discovery.bridge.BridgePreviewService.BridgePreview;
-import dev.muster.service.discovery.bridge.BridgeService;
-import dev.muster.service.discovery.bridge.BridgeSyncService;
-import dev.muster.service.discovery.bridge.BridgeSyncService.BridgeSyncStarted;
-import dev.muster.service.discovery.bridge.BridgeView;
-import dev.muster.service.discovery.bridge.BridgeView.BridgeList;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;

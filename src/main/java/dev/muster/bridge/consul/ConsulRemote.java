@@ -1,0 +1,148 @@
+package dev.muster.bridge.consul;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.RemoteInstance;
+import dev.muster.bridge.engine.RemoteRegistry;
+import dev.muster.bridge.remote.CopyWrites;
+import dev.muster.bridge.remote.ListingBuilder;
+import dev.muster.compat.consul.agent.CheckLabel;
+import dev.muster.compat.consul.agent.ConsulService;
+import dev.muster.compat.consul.agent.InstanceIds;
+import dev.muster.discovery.instance.OriginMark;
+import dev.muster.outbound.OutboundHttp;
+import dev.muster.outbound.RemoteServer;
+import dev.muster.protocol.consul.catalog.ConsulDocuments;
+import jakarta.inject.Singleton;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * A bridge's client for Consul. Each copy has a catalog node of its own. No agent owns that node,
+ * so anti-entropy leaves it alone, and no write can reach an instance that registered itself.
+ */
+final class ConsulRemote implements RemoteRegistry {
+  private static final Pattern META_KEY = Pattern.compile("(?!consul-)[A-Za-z0-9_-]{1,128}");
+  private static final int META_VALUE_BYTES_MAX = 512;
+  private static final int META_ENTRIES_MAX = 64;
+
+  @Singleton
+  static class Clients implements Factory {
+    private final OutboundHttp http;
+    private final ConsulDocuments documents;
+
+    Clients(OutboundHttp http, ConsulDocuments documents) {
+      this.http = http;
+      this.documents = documents;
+    }
+
+    @Override
+    public BridgeSettings.Type type() {
+      return BridgeSettings.Type.CONSUL;
+    }
+
+    @Override
+    public RemoteRegistry open(BridgeSettings settings, String credential) {
+      var server = RemoteServer.consul(http, settings.url(), credential);
+      return new ConsulRemote(
+          server, settings, new RemoteCatalog(server, settings, credential.isEmpty()), documents);
+    }
+  }
+
+  private final RemoteServer server;
+  private final BridgeSettings settings;
+  private final RemoteCatalog catalog;
+  private final ConsulDocuments documents;
+
+  private ConsulRemote(
+      RemoteServer server,
+      BridgeSettings settings,
+      RemoteCatalog catalog,
+      ConsulDocuments documents) {
+    this.server = server;
+    this.settings = settings;
+    this.catalog = catalog;
+    this.documents = documents;
+  }
+
+  @Override
+  public Listing list() {
+    return catalog.list();
+  }
+
+  @Override
+  public void put(RemoteInstance copy) {
+    var service = new ConsulService(copy.service(), copy.id(), copy.instance());
+    if (service.name().equalsIgnoreCase(RemoteCatalog.OWN_SERVICE)) {
+      throw new RejectedCopyException("Consul reserves the name for its servers");
+    }
+    if (!RemoteCatalog.isReadable(service.name())) {
+      throw new RejectedCopyException(RemoteCatalog.UNREADABLE_DETAIL);
+    }
+    ObjectNode definition = documents.agentService(service);
+    definition.set("Meta", acceptedMeta(service.meta()));
+    // Consul requires a positive weight. An instance without one is critical.
+    definition.withObjectProperty("Weights").put("Passing", Math.max(1, service.weight()));
+    ObjectNode request = node(copy).put("Address", copy.instance().address());
+    request
+        .putObject("NodeMeta")
+        .put(RemoteCatalog.COPY_KEY, "true")
+        .put(RemoteCatalog.ID_KEY, copy.id());
+    request.set("Service", definition);
+    request
+        .putObject("Check")
+        .put("CheckID", CheckLabel.defaultId(service.id(), 0, 1))
+        .put("Name", CheckLabel.defaultName(service.name()))
+        .put("ServiceID", service.id())
+        .put("Status", copy.health().text())
+        .put("Notes", "The instance's health in Muster");
+    requireRecognizable(request, copy);
+    write("register", request);
+  }
+
+  private static void requireRecognizable(ObjectNode request, RemoteInstance copy) {
+    ObjectNode entry = ConsulDocuments.object();
+    entry.set("Node", request);
+    entry.set("Service", request.get("Service"));
+    var readBack = new ListingBuilder();
+    readBack.add(
+        copy.service(),
+        copy.id(),
+        () ->
+            new RemoteInstance(
+                copy.service(), copy.id(), RemoteCatalog.instance(entry), copy.health(), ""));
+    CopyWrites.requireRecognizable(readBack.build(), copy);
+  }
+
+  @Override
+  public void remove(RemoteInstance copy) {
+    write("deregister", node(copy));
+  }
+
+  private void write(String operation, ObjectNode request) {
+    CopyWrites.requireAccepted(server.send("PUT", "/v1/catalog/" + operation, request.toString()));
+  }
+
+  private ObjectNode node(RemoteInstance copy) {
+    String bridge = CopyWrites.mark(copy).bridgeId();
+    return ConsulDocuments.object()
+        .put("Datacenter", settings.datacenter())
+        .put("Node", "muster-" + InstanceIds.uuid(bridge + "/" + copy.service() + "/" + copy.id()));
+  }
+
+  /** Keeps the mark, and leaves out the entries for which Consul would reject the whole copy. */
+  private static ObjectNode acceptedMeta(Map<String, String> meta) {
+    ObjectNode accepted = ConsulDocuments.object().put(OriginMark.KEY, meta.get(OriginMark.KEY));
+    meta.forEach(
+        (key, value) -> {
+          if (accepted.size() < META_ENTRIES_MAX
+              && META_KEY.matcher(key).matches()
+              && value.getBytes(UTF_8).length <= META_VALUE_BYTES_MAX) {
+            accepted.put(key, value);
+          }
+        });
+    return accepted;
+  }
+}

@@ -1,0 +1,185 @@
+package dev.muster.bridge.engine;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.discovery.instance.OriginMark;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.hash.Sha256;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bridge in one state. The node {@code /muster/bridges/{namespace}/{name}} holds the {@link
+ * Definition}. Its children are {@code status}, and {@code retired-{generation}} for each {@link
+ * Retired} target.
+ */
+public record Bridge(String namespace, String name, Node node, Definition definition) {
+  private static final String MUSTER = "muster";
+  private static final String STATUS = "status";
+  private static final String RETIRED = "retired-";
+  private static final int DIGEST_CHARS = 16;
+  private static final ObjectMapper JSON =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+  /**
+   * A registry that the bridge connects to.
+   *
+   * @param credential encrypted under {@link #credentialOwner}, or empty
+   * @param generation increases when the bridge is pointed at another registry
+   */
+  public record Target(BridgeSettings settings, String credential, int generation) {}
+
+  /**
+   * An earlier target that may still have copies.
+   *
+   * @param error why they could not be removed yet; empty before the first attempt has failed
+   */
+  public record Retired(Target target, long sinceMillis, String error) {}
+
+  /**
+   * The stored definition.
+   *
+   * @param id the random id in the marks of the bridge's copies
+   * @param deleted whether the bridge exists only until its copies are removed
+   */
+  public record Definition(String id, Target target, boolean deleted) {}
+
+  public static @Nullable Bridge find(State state, String namespace, String name) {
+    Node node = state.tree().find(path(namespace, name));
+    return node == null ? null : of(namespace, name, node);
+  }
+
+  /** Returns a namespace's bridges by name, including those that are being deleted. */
+  public static List<Bridge> list(State state, String namespace) {
+    Node all = state.tree().find(NamespaceNodes.bridges(namespace));
+    return all == null
+        ? List.of()
+        : all.children().entrySet().stream()
+            .map(child -> of(namespace, child.getKey(), child.getValue()))
+            .toList();
+  }
+
+  /** Returns the bridges of all namespaces. */
+  public static List<Bridge> list(State state) {
+    Node all = state.tree().find(NamespaceNodes.BRIDGES);
+    return all == null
+        ? List.of()
+        : all.children().keySet().stream().flatMap(name -> list(state, name).stream()).toList();
+  }
+
+  public static Path path(String namespace, String name) {
+    return NamespaceNodes.bridges(namespace).child(name);
+  }
+
+  /** Returns the name under which a bridge's credentials are encrypted. */
+  public static String credentialOwner(String name) {
+    return "bridges/" + name + "/credential";
+  }
+
+  public Path path() {
+    return path(namespace, name);
+  }
+
+  public BridgeSettings settings() {
+    return definition.target.settings;
+  }
+
+  /** Returns the revision that last changed the definition. */
+  public long revision() {
+    return node.stat().modifiedRevision();
+  }
+
+  public Guard definitionUnchanged() {
+    return new Guard.Modified(path(), revision());
+  }
+
+  /**
+   * Returns whether the definition comes from a backup. The cluster that made the backup may still
+   * maintain the exported copies, so such a bridge never writes to the other registry.
+   */
+  public boolean isRestored(State state) {
+    return revision() < state.restoredRevision();
+  }
+
+  public BridgeStatus status() {
+    Node status = node.child(STATUS);
+    return status == null ? BridgeStatus.NEW : decode(status, BridgeStatus.class);
+  }
+
+  public List<Retired> retired() {
+    return node.children().entrySet().stream()
+        .filter(child -> child.getKey().startsWith(RETIRED))
+        .map(child -> decode(child.getValue(), Retired.class))
+        .toList();
+  }
+
+  public Path retiredPath(Target target) {
+    return path().child(RETIRED + target.generation);
+  }
+
+  public Change putRetired(Retired retired) {
+    return put(retiredPath(retired.target), retired);
+  }
+
+  public static Change putDefinition(String namespace, String name, Definition definition) {
+    return put(path(namespace, name), definition);
+  }
+
+  Change putStatus(BridgeStatus status) {
+    return put(path().child(STATUS), status);
+  }
+
+  /** Returns the services of the bridge's namespace by name. */
+  Map<String, Node> services(State state) {
+    Node all = state.tree().find(NamespaceNodes.services(namespace));
+    return all == null ? Map.of() : all.children();
+  }
+
+  OriginMark importMark(Entry original) {
+    return mark(settings().type().text(), original);
+  }
+
+  OriginMark exportMark(Entry original) {
+    return mark(MUSTER, original);
+  }
+
+  boolean hasExported(OriginMark mark) {
+    return mark.origin().equals(MUSTER) && mark.bridgeId().equals(definition.id);
+  }
+
+  private OriginMark mark(String origin, Entry original) {
+    byte[] content =
+        StoredInstance.encode(original.instance(), null, List.of(), original.health().text())
+            .array();
+    String digest = Sha256.hex(content).substring(0, DIGEST_CHARS);
+    return new OriginMark(
+        origin, namespace, name, definition.id, definition.target.generation, digest);
+  }
+
+  private static Change put(Path path, Object value) {
+    return new Change.Put(
+        path, Bytes.utf8(JSON.valueToTree(value).toString()), Change.attributes(Map.of()));
+  }
+
+  private static Bridge of(String namespace, String name, Node node) {
+    return new Bridge(namespace, name, node, decode(node, Definition.class));
+  }
+
+  private static <T> T decode(Node node, Class<T> type) {
+    try {
+      return JSON.readValue(node.data().array(), type);
+    } catch (IOException corrupt) {
+      throw new UncheckedIOException(corrupt);
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package dev.muster.bridge.engine;
+
+import dev.muster.bridge.engine.Bridge.Retired;
+import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/**
+ * The leader task that runs the bridges. Every pass has its own thread, so a slow registry delays
+ * neither another bridge nor the registry that replaces it.
+ */
+public final class BridgeScheduler implements LeaderTask {
+  /** The pause between two passes. */
+  static final long INTERVAL_MILLIS = 1_000;
+
+  private static final Logger LOG = Logger.getLogger(BridgeScheduler.class);
+
+  /** Creates the client for one of a bridge's targets. May block, to decrypt the credential. */
+  public interface Connector {
+    RemoteRegistry open(State state, Bridge bridge, Bridge.Target target);
+  }
+
+  private final Map<Path, Schedule> schedules = new HashMap<>();
+  private SyncContext context;
+  private long bridgesRevision = -1;
+  private List<Bridge> bridges = List.of();
+
+  public BridgeScheduler(ReplicatedStore store, Connector connector, InstanceLimits limits) {
+    this(
+        store,
+        connector,
+        limits,
+        System::currentTimeMillis,
+        Executors.newCachedThreadPool(BridgeScheduler::newThread));
+  }
+
+  BridgeScheduler(
+      ReplicatedStore store,
+      Connector connector,
+      InstanceLimits limits,
+      LongSupplier clockMillis,
+      Executor threads) {
+    context = new SyncContext(store, new LeaderTerm(0), connector, limits, clockMillis, threads);
+  }
+
+  @Override
+  public void begin(LeaderTerm term) {
+    end();
+    context = context.withTerm(term);
+  }
+
+  @Override
+  public void end() {
+    schedules.values().forEach(schedule -> schedule.cancelled = true);
+    schedules.clear();
+  }
+
+  @Override
+  public void tick(long termMillis) {
+    State state = context.store().local();
+    long revision = state.tree().subtreeRevision(NamespaceNodes.BRIDGES);
+    if (revision != bridgesRevision) {
+      bridgesRevision = revision;
+      bridges = Bridge.list(state);
+      Set<Path> paths = bridges.stream().map(Bridge::path).collect(Collectors.toSet());
+      schedules.keySet().retainAll(paths);
+    }
+    for (Bridge bridge : bridges) {
+      Schedule schedule = schedules.get(bridge.path());
+      if (schedule == null) {
+        // The previous leader may have put a copy just now.
+        schedule = new Schedule(bridge, context.nowMillis());
+      } else if (schedule.revision != bridge.revision()) {
+        // The old definition's requests must end first, or they could undo the new one's.
+        schedule.cancelled = true;
+        if (schedule.sync.running) {
+          continue;
+        }
+        schedule = new Schedule(bridge, schedule.lastPutMillis);
+      }
+      schedules.put(bridge.path(), schedule);
+      schedule.tick(bridge, termMillis);
+    }
+  }
+
+  private static Thread newThread(Runnable work) {
+    Thread thread = new Thread(work, "muster-bridge");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** The passes for one definition of a bridge. */
+  private final class Schedule {
+    private final long revision;
+    private final BooleanSupplier pass;
+    private final BridgeCleanup cleanup;
+    private final Job sync = new Job();
+    private final Map<Integer, Job> cleanups = new HashMap<>();
+    private final long lastRetiredPutMillis;
+    private volatile long lastPutMillis;
+    private volatile boolean cancelled;
+
+    Schedule(Bridge bridge, long earlierPutMillis) {
+      revision = bridge.revision();
+      lastRetiredPutMillis = earlierPutMillis;
+      lastPutMillis = earlierPutMillis;
+      cleanup = new BridgeCleanup(context, bridge, () -> cancelled);
+      Runnable afterPut = () -> lastPutMillis = context.nowMillis();
+      pass =
+          bridge.definition().deleted()
+              ? cleanup::removeImports
+              : new BridgeSync(context, bridge, () -> cancelled, afterPut)::pass;
+    }
+
+    void tick(Bridge bridge, long termMillis) {
+      sync.startIfDue(bridge, termMillis, pass);
+      // If the new URL leads to the same registry, the copies are taken over instead of removed.
+      if (sync.hasCaughtUp) {
+        for (Retired retired : bridge.retired()) {
+          cleanups
+              .computeIfAbsent(retired.target().generation(), generation -> new Job())
+              .startIfDue(
+                  bridge, termMillis, () -> cleanup.removeExports(retired, lastRetiredPutMillis));
+        }
+      }
+    }
+  }
+
+  /** Repeats a pass, which returns whether the next one should start without a pause. */
+  private final class Job {
+    private long lastBusyMillis = -INTERVAL_MILLIS;
+    private volatile boolean running;
+    private volatile boolean hasBacklog;
+    private volatile boolean hasCaughtUp;
+
+    void startIfDue(Bridge bridge, long termMillis, BooleanSupplier pass) {
+      if (running) {
+        lastBusyMillis = termMillis;
+      } else if (hasBacklog || termMillis - lastBusyMillis >= INTERVAL_MILLIS) {
+        lastBusyMillis = termMillis;
+        running = true;
+        hasBacklog = false;
+        context.threads().execute(() -> run(bridge, pass));
+      }
+    }
+
+    private void run(Bridge bridge, BooleanSupplier pass) {
+      try {
+        hasBacklog = pass.getAsBoolean();
+        if (!hasBacklog) {
+          hasCaughtUp = true;
+        }
+      } catch (RuntimeException failure) {
+        // A store that is unavailable reports that itself.
+        LOG.logf(
+            failure instanceof CompletionException ? Logger.Level.DEBUG : Logger.Level.WARN,
+            failure,
+            "A pass of the bridge %s failed",
+            bridge.path());
+      } finally {
+        running = false;
+      }
+    }
+  }
+}

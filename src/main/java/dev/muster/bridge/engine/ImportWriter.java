@@ -1,0 +1,253 @@
+package dev.muster.bridge.engine;
+
+import dev.muster.bridge.engine.CopyPlan.Put;
+import dev.muster.bridge.engine.RemoteRegistry.Problem;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.instance.Copies;
+import dev.muster.discovery.instance.DiscoveryErrors;
+import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.registration.HostMaintenance;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registration;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.RejectionReason;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.ReportingStore;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/** Writes a bridge's copies in Muster for one pass, with a transaction per service. Blocks. */
+final class ImportWriter {
+  private static final int TRANSACTION_COPIES_MAX = 2_000;
+  private static final int TRANSACTION_BYTES_MAX = 1 << 20;
+  private static final int TRANSACTIONS_IN_FLIGHT_MAX = 32;
+
+  /** An estimate of what a copy adds to a transaction besides its data and paths. */
+  private static final int COPY_OVERHEAD_BYTES = 1_024;
+
+  private final SyncContext context;
+  private final ReplicatedStore store;
+  private final Bridge bridge;
+  private final InstanceLimits limits;
+  private final SyncResult result = new SyncResult();
+  private long instancesMax;
+  private long instances;
+
+  ImportWriter(SyncContext context, Bridge bridge) {
+    this.context = context;
+    this.store = context.store();
+    this.bridge = bridge;
+    this.limits = context.limits();
+  }
+
+  /**
+   * Plans and writes the given services, and those that have copies.
+   *
+   * @param planner receives a service's name and its instances in Muster
+   */
+  SyncResult write(Set<String> remoteServices, BiFunction<String, List<Entry>, CopyPlan> planner) {
+    State state = store.local();
+    Node namespace = NamespaceNodes.find(state, bridge.namespace());
+    instancesMax = namespace == null ? 0 : NamespaceNodes.instancesMax(namespace);
+    Set<String> names = new TreeSet<>(remoteServices);
+    bridge
+        .services(state)
+        .forEach(
+            (name, service) -> {
+              instances += InstanceKey.count(service);
+              if (InstanceKey.instances(service).values().stream().anyMatch(this::isOwnCopy)) {
+                names.add(name);
+              }
+            });
+    List<ServiceWrite> inFlight = new ArrayList<>();
+    for (String name : names) {
+      ServiceWrite write = new ServiceWrite(store.local(), name);
+      if (write.start(planner.apply(name, Entry.of(bridge, write.service)))) {
+        inFlight.add(write);
+      }
+      if (inFlight.size() == TRANSACTIONS_IN_FLIGHT_MAX) {
+        inFlight.forEach(ServiceWrite::finish);
+        inFlight.clear();
+      }
+    }
+    inFlight.forEach(ServiceWrite::finish);
+    return result;
+  }
+
+  private boolean isOwnCopy(Node instance) {
+    return bridge.name().equals(Copies.bridgeOf(instance));
+  }
+
+  private final class ServiceWrite {
+    private final State state;
+    private final String name;
+    private final @Nullable Node service;
+
+    /** Removals and updates, which depend only on the copies that they change. */
+    private final List<Change> changes = new ArrayList<>();
+
+    /** New copies, which must not appear beside an instance that has just registered. */
+    private final List<Change> additions = new ArrayList<>();
+
+    private final List<String> addedIds = new ArrayList<>();
+    private int copies;
+    private long bytes;
+    private CompletableFuture<Reply> reply = new CompletableFuture<>();
+
+    ServiceWrite(State state, String name) {
+      this.state = state;
+      this.name = name;
+      this.service = bridge.services(state).get(name);
+    }
+
+    /** Submits as much of the plan as fits into a transaction. Returns false if that is nothing. */
+    boolean start(CopyPlan plan) {
+      result.addUnplaced(name, plan);
+      result.copies += plan.unchanged();
+      plan.removals().stream().takeWhile(copy -> hasSpace()).forEach(this::remove);
+      plan.updates().stream().takeWhile(put -> hasSpace()).forEach(put -> put(put, false));
+      plan.additions().stream().takeWhile(put -> hasSpace()).forEach(put -> put(put, true));
+      if (changes.isEmpty() && additions.isEmpty()) {
+        return false;
+      }
+      reply = submit(!additions.isEmpty());
+      return true;
+    }
+
+    private boolean hasSpace() {
+      boolean isFull = copies == TRANSACTION_COPIES_MAX || bytes >= TRANSACTION_BYTES_MAX;
+      result.hasBacklog |= isFull;
+      return !isFull;
+    }
+
+    private void remove(Entry copy) {
+      Path path = path().child(copy.id());
+      changes.add(new Change.Require(GuardedWrites.unchanged(path, state.tree().find(path))));
+      changes.add(new Change.Delete(path));
+      count(path, 0);
+    }
+
+    private void put(Put put, boolean isAddition) {
+      try {
+        InstanceKey key = new InstanceKey(bridge.namespace(), name, put.id());
+        (isAddition ? additions : changes).addAll(store(key, put.copy()));
+        result.copies++;
+        if (isAddition) {
+          addedIds.add(put.id());
+        }
+      } catch (MusterException | LimitExceededException invalid) {
+        result.problems.add(
+            new Problem(name, put.original().id(), String.valueOf(invalid.getMessage())));
+        if (put.replaced() != null) {
+          remove(put.replaced()); // Its health would no longer follow the original's.
+        }
+      }
+    }
+
+    /** Returns the changes that store a copy. An updated copy keeps its drain and its history. */
+    private List<Change> store(InstanceKey key, Entry copy) {
+      limits.check(key, copy.instance(), state);
+      Bytes data = new Registration(copy.instance(), new Presence.Persistent()).encode();
+      Node before = state.tree().find(key.path());
+      if (before == null) {
+        reserveQuota();
+      }
+      String address = copy.instance().address();
+      InstanceStatus status =
+          (before == null ? InstanceStatus.none() : InstanceStatus.of(before))
+              .withComponentHealth(
+                  InstanceStatus.HEARTBEAT,
+                  copy.health(),
+                  copy.health().text() + " in " + bridge.settings().type().text(),
+                  context.nowMillis())
+              .withMaintenance(HostMaintenance.maintenanceReason(state, address));
+      count(key.path(), data.length() + (before == null ? 0 : before.subtreeBytes()));
+      return List.of(
+          new Change.Require(GuardedWrites.unchanged(key.path(), before)),
+          new Change.Require(HostMaintenance.unchangedGuard(state, address)),
+          new Change.Put(
+              key.path(),
+              data,
+              Copies.writeTo(status.writeTo(TreePMap.empty()), bridge.name(), copy.instance())));
+    }
+
+    private void reserveQuota() {
+      Node services = state.tree().find(NamespaceNodes.services(bridge.namespace()));
+      if (service == null && services != null) {
+        DiscoveryLimits.checkServiceLimit(services);
+      }
+      if (instances >= instancesMax) {
+        throw DiscoveryErrors.tooManyInstances(bridge.namespace(), instances, instancesMax);
+      }
+      instances++;
+    }
+
+    private void count(Path path, long dataBytes) {
+      copies++;
+      bytes += dataBytes + 2L * path.toString().length() + COPY_OVERHEAD_BYTES;
+    }
+
+    private CompletableFuture<Reply> submit(boolean withAdditions) {
+      // As a guard, the leader's fence would let copies fill the data budget's reserve.
+      List<Change> all = new ArrayList<>();
+      context.guards(bridge).forEach(guard -> all.add(new Change.Require(guard)));
+      if (withAdditions) {
+        all.add(
+            new Change.Require(
+                service == null
+                    ? new Guard.Absent(path())
+                    : new Guard.Unchanged(path(), state.revision())));
+        all.add(new Change.Ensure(path(), NodeLifetime.container()));
+      }
+      all.add(Copies.touch(path()));
+      all.addAll(changes);
+      all.addAll(withAdditions ? additions : List.of());
+      return store.submit(new Command.Transact(List.of(), all));
+    }
+
+    /** Awaits the transaction. Rejected additions do not hold up the other changes. */
+    void finish() {
+      if (!(reply.join() instanceof Reply.Rejected rejected)) {
+        return;
+      }
+      result.copies -= addedIds.size();
+      if (!additions.isEmpty() && !changes.isEmpty()) {
+        submit(false).join();
+      }
+      if (ReportingStore.Reason.of(rejected.reason()) == ReportingStore.Reason.CONFLICT) {
+        result.hasBacklog = true;
+        return;
+      }
+      String detail =
+          rejected.reason() == RejectionReason.DATA_BUDGET
+              ? "The cluster's data budget is used up."
+              : rejected.detail();
+      (addedIds.isEmpty() ? List.of("") : addedIds)
+          .forEach(id -> result.problems.add(new Problem(name, id, detail)));
+    }
+
+    private Path path() {
+      return InstanceKey.servicePath(bridge.namespace(), name);
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package dev.muster.bridge.engine;
+
+import dev.muster.bridge.engine.RemoteRegistry.RejectedCopyException;
+import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.discovery.instance.TextRules;
+import dev.muster.error.MusterException;
+import dev.muster.outbound.RemoteException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.jboss.logging.Logger;
+
+/** What the bridges' passes share during one leader term. */
+record SyncContext(
+    ReplicatedStore store,
+    LeaderTerm term,
+    BridgeScheduler.Connector connector,
+    InstanceLimits limits,
+    LongSupplier clockMillis,
+    Executor threads) {
+  private static final int MESSAGE_BYTES_MAX = 400;
+  private static final Logger LOG = Logger.getLogger(SyncContext.class);
+
+  SyncContext withTerm(LeaderTerm newTerm) {
+    return new SyncContext(store, newTerm, connector, limits, clockMillis, threads);
+  }
+
+  long nowMillis() {
+    return clockMillis.getAsLong();
+  }
+
+  /** Returns the guards that reject a write of a deposed leader, or for an old definition. */
+  List<Guard> guards(Bridge bridge) {
+    return List.of(term.fence(), bridge.definitionUnchanged());
+  }
+
+  /** Commits changes under {@link #guards}, and returns whether they were applied. */
+  boolean commit(Bridge bridge, List<Change> changes) {
+    return store.submit(new Command.Transact(guards(bridge), changes)).join() instanceof Reply.Done;
+  }
+
+  /**
+   * Returns whether the {@link #guards} hold in a linearizable read. The other registry cannot
+   * check them, so a pass does before it writes there.
+   */
+  boolean isCurrent(Bridge bridge) {
+    State state = store.linearizable().join();
+    Node node = state.tree().find(bridge.path());
+    return term.isCurrent(state)
+        && node != null
+        && node.stat().modifiedRevision() == bridge.revision();
+  }
+
+  /** Describes a failure for the status. An unexpected message could quote the credential. */
+  static String describe(RuntimeException failure) {
+    if (failure instanceof RemoteException
+        || failure instanceof RejectedCopyException
+        || failure instanceof MusterException) {
+      return shorten(String.valueOf(failure.getMessage()));
+    }
+    LOG.debug("A bridge's client failed", failure);
+    return "Unexpected " + failure.getClass().getName();
+  }
+
+  static String shorten(String text) {
+    return TextRules.sanitize(text, MESSAGE_BYTES_MAX, "...");
+  }
+}

@@ -1,0 +1,101 @@
+package dev.muster.bridge.follow;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.compat.consul.kv.KeyEdit;
+import dev.muster.compat.consul.kv.KeyNames;
+import dev.muster.compat.consul.kv.KvLocks;
+import dev.muster.config.change.ItemChange;
+import dev.muster.outbound.RemoteResponse;
+import dev.muster.outbound.RemoteServer;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.State;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads Consul's KV store. Each prefix is one snapshot, and its index shows later changes. */
+final class ConsulKeys implements RemoteKeys {
+  private static final String INDEX = "X-Consul-Index";
+
+  private final RemoteServer server;
+  private final String datacenter;
+  private final List<String> prefixes;
+  private final Map<String, String> indexes = new HashMap<>();
+
+  ConsulKeys(RemoteServer server, String datacenter, List<String> prefixes) {
+    this.server = server;
+    this.datacenter = datacenter;
+    this.prefixes = prefixes.isEmpty() ? List.of("") : prefixes;
+  }
+
+  @Override
+  public Listing list(State state, String namespace) {
+    Map<String, ItemChange> changes = new HashMap<>();
+    Set<String> locks = new HashSet<>();
+    boolean isPartial = false;
+    for (String prefix : prefixes) {
+      RemoteResponse response = get(prefix, "recurse");
+      indexes.put(prefix, response.header(INDEX));
+      isPartial |= response.header("X-Consul-Results-Filtered-By-ACLs").equals("true");
+      if (isMissing(response)) {
+        continue;
+      }
+      JsonNode entries = response.json("");
+      if (!entries.isArray()) {
+        throw response.failure("an unexpected response: check the URL and the type");
+      }
+      for (JsonNode entry : entries) {
+        String item = KeyNames.item(entry.path("Key").asText());
+        long flags = entry.path("Flags").bigIntegerValue().longValue();
+        if (KvLocks.isLock(entry)) {
+          locks.add(item);
+        } else {
+          byte[] value = Base64.getDecoder().decode(entry.path("Value").asText(""));
+          changes.put(item, new ItemChange(item, new KeyEdit(Bytes.wrap(value), flags)));
+        }
+      }
+      Limits.requireAtMost("bridge.keys", changes.size(), KEYS_MAX, "keys");
+    }
+    return new Listing(List.copyOf(changes.values()), List.of(), locks, isPartial);
+  }
+
+  @Override
+  public boolean hasChanged() {
+    for (String prefix : prefixes) {
+      String index = get(prefix, "keys&separator=/").header(INDEX);
+      if (index.isEmpty() || !index.equals(indexes.get(prefix))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public boolean selects(String item) {
+    return prefixes.stream().anyMatch(KeyNames.key(item)::startsWith);
+  }
+
+  /** A list leaves out the keys that the token may not read, but a read of one is forbidden. */
+  @Override
+  public boolean isDeleted(String item) {
+    return isMissing(get(KeyNames.key(item), "consistent"));
+  }
+
+  /** A proxy's or another product's 404 has no index. */
+  private static boolean isMissing(RemoteResponse response) {
+    return response.isMissing() && !response.header(INDEX).isEmpty();
+  }
+
+  private RemoteResponse get(String key, String query) {
+    return server.send(
+        "GET",
+        RemoteServer.encode("/v1/kv/%s?", key).replace("%2F", "/")
+            + query
+            + (datacenter.isEmpty() ? "" : RemoteServer.encode("&dc=%s", datacenter)),
+        "");
+  }
+}

@@ -1,0 +1,48 @@
+package dev.muster.bridge.service;
+
+import dev.muster.bridge.engine.Bridge;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import org.jspecify.annotations.Nullable;
+
+/** Identifies a bridge. The constructor validates the names. */
+public record BridgeKey(String namespace, String name) {
+  /** The name is part of a copy's mark, and Consul limits a metadata value to 512 characters. */
+  public static final int NAME_CHARS_MAX = 63;
+
+  public BridgeKey {
+    NamespaceChecks.requireName(namespace);
+    if (!NamespaceNodes.isName(name) || name.length() > NAME_CHARS_MAX) {
+      throw new MusterException(
+          ErrorCode.INVALID_NAME,
+          "A bridge's name must be 1 to "
+              + NAME_CHARS_MAX
+              + " ASCII letters, digits, '.', '_' or '-', starting with a letter or digit.");
+    }
+  }
+
+  Path path() {
+    return Bridge.path(namespace, name);
+  }
+
+  @Nullable Bridge find(State state) {
+    return Bridge.find(state, namespace, name);
+  }
+
+  /** Returns the bridge, or fails with {@link ErrorCode#UNKNOWN_BRIDGE}. */
+  public Bridge require(State state) {
+    NamespaceChecks.requireExists(state, namespace);
+    Bridge bridge = find(state);
+    if (bridge == null) {
+      throw new MusterException(
+              ErrorCode.UNKNOWN_BRIDGE,
+              "Namespace '" + namespace + "' has no bridge '" + name + "'.")
+          .at(state.revision());
+    }
+    return bridge;
+  }
+}

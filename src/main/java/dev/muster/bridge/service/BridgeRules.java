@@ -1,0 +1,96 @@
+package dev.muster.bridge.service;
+
+import static dev.muster.error.MusterException.invalidField;
+
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.ConfigSettings;
+import dev.muster.config.DisplayText;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.outbound.HttpUrl;
+import dev.muster.outbound.OutboundPolicy;
+import dev.muster.store.core.Limits;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Validates a bridge's settings. */
+public final class BridgeRules {
+  public static final int SERVICES_MAX = 256;
+  public static final int RETAIN_SECONDS_MIN = 1;
+  public static final int RETAIN_SECONDS_MAX = 86_400;
+  public static final int CREDENTIAL_CHARS_MAX = 4_096;
+
+  private static final Pattern SCOPE = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
+
+  private BridgeRules() {}
+
+  /** Throws an error that names the first invalid field. May block on DNS. */
+  public static void check(
+      BridgeSettings settings, @Nullable String credential, OutboundPolicy outbound) {
+    HttpUrl url = HttpUrl.parse(settings.url(), "credential");
+    if (url.uri().getRawQuery() != null || url.uri().getRawFragment() != null) {
+      throw invalidField("url", "must not have a query or a fragment");
+    }
+    Limits.requireBetween("bridge.services", settings.services().size(), 1, SERVICES_MAX, "names");
+    for (String glob : settings.services()) {
+      if (!DiscoveryLimits.isName(glob.replace('*', 'a'))) {
+        throw invalidField("services", "must list service names, in which '*' matches any text");
+      }
+    }
+    Limits.requireBetween(
+        "bridge.retainSeconds",
+        settings.retainSeconds(),
+        RETAIN_SECONDS_MIN,
+        RETAIN_SECONDS_MAX,
+        "seconds");
+    checkScope(settings, "datacenter", settings.datacenter(), BridgeSettings.Type.CONSUL);
+    checkScope(settings, "remoteNamespace", settings.remoteNamespace(), BridgeSettings.Type.NACOS);
+    checkScope(settings, "group", settings.group(), BridgeSettings.Type.NACOS);
+    if (settings.config() != null) {
+      checkConfig(settings.type(), settings.config());
+    }
+    if (credential != null) {
+      Limits.requireAtMost(
+          "bridge.credential", credential.length(), CREDENTIAL_CHARS_MAX, "characters");
+      DisplayText.requirePlain("credential", credential);
+    }
+    outbound.checkHost("url", url.host());
+  }
+
+  private static void checkScope(
+      BridgeSettings settings, String field, String value, BridgeSettings.Type type) {
+    if (value.isEmpty()) {
+      return;
+    }
+    if (settings.type() != type) {
+      throw invalidField(field, "applies only to the type " + type.text());
+    }
+    if (!SCOPE.matcher(value).matches()) {
+      throw invalidField(field, "must be up to 128 characters from A-Z a-z 0-9 . _ : -");
+    }
+  }
+
+  private static void checkConfig(BridgeSettings.Type type, ConfigSettings config) {
+    if (type == BridgeSettings.Type.EUREKA) {
+      throw invalidField("config", "does not apply to Eureka, which stores no configuration");
+    }
+    Limits.requireAtMost(
+        "bridge.config.prefixes",
+        config.prefixes().size(),
+        ConfigSettings.PREFIXES_MAX,
+        "prefixes");
+    for (String prefix : config.prefixes()) {
+      Limits.requireAtMost(
+          "bridge.config.prefix", prefix.length(), ConfigSettings.PREFIX_CHARS_MAX, "characters");
+      DisplayText.requirePlain("config.prefixes", prefix);
+      if (prefix.startsWith("/")) {
+        throw invalidField("config.prefixes", "must not have an entry that starts with '/'");
+      }
+    }
+    Limits.requireBetween(
+        "bridge.config.intervalSeconds",
+        config.intervalSeconds(),
+        1,
+        ConfigSettings.INTERVAL_SECONDS_MAX,
+        "seconds");
+  }
+}

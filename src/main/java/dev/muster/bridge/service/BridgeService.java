@@ -1,0 +1,243 @@
+package dev.muster.bridge.service;
+
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.service.BridgeView.BridgeList;
+import dev.muster.bridge.service.BridgeWriter.Deletion;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.outbound.OutboundPolicy;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Deleted;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceOperation;
+import dev.muster.service.StateWait;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Configures, reads and deletes bridges. */
+@Singleton
+public class BridgeService {
+  /** How long a write waits for the leader's first result. */
+  public static final int WAIT_SECONDS = 5;
+
+  private static final Duration WAIT = Duration.ofSeconds(WAIT_SECONDS);
+
+  private final ReplicatedStore store;
+  private final BridgeWriter writer;
+  private final BlockingQueries queries;
+  private final OutboundPolicy outbound;
+
+  BridgeService(
+      ReplicatedStore store,
+      BridgeWriter writer,
+      BlockingQueries queries,
+      OutboundPolicy outbound) {
+    this.store = store;
+    this.writer = writer;
+    this.queries = queries;
+    this.outbound = outbound;
+  }
+
+  public Uni<Versioned<BridgeList>> list(Call call, String namespace, ReadOptions options) {
+    return read(
+        call,
+        NamespaceChecks.requireName(namespace),
+        options,
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          return new BridgeList(
+              Bridge.list(state, namespace).stream()
+                  .map(bridge -> BridgeView.of(call, state, bridge))
+                  .toList());
+        });
+  }
+
+  public Uni<Versioned<BridgeView>> get(Call call, BridgeKey key, ReadOptions options) {
+    return read(
+        call, key.namespace(), options, state -> BridgeView.of(call, state, key.require(state)));
+  }
+
+  /**
+   * Stores a bridge, and returns it after the leader's first pass. The caller needs the permissions
+   * for all that the bridge reads and writes.
+   *
+   * @param credential null to keep the stored one, or empty for none
+   */
+  public Uni<Versioned<BridgeView>> put(
+      Call call, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
+    ServiceOperation operation = authorize(call, Action.BRIDGE_PUT, key, settings);
+    return operation.run(
+        () ->
+            Workers.offload(() -> validated(call, key, settings, credential))
+                .chain(
+                    valid -> Uni.createFrom().completionStage(writer.put(key, valid, credential)))
+                .call(written -> awaitPass(key, written.revision()))
+                .chain(
+                    written ->
+                        queries
+                            .read(
+                                call,
+                                ReadOptions.LOCAL,
+                                state -> BridgeView.of(call, state, key.require(state)))
+                            .map(view -> view.createdIf(written.created()))));
+  }
+
+  /** Audits only after validation, which rejects a URL with a password. */
+  private BridgeSettings validated(
+      Call call, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
+    BridgeRules.check(settings, credential, outbound);
+    call.recordAuditDetails(
+        Action.BRIDGE_PUT,
+        String.join("/", address(key).segments()),
+        Map.of(
+            "type", settings.type().text(),
+            "url", settings.url(),
+            "direction", settings.direction().text(),
+            "config", Boolean.toString(settings.config() != null)));
+    return settings;
+  }
+
+  private Uni<Void> awaitPass(BridgeKey key, long revision) {
+    return StateWait.until(
+        store,
+        key.path(),
+        WAIT,
+        state -> {
+          Bridge bridge = key.find(state);
+          return bridge == null || bridge.status().revision() >= revision;
+        });
+  }
+
+  /**
+   * Deletes a bridge and its copies. The result is only accepted while some of them remain.
+   *
+   * @param force whether to leave the copies in the other registry
+   */
+  public Uni<Versioned<Deleted>> delete(Call call, BridgeKey key, boolean force) {
+    call.recordAuditDetails(
+        Action.BRIDGE_DELETE,
+        String.join("/", address(key).segments()),
+        Map.of("force", Boolean.toString(force)));
+    return administer(call, Action.BRIDGE_DELETE, key)
+        .run(
+            () ->
+                startDeletion(key, force)
+                    .call(() -> StateWait.until(store, key.path(), WAIT, s -> isSettled(s, key)))
+                    .map(deletion -> result(store.local(), key, deletion)));
+  }
+
+  /**
+   * Deletes a namespace's bridges, for a caller that may delete the namespace. Fails if some of
+   * their copies remain.
+   */
+  public Uni<Void> deleteAll(String namespace) {
+    List<BridgeKey> keys =
+        Bridge.list(store.local(), namespace).stream()
+            .map(bridge -> new BridgeKey(namespace, bridge.name()))
+            .toList();
+    return Multi.createFrom()
+        .iterable(keys)
+        .call(key -> startDeletion(key, false))
+        .onItem()
+        .ignoreAsUni()
+        .call(
+            () ->
+                StateWait.until(
+                    store,
+                    NamespaceNodes.bridges(namespace),
+                    WAIT,
+                    state -> keys.stream().allMatch(key -> isSettled(state, key))))
+        .invoke(() -> requireNone(store.local(), namespace));
+  }
+
+  private static void requireNone(State state, String namespace) {
+    List<String> names = Bridge.list(state, namespace).stream().map(Bridge::name).toList();
+    if (!names.isEmpty()) {
+      throw new MusterException(
+          ErrorCode.NAMESPACE_HAS_BRIDGES,
+          "Namespace '%s' still exists, because the deleted bridges %s have not removed all their copies yet. Retry, or delete them with ?force=true to leave the copies."
+              .formatted(namespace, names));
+    }
+  }
+
+  private Uni<Deletion> startDeletion(BridgeKey key, boolean force) {
+    return Uni.createFrom().completionStage(() -> writer.delete(key, force));
+  }
+
+  /** Returns whether a deleted bridge is gone, or waits for a registry that has failed. */
+  private static boolean isSettled(State state, BridgeKey key) {
+    Bridge bridge = key.find(state);
+    return bridge == null
+        || bridge.retired().stream().anyMatch(retired -> !retired.error().isEmpty());
+  }
+
+  private static Versioned<Deleted> result(State state, BridgeKey key, Deletion deletion) {
+    List<String> warnings = new ArrayList<>();
+    deletion.abandoned().forEach(url -> warnings.add("The copies at " + url + " were left there."));
+    Bridge remaining = key.find(state);
+    for (Bridge.Retired retired :
+        remaining == null ? List.<Bridge.Retired>of() : remaining.retired()) {
+      warnings.add(
+          "The copies at %s are still being removed. %s"
+              .formatted(retired.target().settings().url(), retired.error())
+              .strip());
+    }
+    Deleted deleted =
+        new Deleted(
+            key.name(),
+            deletion.revision(),
+            remaining == null ? "deleted" : "deleting",
+            warnings.isEmpty() ? null : warnings);
+    return Versioned.at(state.revision(), deleted).acceptedIf(remaining != null);
+  }
+
+  private <T> Uni<Versioned<T>> read(
+      Call call, String namespace, ReadOptions options, Function<State, T> reader) {
+    return call.perform(Action.READ, Addresses.services(namespace))
+        .run(() -> queries.read(call, options, reader));
+  }
+
+  /** Requires the permissions for all that a bridge with these settings reads and writes. */
+  static ServiceOperation authorize(
+      Call call, Action action, BridgeKey key, BridgeSettings settings) {
+    ServiceOperation operation = administer(call, action, key);
+    if (settings.imports()) {
+      operation.requiring(Verb.REGISTER, Addresses.services(key.namespace()));
+    }
+    operation.requiring(Verb.READ, Addresses.services(key.namespace()));
+    if (settings.config() != null) {
+      // The result shows whether a key equals its item, which would confirm a guess of a secret.
+      List.of(Verb.PUBLISH, Verb.READ, Verb.REVEAL)
+          .forEach(verb -> operation.requiring(verb, Addresses.configs(key.namespace())));
+    }
+    return operation;
+  }
+
+  static ServiceOperation administer(Call call, Action action, BridgeKey key) {
+    return call.withAuditSubject(address(key))
+        .perform(action, Addresses.namespace(key.namespace()));
+  }
+
+  static Address address(BridgeKey key) {
+    return Addresses.namespace(key.namespace(), "bridges", key.name());
+  }
+}

@@ -1,0 +1,205 @@
+package dev.muster.bridge.service;
+
+import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.Bridge.Definition;
+import dev.muster.bridge.engine.Bridge.Retired;
+import dev.muster.bridge.engine.Bridge.Target;
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.config.secret.Credentials;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
+import dev.muster.store.replicated.write.WriteQueues;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import jakarta.inject.Singleton;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Stores and deletes the definitions of bridges, on any node. The leader does the rest. */
+@Singleton
+public class BridgeWriter {
+  public static final int PER_NAMESPACE_MAX = 8;
+  public static final int PER_CLUSTER_MAX = 128;
+
+  /** The earlier registries of a bridge that may await the removal of its copies. */
+  public static final int RETIRED_MAX = 4;
+
+  private final OptimisticWriter writer;
+  private final Credentials credentials;
+
+  public BridgeWriter(ReplicatedStore store, Credentials credentials) {
+    this.writer = new OptimisticWriter(store, new WriteQueues());
+    this.credentials = credentials;
+  }
+
+  /** The revision of the definition, and whether the bridge is new. */
+  public record Written(long revision, boolean created) {}
+
+  /** The revision of a deletion, and the URLs at which copies are left behind. */
+  public record Deletion(long revision, List<String> abandoned) {}
+
+  /**
+   * Stores valid settings.
+   *
+   * @param credential null to keep the stored one, or empty for none
+   */
+  public CompletableFuture<Written> put(
+      BridgeKey key, BridgeSettings settings, @Nullable String credential) {
+    return write(state -> put(state, key, settings, credential));
+  }
+
+  private WriteDecision<Written> put(
+      State state, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
+    NamespaceChecks.requireExists(state, key.namespace());
+    if (!state.settings().has(Feature.BRIDGES)) {
+      throw new MusterException(
+          ErrorCode.INAPPLICABLE_CHANGE, "Bridges need all members of the cluster to be upgraded.");
+    }
+    Bridge before = key.find(state);
+    Bridge active = before == null || before.definition().deleted() ? null : before;
+    List<Guard> guards = new ArrayList<>();
+    guards.add(new Guard.Exists(NamespaceNodes.path(key.namespace())));
+    guards.add(unchanged(state, key, before));
+    List<Change> changes = new ArrayList<>();
+    changes.add(
+        new Change.Ensure(NamespaceNodes.bridges(key.namespace()), NodeLifetime.persistent()));
+    String encrypted;
+    if (credential == null) {
+      encrypted = keptCredential(active, settings);
+    } else {
+      String owner = Bridge.credentialOwner(key.name());
+      encrypted =
+          credential.isEmpty()
+              ? ""
+              : credentials.encrypt(state, key.namespace(), owner, credential, guards, changes);
+    }
+
+    String id = before == null ? newId() : before.definition().id();
+    int generation = before == null ? 1 : before.definition().target().generation();
+    if (before == null) {
+      checkCount(state, key);
+    } else if (active == null || !active.settings().hasSameRemote(settings)) {
+      generation++;
+      List<Change> retirement = retire(state, before);
+      if (!retirement.isEmpty()) {
+        Limits.requireAtMost(
+            "bridge.cleanups", before.retired().size() + 1L, RETIRED_MAX, "registries");
+      }
+      changes.addAll(retirement);
+      if (before.isRestored(state)) {
+        id = newId(); // The old one belongs to the cluster that made the backup.
+      }
+    }
+    var definition = new Definition(id, new Target(settings, encrypted, generation), false);
+    if (before != null && before.definition().equals(definition) && !before.isRestored(state)) {
+      return new WriteDecision.Return<>(new Written(before.revision(), false));
+    }
+    changes.add(Bridge.putDefinition(key.namespace(), key.name(), definition));
+    return new WriteDecision.Submit<>(
+        new Command.Transact(guards, changes),
+        done -> new Written(done.revision(), active == null));
+  }
+
+  /** Otherwise an administrator could read a credential by pointing the bridge at their server. */
+  static String keptCredential(@Nullable Bridge before, BridgeSettings settings) {
+    if (before == null || before.definition().target().credential().isEmpty()) {
+      return "";
+    }
+    if (before.settings().type() != settings.type()
+        || !before.settings().url().equals(settings.url())) {
+      throw MusterException.invalidField(
+          "credential", "must be given again when the URL or type changes. Send \"\" for none");
+    }
+    return before.definition().target().credential();
+  }
+
+  private static void checkCount(State state, BridgeKey key) {
+    Limits.requireAtMost(
+        "namespace.bridges",
+        Bridge.list(state, key.namespace()).size() + 1L,
+        PER_NAMESPACE_MAX,
+        "bridges");
+    Limits.requireAtMost(
+        "cluster.bridges", Bridge.list(state).size() + 1L, PER_CLUSTER_MAX, "bridges");
+  }
+
+  /**
+   * Marks a bridge as deleted. The leader removes its copies and then the bridge.
+   *
+   * @param abandon whether to leave the copies in other registries alone
+   */
+  public CompletableFuture<Deletion> delete(BridgeKey key, boolean abandon) {
+    return write(state -> delete(state, key, abandon));
+  }
+
+  private static WriteDecision<Deletion> delete(State state, BridgeKey key, boolean abandon) {
+    Bridge bridge = key.require(state);
+    Definition before = bridge.definition();
+    List<Change> changes = new ArrayList<>();
+    List<String> abandoned = new ArrayList<>();
+    if (abandon || bridge.isRestored(state)) {
+      for (Retired retired : bridge.retired()) {
+        changes.add(new Change.Delete(bridge.retiredPath(retired.target())));
+        abandoned.add(retired.target().settings().url());
+      }
+      if (hasExports(bridge)) {
+        abandoned.add(bridge.settings().url());
+      }
+    } else if (before.deleted()) {
+      return new WriteDecision.Return<>(new Deletion(bridge.revision(), List.of()));
+    } else {
+      changes.addAll(retire(state, bridge));
+    }
+    changes.add(
+        Bridge.putDefinition(
+            key.namespace(), key.name(), new Definition(before.id(), before.target(), true)));
+    return new WriteDecision.Submit<>(
+        new Command.Transact(List.of(unchanged(state, key, bridge)), changes),
+        done -> new Deletion(done.revision(), abandoned));
+  }
+
+  /** Returns the change that makes the leader remove the copies from the current registry. */
+  private static List<Change> retire(State state, Bridge bridge) {
+    Retired retired = new Retired(bridge.definition().target(), System.currentTimeMillis(), "");
+    return hasExports(bridge) && !bridge.isRestored(state)
+        ? List.of(bridge.putRetired(retired))
+        : List.of();
+  }
+
+  private static boolean hasExports(Bridge bridge) {
+    return !bridge.definition().deleted()
+        && bridge.status().exportGeneration() == bridge.definition().target().generation();
+  }
+
+  /** A new bridge counts against the limits, so its guard covers all others. */
+  private static Guard unchanged(State state, BridgeKey key, @Nullable Bridge bridge) {
+    return bridge == null && state.tree().find(NamespaceNodes.BRIDGES) == null
+        ? new Guard.Absent(NamespaceNodes.BRIDGES)
+        : new Guard.Unchanged(
+            bridge == null ? NamespaceNodes.BRIDGES : key.path(), state.revision());
+  }
+
+  private static String newId() {
+    return HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+  }
+
+  private <T> CompletableFuture<T> write(Function<State, WriteDecision<T>> decide) {
+    return writer.run(NamespaceNodes.BRIDGES, Infrastructure.getDefaultWorkerPool(), decide);
+  }
+}

@@ -1,0 +1,212 @@
+package dev.muster.compat.consul.agent;
+
+import dev.muster.access.permission.Verb;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.health.HealthReports;
+import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.registration.InstanceRegistry;
+import dev.muster.discovery.registration.Registration;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ReaderTracker;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.discovery.NamespaceView;
+import dev.muster.service.discovery.ServiceKey;
+import dev.muster.service.discovery.ServiceView;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.ClientSummary.TargetType;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Serves Consul's agent and catalog APIs, which address instances by node and id alone. */
+@Singleton
+public class AgentService {
+  private final ReplicatedStore store;
+  private final HealthReports reports;
+  private final InstanceRegistry registry;
+  private final BlockingQueries queries;
+  private final ReaderTracker readers;
+
+  AgentService(
+      ReplicatedStore store,
+      InstanceRegistry registry,
+      HealthReports reports,
+      BlockingQueries queries,
+      ReaderTracker readers) {
+    this.store = store;
+    this.reports = reports;
+    this.registry = registry;
+    this.queries = queries;
+    this.readers = readers;
+  }
+
+  /** Reads or watches the services that the caller may read. The others are left out. */
+  public <T> Uni<Versioned<T>> browse(
+      Call call,
+      String namespace,
+      ReadOptions options,
+      Function<NamespaceView, Observation<T>> render) {
+    return call.perform(Action.BROWSE, Addresses.services(namespace))
+        .run(() -> poll(call, namespace, Set.of(Verb.READ), options, render));
+  }
+
+  /**
+   * Like {@link #browse}, but requires read permission on one service, whether or not it exists.
+   */
+  public <T> Uni<Versioned<T>> browseService(
+      Call call,
+      String namespace,
+      String service,
+      ReadOptions options,
+      Function<NamespaceView, Observation<T>> render) {
+    return call.perform(Action.READ, Addresses.service(namespace, service))
+        .run(
+            () -> {
+              var read = poll(call, namespace, Set.of(Verb.READ), options, render);
+              String path = InstanceKey.namespacePath(namespace) + "/" + service;
+              boolean waits = !options.timeout().isZero();
+              return DiscoveryLimits.isName(service)
+                  ? readers.track(call, TargetType.SERVICE, path, waits, read)
+                  : read;
+            });
+  }
+
+  /** Returns the service names on this node that differ from the text at most in case. */
+  public List<String> namesIgnoringCase(String namespace, String text) {
+    return ServiceView.ignoringCase(store.local(), namespace, text).stream()
+        .map(ServiceView::name)
+        .toList();
+  }
+
+  public boolean mayRegisterNodes(Call call, String namespace) {
+    return call.isAllowed(Verb.REGISTER, Addresses.service(namespace, AgentOptions.NODES_SERVICE));
+  }
+
+  /**
+   * Searches the services that the caller may read or register in, to find the target of a write.
+   * Like the heartbeats that need it, this is not rate-limited.
+   */
+  public <T> Uni<Versioned<T>> locate(
+      Call call, String namespace, ReadOptions options, Function<NamespaceView, T> search) {
+    return locate(call, namespace, options, NamespaceView::isLarge, search);
+  }
+
+  /** Searches on a worker only if the test finds the search too slow for an event loop. */
+  public <T> Uni<Versioned<T>> locate(
+      Call call,
+      String namespace,
+      ReadOptions options,
+      Predicate<NamespaceView> isSlow,
+      Function<NamespaceView, T> search) {
+    return call.perform(Action.INSTANCE_PUT)
+        .requiring(null, Addresses.services(namespace))
+        .run(
+            () ->
+                poll(
+                    call,
+                    namespace,
+                    Set.of(Verb.READ, Verb.REGISTER),
+                    options,
+                    view ->
+                        Observation.of(view.version(), () -> search.apply(view))
+                            .slowIf(isSlow.test(view))));
+  }
+
+  /** Creates or changes a registration as {@link InstanceRegistry#upsert} does. */
+  public Uni<Versioned<InstanceKey>> upsert(
+      Call call, InstanceKey key, Function<@Nullable Registration, Registration> update) {
+    // An operator who only edits a check does not become the instance's registrant.
+    Function<@Nullable Registration, Registration> attributed =
+        current -> {
+          Registration updated = update.apply(current);
+          return current != null && current.instance().equals(updated.instance())
+              ? updated
+              : updated.by(call.registrant());
+        };
+    return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
+        .submit(
+            () -> registry.upsert(key, attributed),
+            done -> Versioned.at(done.revision(), key).createdIf(done.created()));
+  }
+
+  /**
+   * Creates or changes one of the {@link NodeRecords}. The caller needs permission for its old and
+   * its new owner.
+   */
+  public Uni<Versioned<InstanceKey>> upsertRecord(
+      Call call, InstanceKey key, Function<@Nullable Registration, Registration> update) {
+    Function<@Nullable Registration, Registration> authorized =
+        current -> {
+          Registration updated = update.apply(current);
+          for (Registration each : current == null ? List.of(updated) : List.of(current, updated)) {
+            call.require(Verb.REGISTER, NodeRecords.address(key, each.instance()));
+          }
+          return updated;
+        };
+    return call.perform(Action.INSTANCE_PUT)
+        .requiring(null, Addresses.services(key.namespace()))
+        .submit(() -> registry.upsert(key, authorized), done -> Versioned.at(done.revision(), key));
+  }
+
+  /** Renews the lease of an instance or record, and stores the reported health, if any. */
+  public Uni<Versioned<InstanceKey>> renew(
+      Call call, ServiceEntry entry, HealthReports.@Nullable HealthReport report) {
+    InstanceKey key = entry.key();
+    return call.perform(Action.INSTANCE_PUT, entry.accessAddress())
+        .submit(
+            () ->
+                registry
+                    .renew(key)
+                    .thenCompose(
+                        lease ->
+                            report == null
+                                ? CompletableFuture.completedFuture(key)
+                                : reports.record(key, report).thenApply(result -> key)),
+            Versioned::of);
+  }
+
+  public Uni<Versioned<InstanceKey>> remove(Call call, ServiceEntry entry) {
+    return call.perform(Action.INSTANCE_DELETE, entry.accessAddress())
+        .submit(
+            () -> registry.deregister(entry.key(), null),
+            done -> Versioned.at(done.revision(), done.key()));
+  }
+
+  /** Applies a node's standalone checks to its instances without waiting for the leader. */
+  public Uni<Void> applyNodeChecks(String namespace, String node) {
+    return Workers.resumeOnEventLoop(
+            Uni.createFrom()
+                .completionStage(() -> NodeCheckPropagation.update(store, namespace, node)))
+        .replaceWithVoid();
+  }
+
+  private <T> Uni<Versioned<T>> poll(
+      Call call,
+      String namespace,
+      Set<Verb> verbs,
+      ReadOptions options,
+      Function<NamespaceView, Observation<T>> render) {
+    return queries.poll(
+        call,
+        options,
+        WatchPoint.subtree(InstanceKey.namespacePath(namespace)),
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          return render.apply(new NamespaceView(state, namespace, call, verbs));
+        });
+  }
+}

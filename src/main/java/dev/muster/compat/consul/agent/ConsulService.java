@@ -1,0 +1,87 @@
+package dev.muster.compat.consul.agent;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.discovery.ForeignNames;
+import dev.muster.discovery.instance.Instance;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * An instance's definition in Consul's terms. An instance from another protocol is on a node named
+ * after its address.
+ */
+public class ConsulService {
+  private final String serviceName;
+  final Instance instance;
+  final Extras extras;
+  final String node;
+  final String id;
+
+  public ConsulService(String serviceName, String instanceId, Instance instance) {
+    this.serviceName = serviceName;
+    this.instance = instance;
+    this.extras = new Extras(instance.metadata());
+    this.node = extras.text(Extras.Key.NODE, instance.address());
+    this.id =
+        extras.has(Extras.Key.NODE)
+            ? extras.text(Extras.Key.ID, instanceId.substring(instanceId.indexOf(':') + 1))
+            : instanceId;
+  }
+
+  public String name() {
+    return ForeignNames.unescape(serviceName);
+  }
+
+  public String id() {
+    return id;
+  }
+
+  public String node() {
+    return node;
+  }
+
+  public boolean hasAgent() {
+    return !extras.has(Extras.Key.NODE_ADDRESS);
+  }
+
+  public String address() {
+    return extras.has(Extras.Key.NO_ADDRESS) ? "" : instance.address();
+  }
+
+  public int port() {
+    return extras.has(Extras.Key.NO_PORT) ? 0 : instance.port();
+  }
+
+  public int weight() {
+    return instance.weight();
+  }
+
+  public Extras extras() {
+    return extras;
+  }
+
+  public List<String> tags() {
+    JsonNode stored = extras.json(Extras.Key.TAGS);
+    return stored.isEmpty()
+        ? List.copyOf(instance.tags())
+        : stored.valueStream().map(JsonNode::asText).toList();
+  }
+
+  /** Returns the user's metadata, and the fields that Consul clients conventionally find there. */
+  public Map<String, String> meta() {
+    Map<String, String> meta = new TreeMap<>(instance.metadata());
+    meta.keySet().removeIf(name -> name.startsWith(Extras.PREFIX));
+    meta.computeIfAbsent("zone", name -> instance.zone());
+    meta.computeIfAbsent("region", name -> instance.region());
+    meta.computeIfAbsent("version", name -> instance.version());
+    if (instance.ports().stream()
+        .anyMatch(
+            port ->
+                port.number() == instance.port()
+                    && (port.name().equals("https") || "https".equals(port.protocol())))) {
+      meta.putIfAbsent("secure", "true");
+    }
+    return meta;
+  }
+}

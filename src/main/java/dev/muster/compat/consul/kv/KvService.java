@@ -1,0 +1,332 @@
+package dev.muster.compat.consul.kv;
+
+import dev.muster.access.permission.Verb;
+import dev.muster.compat.consul.kv.KvOperation.KvVerb;
+import dev.muster.config.ParseExecutor;
+import dev.muster.config.change.Planner;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.secret.Secrets;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ReaderTracker;
+import dev.muster.service.ServiceOperation;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.DeliveryTracker;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.SecretAccess;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.subscription.ClientSummary.TargetType;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import jakarta.inject.Singleton;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads, watches and writes configuration items as keys. */
+@Singleton
+public class KvService {
+  private static final String FAILURES = "failures";
+
+  /** Folders with more nodes are listed on a worker. */
+  private static final int INLINE_NODES_MAX = 64;
+
+  private static final int AUDITED_KEYS_CHARS_MAX = 1_024;
+
+  private final BlockingQueries queries;
+  private final OptimisticWriter writer;
+  private final SecretAccess secrets;
+  private final DeliveryTracker tracker;
+  private final ReaderTracker readers;
+  private final Planner planner;
+
+  /** The value of each item's latest unconditional write, while that write is in flight. */
+  private final Map<Path, Bytes> valuesInFlight = new ConcurrentHashMap<>();
+
+  KvService(
+      BlockingQueries queries,
+      OptimisticWriter writer,
+      SecretAccess secrets,
+      DeliveryTracker tracker,
+      ReaderTracker readers,
+      Secrets encryption) {
+    this.queries = queries;
+    this.writer = writer;
+    this.secrets = secrets;
+    this.tracker = tracker;
+    this.readers = readers;
+    this.planner = new Planner(encryption);
+  }
+
+  /** An operation that caused a rollback, identified by its index in the transaction. */
+  public record Failure(int operation, String reason, boolean unknownSession) {}
+
+  /** Returns the operations that caused an error of {@link #transact}; empty for other errors. */
+  public static List<Failure> failures(Throwable error) {
+    return error instanceof MusterException musterError
+            && musterError.members().get(FAILURES) instanceof List<?> all
+        ? all.stream().map(Failure.class::cast).toList()
+        : List.of();
+  }
+
+  static MusterException rolledBack(List<Failure> failures) {
+    return new MusterException(ErrorCode.REVISION_CONFLICT, failures.get(0).reason())
+        .with(FAILURES, failures);
+  }
+
+  /** Reads or watches a key. The list is empty if it does not exist. */
+  public Uni<Versioned<List<KvEntry>>> get(
+      Call call, String namespace, String key, ReadOptions options) {
+    ItemKey id = new ItemKey(namespace, KeyNames.item(key));
+    return call.perform(Action.READ, id.address())
+        .run(
+            () -> {
+              var query = new KeyQuery(call, key, id);
+              var read = queries.poll(call, options, WatchPoint.node(query.path), query);
+              // ValueReader records a read that does not wait.
+              return options.timeout().isZero()
+                  ? read
+                  : readers.track(call, TargetType.ITEM, query.path.toString(), true, read);
+            });
+  }
+
+  private final class KeyQuery implements StateQuery<List<KvEntry>> {
+    private final Call call;
+    private final String key;
+    private final ItemKey id;
+    private final Path path;
+
+    KeyQuery(Call call, String key, ItemKey id) {
+      this.call = call;
+      this.key = key;
+      this.id = id;
+      this.path = id.path();
+    }
+
+    @Override
+    public Observation<List<KvEntry>> observe(State state) {
+      NamespaceChecks.requireExists(state, id.namespace());
+      var stored = new StoredKey(state, key, id, Configs.asItem(state.tree().find(path)));
+      KvEntry entry = stored.entry();
+      if (entry == null) {
+        return observation(stored.index(), List.of(), List::of);
+      }
+      long index = entry.modifyIndex();
+      return Observation.of(
+              index, () -> List.of(new ValueReader(call, secrets, tracker).read(stored, entry)))
+          .withFingerprint(() -> fingerprint(1, index))
+          .slowIf(cost(stored) > Workers.INLINE_BYTES_MAX);
+    }
+
+    @Override
+    public List<WatchPoint> dependencies() {
+      return List.of(
+          WatchPoint.node(KvNodes.LOCKS.path(id.namespace(), id.name())),
+          WatchPoint.subtree(Rollouts.path(id.namespace(), id.name())));
+    }
+  }
+
+  /** Reads or watches the keys with a prefix. Those that the caller may not read are left out. */
+  public Uni<Versioned<List<KvEntry>>> list(
+      Call call, String namespace, String prefix, ReadOptions options) {
+    return poll(call, new KeyPrefix(namespace, prefix), options, keys -> read(call, keys));
+  }
+
+  /** Like {@link #list}, but returns only names, and so needs no reveal permission. */
+  public Uni<Versioned<List<String>>> keys(
+      Call call, String namespace, String prefix, ReadOptions options) {
+    return poll(
+        call,
+        new KeyPrefix(namespace, prefix),
+        options,
+        keys -> keys.stream().map(StoredKey::key).toList());
+  }
+
+  /**
+   * Applies all operations atomically and returns the entries that they yield. Fails with {@link
+   * #failures} if a condition does not hold.
+   */
+  public Uni<Versioned<List<KvEntry>>> transact(
+      Call call, String namespace, List<KvOperation> operations) {
+    Limits.requireAtMost("kv.operations", operations.size(), KvLimits.OPERATIONS_MAX, "operations");
+    List<KvOperation> writes = operations.stream().filter(each -> each.verb().isWrite()).toList();
+    ServiceOperation operation = call.perform(action(writes));
+    // Writes come first, because the first permission becomes the subject of the audit event.
+    for (KvOperation write : writes) {
+      operation.requiring(write.verb().isTree() ? null : Verb.PUBLISH, write.address(namespace));
+    }
+    for (KvOperation read : operations) {
+      if (!read.verb().isWrite()) {
+        operation.requiring(read.verb().isTree() ? null : Verb.READ, read.address(namespace));
+      }
+    }
+    operation.requiring(null, Addresses.configs(namespace));
+    if (writes.size() > 1 || writes.stream().anyMatch(write -> write.verb().isTree())) {
+      auditKeys(call, operation.action(), namespace, writes);
+    }
+    return operation.submit(() -> submit(call, namespace, operations), Function.identity());
+  }
+
+  private CompletableFuture<Versioned<List<KvEntry>>> submit(
+      Call call, String namespace, List<KvOperation> operations) {
+    String firstItem = KeyNames.item(operations.isEmpty() ? "" : operations.get(0).key());
+    Path path = Configs.path(namespace, firstItem);
+    KvOperation only = operations.size() == 1 ? operations.get(0) : null;
+    boolean setsSmallValue =
+        only != null && only.verb().isSet() && !ParseExecutor.isLarge(only.value().length());
+    Predicate<State> isSlow =
+        state -> !setsSmallValue || planner.isSlowToPublish(state, namespace, firstItem);
+    Executor workers = Infrastructure.getDefaultWorkerPool();
+    if (only == null || only.verb() != KvVerb.SET) {
+      return writer.run(
+          path, isSlow, workers, state -> begin(call, state, namespace).plan(operations, planner));
+    }
+    AtomicBoolean attempted = new AtomicBoolean();
+    return writer
+        .runPipelined(
+            path,
+            isSlow,
+            workers,
+            state -> {
+              // Rewriting a key's value must change nothing. The first attempt therefore guards
+              // the value that it saw, unless it follows a write of another value.
+              boolean overwrite =
+                  attempted.getAndSet(true) || followsOtherValue(path, only.value());
+              return begin(call, state, namespace).overwriting(overwrite).plan(operations, planner);
+            })
+        .whenComplete((result, failure) -> valuesInFlight.remove(path, only.value()));
+  }
+
+  private boolean followsOtherValue(Path item, Bytes value) {
+    Bytes previous = valuesInFlight.put(item, value);
+    return previous != null && !previous.equals(value);
+  }
+
+  private KvTransaction begin(Call call, State state, String namespace) {
+    NamespaceChecks.requireExists(state, namespace);
+    var values = new ValueReader(call, secrets, tracker);
+    return new KvTransaction(call, state, namespace, secrets, values);
+  }
+
+  private static Action action(List<KvOperation> writes) {
+    if (writes.isEmpty()) {
+      return Action.READ;
+    }
+    return writes.stream().anyMatch(write -> write.verb().isSet())
+        ? Action.CONFIG_PUT
+        : Action.CONFIG_DELETE;
+  }
+
+  /** Lists the keys and prefixes in the audit event, up to a length limit. */
+  private static void auditKeys(
+      Call call, Action action, String namespace, List<KvOperation> writes) {
+    String keys =
+        writes.stream()
+            .map(write -> KeyNames.item(write.key() + (write.verb().isTree() ? "*" : "")))
+            .collect(Collectors.joining(" "))
+            .codePoints()
+            .limit(AUDITED_KEYS_CHARS_MAX)
+            .mapToObj(Character::toString)
+            .collect(Collectors.joining());
+    call.recordAuditDetails(
+        action,
+        String.join("/", writes.get(0).address(namespace).segments()),
+        Map.of("keys", keys, "operations", Integer.toString(writes.size())));
+  }
+
+  private <T> Uni<Versioned<T>> poll(
+      Call call, KeyPrefix prefix, ReadOptions options, Function<List<StoredKey>, T> render) {
+    String namespace = prefix.namespace();
+    StateQuery<T> query =
+        new StateQuery<>() {
+          @Override
+          public Observation<T> observe(State state) {
+            NamespaceChecks.requireExists(state, namespace);
+            List<StoredKey> all = prefix.keys(state);
+            List<StoredKey> readable =
+                all.stream().filter(key -> call.isAllowed(Verb.READ, key.id().address())).toList();
+            return observation(prefix.index(state, all), readable, () -> render.apply(readable));
+          }
+
+          @Override
+          public @Nullable Observation<T> observeInline(State state) {
+            Node folder = state.tree().find(prefix.folder());
+            return folder == null || folder.subtreeNodes() <= INLINE_NODES_MAX
+                ? observe(state)
+                : null;
+          }
+
+          @Override
+          public List<WatchPoint> dependencies() {
+            return List.of(
+                WatchPoint.subtree(KvNodes.LOCKS.path(namespace)),
+                WatchPoint.subtree(Rollouts.path(namespace)));
+          }
+        };
+    return call.perform(Action.BROWSE, prefix.address())
+        .run(
+            () -> {
+              var read = queries.poll(call, options, WatchPoint.subtree(prefix.folder()), query);
+              return readers.track(
+                  call, TargetType.PREFIX, prefix.path(), !options.timeout().isZero(), read);
+            });
+  }
+
+  /**
+   * Creates an observation whose fingerprint keeps a query waiting if only other keys moved the
+   * index.
+   */
+  private static <T> Observation<T> observation(
+      long index, List<StoredKey> keys, Supplier<T> value) {
+    boolean slow =
+        keys.size() > INLINE_NODES_MAX
+            || keys.stream().mapToLong(KvService::cost).sum() > Workers.INLINE_BYTES_MAX;
+    Supplier<byte[]> fingerprint =
+        () -> fingerprint(keys.size(), keys.stream().mapToLong(StoredKey::index).max().orElse(0));
+    return Observation.of(index, value).withFingerprint(fingerprint).slowIf(slow);
+  }
+
+  /** Any change to a key raises the highest index, and a deletion lowers the count. */
+  private static byte[] fingerprint(int keys, long highestIndex) {
+    return ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+        .putInt(keys)
+        .putLong(highestIndex)
+        .array();
+  }
+
+  private static long cost(StoredKey key) {
+    Node item = Objects.requireNonNull(key.item());
+    return ItemMetadata.isSecret(item.attributes()) ? Integer.MAX_VALUE : item.data().length();
+  }
+
+  private List<KvEntry> read(Call call, List<StoredKey> keys) {
+    return keys.stream().map(new ValueReader(call, secrets, tracker)::read).toList();
+  }
+}

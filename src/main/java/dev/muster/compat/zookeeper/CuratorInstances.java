@@ -1,0 +1,195 @@
+package dev.muster.compat.zookeeper;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.Port;
+import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registration;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Stat;
+import dev.muster.store.core.State;
+import dev.muster.store.watch.Scope;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts instances to and from the JSON of Curator's {@code ServiceInstance}. The original JSON
+ * is stored too, so that Curator clients get their own fields back. Health checks are never
+ * included.
+ */
+final class CuratorInstances {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private static final String ADDRESS = "address";
+  private static final String PORT = "port";
+  private static final String SSL_PORT = "sslPort";
+  private static final String PAYLOAD = "payload";
+  private static final String ENABLED = "enabled";
+
+  /** The named port that corresponds to {@code sslPort}. */
+  private static final String HTTPS = "https";
+
+  /**
+   * Added to the version while a weight rule changes {@code enabled}. Curator's caches ignore new
+   * data with the same version, and a rule does not write to the instance's node.
+   */
+  private static final int OVERRIDDEN_VERSION_OFFSET = 1 << 30;
+
+  private CuratorInstances() {}
+
+  record Parsed(Instance instance, Bytes stored) {}
+
+  /** Parses an instance, or throws {@link InvalidInstanceException}. */
+  static Parsed read(byte @Nullable [] data) {
+    Limits.requireAtMost(
+        "instance.json", data == null ? 0 : data.length, ZnodeLimits.INSTANCE_BYTES_MAX, "bytes");
+    String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
+    Instance instance = instance(parse(text));
+    return new Parsed(instance, new Registration(instance, new Presence.Persistent()).encode(text));
+  }
+
+  private static ObjectNode parse(String text) {
+    try {
+      if (JSON.readTree(text) instanceof ObjectNode json) {
+        return json;
+      }
+      throw new InvalidInstanceException("data", "must be a JSON object in Curator's format");
+    } catch (JsonProcessingException malformed) {
+      throw new InvalidInstanceException("data", malformed.getOriginalMessage());
+    }
+  }
+
+  private static Instance instance(JsonNode json) {
+    Integer secure = port(json, SSL_PORT);
+    Integer port = json.path(PORT).isNumber() ? port(json, PORT) : secure;
+    if (port == null) {
+      throw new InvalidInstanceException(PORT, "is required unless sslPort is set");
+    }
+    return new Instance(
+        json.path(ADDRESS).asText(),
+        port,
+        secure == null ? List.of() : List.of(new Port(HTTPS, secure, null)),
+        json.path(ENABLED).asBoolean(true) ? DiscoveryLimits.WEIGHT_DEFAULT : 0,
+        null,
+        null,
+        null,
+        Collections.emptySortedSet(),
+        metadata(json.path(PAYLOAD)));
+  }
+
+  private static @Nullable Integer port(JsonNode json, String field) {
+    return json.path(field).isNumber() ? json.path(field).asInt() : null;
+  }
+
+  /**
+   * Returns the scalar fields of the payload, or of its {@code metadata} object in Spring's format.
+   */
+  private static SortedMap<String, String> metadata(JsonNode payload) {
+    JsonNode values = payload.path("metadata").isObject() ? payload.path("metadata") : payload;
+    SortedMap<String, String> metadata = new TreeMap<>();
+    values.forEachEntry(
+        (name, value) -> {
+          if (value.isValueNode() && !value.isNull() && !name.equals("@class")) {
+            metadata.put(name, value.asText());
+          }
+        });
+    return Collections.unmodifiableSortedMap(metadata);
+  }
+
+  /**
+   * Renders an instance in Curator's format, and returns other nodes unchanged. Health and weight
+   * rules determine {@code enabled}, so they count toward the version too.
+   */
+  static Node render(State state, Path path, Node node) {
+    if (!InstanceKey.isInstance(path)) {
+      return node;
+    }
+    Node service = state.tree().find(path.parent());
+    Node settings = ServiceSettings.node(service);
+    Instance instance = StoredInstance.decode(node.data());
+    boolean hasWeight = ServiceSettings.of(service).weight(path.name(), instance) > 0;
+    boolean isOverridden = hasWeight != (instance.weight() > 0);
+    boolean isEnabled = hasWeight && InstanceStatus.receivesTraffic(node, Health.WARNING);
+    Stat stat = node.stat();
+    Stat newest =
+        settings != null && settings.stat().modifiedRevision() > stat.modifiedRevision()
+            ? settings.stat()
+            : stat;
+    return Node.assemble(
+        Bytes.utf8(write(path, node, instance, isEnabled)),
+        node.attributes(),
+        new Stat(
+            stat.createdRevision(),
+            stat.createdMillis(),
+            newest.modifiedRevision(),
+            newest.modifiedMillis(),
+            stat.childrenRevision(),
+            stat.childrenMillis(),
+            stat.subtreeRevision(),
+            stat.version()
+                + stat.attributesVersion()
+                + (isOverridden ? OVERRIDDEN_VERSION_OFFSET : 0),
+            stat.attributesVersion(),
+            stat.childrenCreated(),
+            stat.lifetime()),
+        node.children());
+  }
+
+  /** Returns whether the path holds a service's settings, which include its weight rules. */
+  static boolean isSettings(Path path) {
+    return path.depth() == InstanceKey.SERVICE_DEPTH + 1
+        && path.isAtOrUnder(InstanceKey.SERVICES)
+        && path.name().equals(ServiceSettings.NODE);
+  }
+
+  /** Returns whether this is an instance whose weight rules may postdate the revision. */
+  static boolean mayHaveNewRules(State state, @Nullable Path path, long revision) {
+    // Deleted settings leave no trace of their own, so any later change of children counts.
+    return path != null
+        && InstanceKey.isInstance(path)
+        && Scope.NODE.lastChangeUpperBound(state, path.parent().child(ServiceSettings.NODE))
+            > revision;
+  }
+
+  private static String write(Path path, Node node, Instance instance, boolean isEnabled) {
+    String original = StoredInstance.originalPayload(node.data());
+    if (original == null) {
+      return translate(path, node, instance).put(ENABLED, isEnabled).toString();
+    }
+    ObjectNode json = parse(original);
+    // An instance that disabled itself stays disabled, whatever the rules say.
+    return isEnabled || !json.path(ENABLED).asBoolean(true)
+        ? original
+        : json.put(ENABLED, false).toString();
+  }
+
+  private static ObjectNode translate(Path path, Node node, Instance instance) {
+    return JSON.createObjectNode()
+        .put("name", path.parent().name())
+        .put("id", path.name())
+        .put(ADDRESS, instance.address())
+        .put(PORT, instance.port())
+        .put(SSL_PORT, instance.port(HTTPS))
+        .putNull(PAYLOAD) // The reader's payload class is unknown.
+        .put("registrationTimeUTC", node.stat().createdMillis())
+        .put("serviceType", node.stat().lifetime().isEphemeral() ? "DYNAMIC" : "PERMANENT")
+        .putNull("uriSpec");
+  }
+}

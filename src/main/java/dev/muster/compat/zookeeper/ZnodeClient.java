@@ -1,0 +1,14 @@
+package dev.muster.compat.zookeeper;
+
+/** A connected client. The callbacks run under the view's lock and must not block. */
+public interface ZnodeClient {
+  ZnodeCaller caller();
+
+  long sessionId();
+
+  /** Queues an event, which must precede any response from that revision or a later one. */
+  void onEvent(long revision, WatchEvent event);
+
+  /** Reports that events were compacted. The client must reconnect and restore its watches. */
+  void onEventsLost();
+}

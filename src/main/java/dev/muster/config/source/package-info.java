@@ -1,5 +1,0 @@
-/** Git sources: their stored settings and status, and the leader task that syncs them. */
-@NullMarked
-package dev.muster.config.source;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,207 @@
+package dev.muster.gitsource;
+
+import dev.muster.config.DisplayText;
+import dev.muster.config.change.Blocker;
+import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.ItemVersion;
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.request.ChangePipeline;
+import dev.muster.config.change.request.Submission;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.transfer.Bundle;
+import dev.muster.config.transfer.BundleChanges;
+import dev.muster.config.transfer.InvalidFiles;
+import dev.muster.config.transfer.archive.DirectoryArchive;
+import dev.muster.gitsource.git.Checkout;
+import dev.muster.gitsource.git.Commit;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The plan that makes a namespace mirror a commit, with the rules of an import. */
+final class CommitPlan {
+  /** The creator of a source's change requests. No user or token can have this name. */
+  static final String EDITOR = "git:source";
+
+  /** How many problems and warnings a status lists. */
+  static final int LISTED_MAX = 20;
+
+  static final int DETAIL_CHARS_MAX = 500;
+
+  private final State state;
+  private final String namespace;
+  private final Publication publication;
+  private final Bundle bundle;
+  private final Submission submission;
+  private final Set<String> secrets;
+
+  /**
+   * Plans a commit without writing anything.
+   *
+   * @param openRequest the request of an earlier commit, which gets a new version, or 0
+   * @throws SyncException if the metadata file is invalid or the names are too long
+   */
+  CommitPlan(
+      ChangePipeline pipeline, State state, Source source, Checkout checkout, long openRequest) {
+    SourceSettings settings = source.settings();
+    this.state = state;
+    this.namespace = source.namespace();
+    Bundle files =
+        DirectoryArchive.read(checkout.files(), checkout.links()).inFolder(settings.into());
+    // Without valid metadata the secrets are unknown, and no other file's error may be shown.
+    CommitProblem.requireNone(
+        files.problems().stream().map(at -> CommitProblem.of(at.file(), at.message())).toList());
+    this.secrets =
+        files.items().values().stream()
+            .filter(this::isSecret)
+            .map(Bundle.Item::name)
+            .collect(Collectors.toSet());
+    this.bundle = InvalidFiles.keep(state, namespace, files);
+    Fingerprints.checkNames(bundle.items().keySet());
+    this.publication = publication(checkout.commit());
+    var changes =
+        BundleChanges.of(state, namespace, settings.prefix(), bundle, BundleChanges.Mode.MIRROR);
+    // Without the right to compare secrets, each commit would publish all of them again.
+    var changeSet = new ChangeSet(namespace, changes, publication).withReveal(item -> true);
+    SourceSettings.Canary canary = settings.canary();
+    var route =
+        new ChangePipeline.Route(
+            ChangePipeline.ReviewMode.AUTO,
+            canary == null ? null : canary.toPlan(),
+            EDITOR,
+            openRequest);
+    this.submission = pipeline.prepare(state, changeSet, route);
+  }
+
+  static Publication publication(Commit commit) {
+    return new Publication(commit.author(), commit.subject() + " (commit " + commit.id() + ")");
+  }
+
+  private boolean isSecret(Bundle.Item item) {
+    try {
+      return item.metadata().isSecret() || Releases.wasSecret(state, namespace, item.name());
+    } catch (IllegalArgumentException invalidName) {
+      return false;
+    }
+  }
+
+  Submission submission() {
+    return submission;
+  }
+
+  /** Returns whether the change request needs no approval, and only carries the canary. */
+  boolean publishesOwnRequest() {
+    return submission.opensRequest() && ChangeRule.of(state, namespace).approvals() == 0;
+  }
+
+  /** Returns whether a request for the same files has these changes, on the same bases. */
+  boolean isStoredIn(ChangeRequest request) {
+    Map<String, Optional<RolloutPlan>> planned = new HashMap<>();
+    submission.plan().steps().stream()
+        .filter(step -> step.action() != Plan.Action.UNCHANGED)
+        .forEach(step -> planned.put(step.item(), Optional.ofNullable(step.change().canary())));
+    return request.publication().equals(publication)
+        && request.items().size() == planned.size()
+        && request.items().stream()
+            .allMatch(
+                item ->
+                    Optional.ofNullable(item.plan()).equals(planned.get(item.name()))
+                        && !item.isOutdated(state, namespace));
+  }
+
+  /** Throws a {@link SyncException} unless the commit has files and all of them are valid. */
+  void checkFiles() {
+    List<CommitProblem> problems = new ArrayList<>();
+    for (var at : bundle.problems()) {
+      problems.add(CommitProblem.syntax(at.file(), at.message(), secrets.contains(at.file())));
+    }
+    // A change that got a canary is valid, unless it also changes the metadata.
+    Set<String> canaries =
+        submission.plan().steps().stream()
+            .filter(step -> step.change().canary() != null)
+            .map(Plan.Step::item)
+            .collect(Collectors.toSet());
+    for (Blocker invalid : submission.plan().problems()) {
+      String item = String.valueOf(invalid.item());
+      problems.add(
+          canaries.contains(item)
+              ? CommitProblem.metadataWithCanary(item)
+              : CommitProblem.of(invalid, secrets.contains(item)));
+    }
+    CommitProblem.requireNone(problems);
+    if (bundle.items().isEmpty()) {
+      throw new SyncException("The commit has no files. Nothing was deleted.", List.of(), false);
+    }
+  }
+
+  /** Throws a {@link SyncException} if a configuration that loads now would fail. */
+  void checkApplications(EffectiveConfigs configs) {
+    List<Preview.Edit> edits = new ArrayList<>();
+    Set<String> readSecrets = new HashSet<>();
+    for (Plan.Step step : submission.plan().pinnedChanges().steps()) {
+      ItemVersion after = step.after();
+      Bundle.Item file = bundle.items().get(step.item());
+      if (after == null) {
+        edits.add(new Preview.Edit(step.item(), null));
+      } else if (file != null && file.content().isOpaque() && secrets.contains(step.item())) {
+        // A preview treats a secret as empty, which would hide that it does not parse.
+        edits.add(new Preview.Edit(step.item(), file.content()));
+        readSecrets.add(step.item());
+      } else {
+        edits.add(new Preview.Edit(step.item(), after.content(), after.metadata()));
+      }
+    }
+    submission.postponedDeletions().forEach(item -> edits.add(new Preview.Edit(item, null)));
+    if (!edits.isEmpty()) {
+      Set<String> edited = edits.stream().map(Preview.Edit::item).collect(Collectors.toSet());
+      CommitProblem.requireNone(
+          configs.changePreview(state, namespace, edits).regressions().stream()
+              .map(regression -> CommitProblem.of(regression, edited, readSecrets))
+              .toList());
+    }
+  }
+
+  /** Throws what else prevents the commit now, such as a freeze. */
+  void checkBlockers() {
+    Blocker.throwFirstWithItem(submission.blockers());
+    if (publishesOwnRequest()) {
+      Blocker.throwFirstWithItem(submission.requestBlockers());
+    }
+  }
+
+  List<String> warnings() {
+    return bundle.warnings().stream()
+        .filter(warning -> secrets.stream().noneMatch(item -> warning.contains("'" + item + "'")))
+        .limit(LISTED_MAX)
+        .map(warning -> DisplayText.oneLine(warning, DETAIL_CHARS_MAX))
+        .toList();
+  }
+
+  Fingerprints fingerprints() {
+    SortedMap<String, String> hashes = new TreeMap<>();
+    bundle
+        .items()
+        .forEach(
+            (name, item) ->
+                hashes.put(
+                    name,
+                    secrets.contains(name)
+                        ? Fingerprints.SECRET
+                        : Fingerprints.hash(item.content().data())));
+    return new Fingerprints(hashes);
+  }
+}

@@ -1,0 +1,180 @@
+package dev.muster.gitsource;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.gitsource.git.Commit;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A namespace's source in one state. The node {@code /muster/sources/{namespace}} holds the {@link
+ * Definition}. Its children are {@code trigger}, whose change asks the leader to sync, {@code
+ * status}, and the {@link Fingerprints} of the status's commits as {@code tree-{id}}.
+ */
+public record Source(String namespace, Node node) {
+  static final String CREDENTIAL = "source/credential";
+  static final String WEBHOOK_SECRET = "source/webhook-secret";
+
+  private static final String STATUS = "status";
+  private static final String TRIGGER = "trigger";
+  private static final String TREE = "tree-";
+  private static final String REAPPLY = "reapply";
+  private static final ObjectMapper JSON =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+  /**
+   * The settings and the encrypted credentials, which are empty if unset.
+   *
+   * @param credential the HTTP token or the SSH key
+   */
+  public record Definition(SourceSettings settings, String credential, String webhookSecret) {}
+
+  public static @Nullable Source find(State state, String namespace) {
+    Node node = state.tree().find(NamespaceNodes.source(namespace));
+    return node == null ? null : new Source(namespace, node);
+  }
+
+  /** Returns the source, or fails with {@link ErrorCode#UNKNOWN_SOURCE}. */
+  public static Source require(State state, String namespace) {
+    Source source = find(state, namespace);
+    if (source == null) {
+      throw new MusterException(
+              ErrorCode.UNKNOWN_SOURCE, "Namespace '" + namespace + "' has no Git source.")
+          .at(state.revision());
+    }
+    return source;
+  }
+
+  public static List<Source> list(State state) {
+    Node all = state.tree().find(NamespaceNodes.SOURCES);
+    return all == null
+        ? List.of()
+        : all.children().entrySet().stream()
+            .map(child -> new Source(child.getKey(), child.getValue()))
+            .toList();
+  }
+
+  public Definition definition() {
+    return decode(node.data(), Definition.class);
+  }
+
+  public SourceSettings settings() {
+    return definition().settings();
+  }
+
+  /** Returns the revision that last changed the definition. */
+  public long revision() {
+    return node.stat().modifiedRevision();
+  }
+
+  /** Returns the recorded status. {@link SourceProgress} adds what has happened since. */
+  public SourceStatus status() {
+    Node status = node.child(STATUS);
+    return status == null ? SourceStatus.NEW : decode(status.data(), SourceStatus.class);
+  }
+
+  /** Returns when the status was last written. */
+  long statusMillis() {
+    Node status = node.child(STATUS);
+    return status == null ? 0 : status.stat().modifiedMillis();
+  }
+
+  /** Returns the revision of the latest trigger. */
+  long trigger() {
+    Node trigger = node.child(TRIGGER);
+    return trigger == null ? 0 : trigger.stat().modifiedRevision();
+  }
+
+  public boolean isTriggered() {
+    return trigger() > status().handledTrigger();
+  }
+
+  /** Returns whether no sync has ended since the definition was changed. */
+  boolean hasNewSettings() {
+    return revision() > status().handledTrigger();
+  }
+
+  /** Returns whether a waiting trigger asks to apply the commit even if it is not new. */
+  boolean wantsReapply() {
+    Node trigger = node.child(TRIGGER);
+    return trigger != null && trigger.attributes().containsKey(REAPPLY) && isTriggered();
+  }
+
+  Fingerprints fingerprints(Commit commit) {
+    Node tree = node.child(TREE + commit.tree());
+    return tree == null ? new Fingerprints(new TreeMap<>()) : Fingerprints.decode(tree.data());
+  }
+
+  Path path() {
+    return NamespaceNodes.source(namespace);
+  }
+
+  Guard unchanged() {
+    return new Guard.Unchanged(path(), node.stat().subtreeRevision());
+  }
+
+  Guard definitionUnchanged() {
+    return new Guard.Modified(path(), revision());
+  }
+
+  static Change putDefinition(String namespace, Definition definition) {
+    return put(NamespaceNodes.source(namespace), encode(definition));
+  }
+
+  static Change putTrigger(String namespace, boolean reapply) {
+    return new Change.Put(
+        NamespaceNodes.source(namespace).child(TRIGGER),
+        Bytes.EMPTY,
+        Change.attributes(reapply ? Map.of(REAPPLY, "") : Map.of()));
+  }
+
+  Change putFingerprints(Commit commit, Fingerprints fingerprints) {
+    return put(path().child(TREE + commit.tree()), fingerprints.encode());
+  }
+
+  /** Returns the changes that store a status and delete the fingerprints that it does not need. */
+  List<Change> putStatus(SourceStatus status) {
+    List<String> needed =
+        Stream.of(status.current(), status.latest())
+            .filter(Objects::nonNull)
+            .map(commit -> TREE + commit.tree())
+            .toList();
+    List<Change> changes = new ArrayList<>(List.of(put(path().child(STATUS), encode(status))));
+    node.children().keySet().stream()
+        .filter(name -> name.startsWith(TREE) && !needed.contains(name))
+        .forEach(name -> changes.add(new Change.Delete(path().child(name))));
+    return changes;
+  }
+
+  private static Change put(Path path, Bytes data) {
+    return new Change.Put(path, data, Change.attributes(Map.of()));
+  }
+
+  private static Bytes encode(Object value) {
+    return Bytes.utf8(JSON.valueToTree(value).toString());
+  }
+
+  private static <T> T decode(Bytes json, Class<T> type) {
+    try {
+      return JSON.readValue(json.array(), type);
+    } catch (IOException corrupt) {
+      throw new UncheckedIOException(corrupt);
+    }
+  }
+}

@@ -1,0 +1,293 @@
+package dev.muster.gitsource;
+
+import dev.muster.audit.AuditOutbox;
+import dev.muster.audit.AuditedOperation;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.change.request.ChangePipeline;
+import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.change.request.Submission;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.secret.Credentials;
+import dev.muster.config.secret.Secrets;
+import dev.muster.gitsource.GuardedStore.ObsoleteSyncException;
+import dev.muster.gitsource.SourceProgress.Phase;
+import dev.muster.gitsource.SourceStatus.Failure;
+import dev.muster.gitsource.SourceStatus.Proposal;
+import dev.muster.gitsource.git.Checkout;
+import dev.muster.gitsource.git.Commit;
+import dev.muster.gitsource.git.GitClient;
+import dev.muster.gitsource.git.Remote;
+import dev.muster.outbox.Outbox;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One sync of a source: fetches the ref, applies a new commit and records the result. A commit and
+ * its status are written in the same transaction, so the next leader neither skips nor repeats it.
+ * Blocks throughout.
+ */
+final class SourceSync {
+  /** The reason why a fetch fails can vary with each attempt. It is updated at most this often. */
+  static final long REASON_UPDATE_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
+  private final ReplicatedStore store;
+  private final Secrets secrets;
+  private final GitClient git;
+  private final LongSupplier clockMillis;
+  private final Source atStart;
+  private final String namespace;
+  private @Nullable Commit fetched;
+
+  /**
+   * Prepares a sync.
+   *
+   * @param store must reject writes once the leader is deposed or the source has changed
+   */
+  SourceSync(
+      ReplicatedStore store,
+      Secrets secrets,
+      GitClient git,
+      LongSupplier clockMillis,
+      Source source) {
+    this.store = store;
+    this.secrets = secrets;
+    this.git = git;
+    this.clockMillis = clockMillis;
+    this.atStart = source;
+    this.namespace = source.namespace();
+  }
+
+  /** Throws only if the result could not be recorded. */
+  void run() {
+    SourceProgress progress = progress(store.local());
+    record(progress.source(), progress.status(), List.of());
+    try {
+      fetchAndApply(progress);
+    } catch (IOException | RuntimeException thrown) {
+      if (thrown instanceof RuntimeException unchecked && GuardedStore.isInterruption(unchecked)) {
+        throw unchecked;
+      }
+      recordFailure(GuardedStore.unwrap(thrown));
+    }
+  }
+
+  private SourceProgress progress(State state) {
+    Source source = Source.find(state, namespace);
+    if (source == null || source.revision() != atStart.revision()) {
+      throw new ObsoleteSyncException();
+    }
+    return SourceProgress.of(state, source);
+  }
+
+  private void fetchAndApply(SourceProgress before) throws IOException {
+    Commit latest = before.status().latest();
+    // A trigger may come from new settings, under which the same commit has other files.
+    boolean isRoutine =
+        !atStart.isTriggered() && before.status().failure() == null && !mustReapply(before);
+    String known = isRoutine && latest != null ? latest.id() : "";
+    try (var download = git.fetch(remote(), atStart.settings().ref(), known)) {
+      if (download != null) {
+        apply(download.checkout(atStart.settings().folder()));
+      }
+    }
+  }
+
+  private Remote remote() {
+    SourceSettings settings = atStart.settings();
+    String encrypted = atStart.definition().credential();
+    String credential =
+        new Credentials(secrets)
+            .decryptIfSet(store.local(), namespace, Source.CREDENTIAL, encrypted);
+    return new Remote(
+        settings.gitUrl(),
+        settings.username(),
+        credential,
+        settings.hostKeys(),
+        settings.caCertificate());
+  }
+
+  /** Returns whether the commit must be planned even if its files have been seen before. */
+  private boolean mustReapply(SourceProgress progress) {
+    SourceStatus status = progress.status();
+    return atStart.wantsReapply()
+        || (status.deletionsPostponed() && status.proposal() == null)
+        || progress.stage() == Phase.SYNCING;
+  }
+
+  private void apply(Checkout checkout) {
+    Commit commit = checkout.commit();
+    fetched = commit;
+    State state = store.linearizable().join();
+    SourceProgress progress = progress(state);
+    SourceStatus status = progress.status().withResult(null, atStart.trigger());
+    Proposal proposal = status.proposal();
+    Failure failure = progress.status().failure();
+    boolean wasBlocked =
+        failure != null && failure.blocked() && commit.hasFilesOf(failure.commit());
+    if (!commit.hasFilesOf(status.latest()) || wasBlocked || mustReapply(progress)) {
+      submit(state, progress, checkout);
+    } else if (proposal == null) {
+      // The same files keep their drift, their approvals and their rejection.
+      record(progress.source(), status.withCommits(commit, null), List.of());
+    } else {
+      var same = new Proposal(commit, proposal.request());
+      record(progress.source(), status.withCommits(status.current(), same), List.of());
+    }
+  }
+
+  private void submit(State state, SourceProgress progress, Checkout checkout) {
+    Proposal earlier = progress.status().proposal();
+    ChangeRequest open =
+        earlier != null && progress.hasOpenRequest()
+            ? ChangeRequest.find(state, namespace, earlier.request())
+            : null;
+    // If the earlier request is published meanwhile, the commit must be planned again.
+    ReplicatedStore guarded = open == null ? store : new GuardedStore(store, unchanged(open));
+    var pipeline = new ChangePipeline(new ChangeRequests(guarded, secrets));
+    var plan =
+        new CommitPlan(
+            pipeline, state, progress.source(), checkout, open == null ? 0 : open.number());
+    plan.checkFiles();
+    plan.checkApplications(new EffectiveConfigs(secrets));
+    if (!progress.rollouts().isEmpty()) {
+      endRollouts(progress, checkout.commit());
+      apply(checkout);
+      return;
+    }
+    if (open != null
+        && plan.publishesOwnRequest()
+        && checkout.commit().equals(progress.status().latest())
+        && plan.isStoredIn(open)) {
+      publish(open.number()); // An earlier sync could store the request, but not publish it.
+      return;
+    }
+    plan.checkBlockers();
+    Submission.Outcome outcome =
+        plan.submission()
+            .run(request -> alongside(progress, plan, checkout.commit(), open, request))
+            .join();
+    WriteResult.Rejected.throwIfPresent(outcome.rejection());
+    if (plan.publishesOwnRequest()) {
+      publish(outcome.request());
+    }
+  }
+
+  /** Publishes a request that only carries the canary, and records that the sync has succeeded. */
+  private void publish(long request) {
+    var actor = new ChangeRequests.Actor(CommitPlan.EDITOR, any -> {});
+    requireDone(new ChangeRequests(store, secrets).publish(namespace, request, actor, null).join());
+    SourceProgress progress = progress(store.local());
+    record(progress.source(), progress.status().withResult(null, atStart.trigger()), List.of());
+  }
+
+  private static void requireDone(WriteResult result) {
+    if (result instanceof WriteResult.Rejected rejected) {
+      throw rejected.toException();
+    }
+  }
+
+  private Guard unchanged(ChangeRequest request) {
+    return new Guard.Unchanged(
+        ChangeRequest.path(namespace, request.number()), request.node().stat().subtreeRevision());
+  }
+
+  /** Aborts the previous commit's rollouts if one has halted or it is reverted, or else waits. */
+  private void endRollouts(SourceProgress progress, Commit commit) {
+    boolean reverts =
+        commit.hasFilesOf(progress.current()) && !commit.hasFilesOf(progress.status().latest());
+    if (progress.stage() == Phase.ROLLING_OUT && !reverts) {
+      throw new SyncException(
+          "The previous commit is still being rolled out. Wait, or promote or abort its rollouts.",
+          List.of(),
+          true);
+    }
+    var writer = new RolloutWriter(store, secrets);
+    for (var rollout : progress.rollouts()) {
+      requireDone(writer.abort(namespace, rollout.item(), new Precondition.None()).join());
+    }
+  }
+
+  /** Returns the changes that record a commit as published or, given a request, as proposed. */
+  private List<Change> alongside(
+      SourceProgress progress,
+      CommitPlan plan,
+      Commit commit,
+      @Nullable ChangeRequest superseded,
+      long request) {
+    Source source = progress.source();
+    var status =
+        new SourceStatus(
+            request == 0 ? commit : progress.current(),
+            request == 0 ? null : new Proposal(commit, request),
+            plan.warnings(),
+            !plan.submission().postponedDeletions().isEmpty(),
+            null,
+            // The sync has no result until it has published its own request.
+            plan.publishesOwnRequest() ? progress.status().handledTrigger() : atStart.trigger());
+    List<Change> changes = new ArrayList<>();
+    if (superseded != null && request == 0) {
+      changes.addAll(superseded.close(namespace, ChangeRequest.Resolution.WITHDRAWN));
+    }
+    if (plan.submission().hasChanges()) {
+      Map<String, String> facts = new HashMap<>(Map.of("commit", commit.id()));
+      if (request != 0) {
+        facts.put("request", Long.toString(request));
+      }
+      String subject = "namespaces/" + namespace + "/source";
+      changes.addAll(
+          AuditOutbox.recordSuccess(
+              new AuditedOperation(
+                  "source.apply", subject, commit.author(), commit.subject(), "", facts)));
+    }
+    changes.add(source.putFingerprints(commit, plan.fingerprints()));
+    changes.addAll(source.putStatus(status));
+    return changes;
+  }
+
+  /** Records a failure. Only its first occurrence is logged and sent to webhooks. */
+  private void recordFailure(Throwable cause) {
+    State state = store.local();
+    SourceProgress progress = progress(state);
+    Source source = progress.source();
+    long nowMillis = clockMillis.getAsLong();
+    var report = FailureReport.of(source, cause, fetched, nowMillis);
+    SourceStatus status = progress.status().withResult(report.failure(), atStart.trigger());
+    if (report.isNew()) {
+      report.log();
+      record(source, status, Outbox.emit(state, report.notification()));
+    } else if (fetched != null
+        || atStart.isTriggered()
+        || nowMillis - source.statusMillis() >= REASON_UPDATE_MILLIS) {
+      record(source, status, List.of());
+    }
+  }
+
+  /** Writes a status, unless it is the one that is stored. */
+  private void record(Source source, SourceStatus status, List<Change> more) {
+    if (status.equals(source.status())) {
+      return;
+    }
+    List<Change> changes = new ArrayList<>(more);
+    changes.addAll(source.putStatus(status));
+    if (store.submit(new Command.Transact(List.of(), changes)).join()
+        instanceof Reply.Rejected rejected) {
+      throw new RejectedException(rejected);
+    }
+  }
+}

@@ -1,0 +1,201 @@
+package dev.muster.gitsource;
+
+import static dev.muster.gitsource.SourceSettings.checkKey;
+import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
+
+import dev.muster.config.DisplayText;
+import dev.muster.config.secret.Credentials;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.gitsource.git.GitUrl;
+import dev.muster.gitsource.git.SshKeys;
+import dev.muster.outbound.OutboundPolicy;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
+import dev.muster.store.replicated.write.WriteQueues;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Creates, changes, triggers and deletes sources, on any node. */
+@Singleton
+public class SourceWriter {
+  private final OptimisticWriter writer;
+  private final Credentials credentials;
+  private final OutboundPolicy outbound;
+
+  public SourceWriter(ReplicatedStore store, Credentials credentials, OutboundPolicy outbound) {
+    this.writer = new OptimisticWriter(store, new WriteQueues());
+    this.credentials = credentials;
+    this.outbound = outbound;
+  }
+
+  /** New credentials in plain text. Null keeps the stored one, and an empty string removes it. */
+  public record CredentialUpdate(
+      @Nullable String token, @Nullable String sshKey, @Nullable String webhookSecret) {
+    public static final CredentialUpdate NONE = new CredentialUpdate(null, null, null);
+
+    private void validate(GitUrl url) {
+      requireOnlyFor("token", token, url.isHttp(), "HTTP");
+      requireOnlyFor("sshKey", sshKey, url.isSsh(), "SSH");
+      if (token != null) {
+        checkKey("token", token, text -> DisplayText.requirePlain("token", text));
+      }
+      if (webhookSecret != null) {
+        checkKey(
+            "webhookSecret",
+            webhookSecret,
+            text -> DisplayText.requirePlain("webhookSecret", text));
+      }
+      if (sshKey != null && !sshKey.isEmpty()) {
+        checkKey("sshKey", sshKey, SshKeys::privateKey);
+      }
+    }
+
+    @Override
+    public String toString() {
+      return "CredentialUpdate";
+    }
+  }
+
+  public record Written(long revision, boolean created) {}
+
+  /** Stores a source and triggers a sync. */
+  public CompletableFuture<Written> put(
+      String namespace, SourceSettings settings, CredentialUpdate update) {
+    return CompletableFuture.runAsync(
+            () -> {
+              settings.validate();
+              update.validate(settings.gitUrl());
+              outbound.checkHost("url", settings.gitUrl().host());
+            },
+            Infrastructure.getDefaultWorkerPool())
+        .thenCompose(valid -> write(namespace, state -> put(state, namespace, settings, update)));
+  }
+
+  private WriteDecision<Written> put(
+      State state, String namespace, SourceSettings settings, CredentialUpdate update) {
+    if (!state.settings().has(Feature.CHANGE_PIPELINE)) {
+      throw new MusterException(
+          ErrorCode.INAPPLICABLE_CHANGE,
+          "Git sources need all members of the cluster to be upgraded.");
+    }
+    Path path = NamespaceNodes.source(namespace);
+    Source before = Source.find(state, namespace);
+    List<Guard> guards = new ArrayList<>();
+    guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
+    guards.add(before == null ? new Guard.Absent(path) : before.definitionUnchanged());
+    List<Change> changes = new ArrayList<>();
+    changes.add(new Change.Ensure(NamespaceNodes.SOURCES, NodeLifetime.persistent()));
+
+    GitUrl url = settings.gitUrl();
+    // Otherwise an administrator could read a credential by pointing the source at their server.
+    boolean sameServer = before != null && before.settings().gitUrl().origin().equals(url.origin());
+    String credential = before != null && sameServer ? before.definition().credential() : "";
+    String webhookSecret = before == null ? "" : before.definition().webhookSecret();
+    String newCredential = url.isSsh() ? update.sshKey : update.token;
+    if (newCredential != null) {
+      credential = encrypt(state, namespace, Source.CREDENTIAL, newCredential, guards, changes);
+    }
+    if (update.webhookSecret != null) {
+      webhookSecret =
+          encrypt(state, namespace, Source.WEBHOOK_SECRET, update.webhookSecret, guards, changes);
+    }
+    if (url.isSsh() && credential.isEmpty()) {
+      throw MusterException.invalidField("sshKey", "is required for an SSH URL");
+    }
+
+    changes.add(
+        Source.putDefinition(
+            namespace, new Source.Definition(settings, credential, webhookSecret)));
+    if (before != null && !before.settings().into().equals(settings.into())) {
+      guards.add(before.unchanged());
+      changes.addAll(before.putStatus(before.status().withoutFiles()));
+    }
+    changes.add(Source.putTrigger(namespace, before != null && before.wantsReapply()));
+    return new WriteDecision.Submit<>(
+        new Command.Transact(guards, changes),
+        done -> new Written(done.revision(), before == null));
+  }
+
+  private String encrypt(
+      State state,
+      String namespace,
+      String owner,
+      String text,
+      List<Guard> guards,
+      List<Change> changes) {
+    return text.isEmpty()
+        ? ""
+        : credentials.encrypt(state, namespace, owner, text, guards, changes);
+  }
+
+  /**
+   * Asks the leader to sync. The request is in the log, so it outlives the current leader.
+   *
+   * @param reapply whether to apply the commit even if it is not new
+   * @return the trigger's revision
+   */
+  public CompletableFuture<Long> trigger(String namespace, boolean reapply) {
+    return update(
+        namespace, source -> Source.putTrigger(namespace, reapply || source.wantsReapply()));
+  }
+
+  /** Deletes a source and returns the revision. Its items and change requests stay. */
+  public CompletableFuture<Long> delete(String namespace) {
+    return update(namespace, source -> new Change.DeleteSubtree(source.path()));
+  }
+
+  /**
+   * Returns whether a notification is signed with the source's secret or, if there is none, is not
+   * signed. The result does not tell an anonymous caller whether the source exists. May block.
+   */
+  public boolean accepts(State state, String namespace, @Nullable PushSignature signature) {
+    Source source = Source.find(state, namespace);
+    String secret = source == null ? "" : source.definition().webhookSecret();
+    if (signature == null || secret.isEmpty()) {
+      return signature == null && secret.isEmpty();
+    }
+    return signature.matches(credentials.decrypt(state, namespace, Source.WEBHOOK_SECRET, secret));
+  }
+
+  private CompletableFuture<Long> update(String namespace, Function<Source, Change> change) {
+    return write(
+        namespace,
+        state -> {
+          Source source = Source.require(state, namespace);
+          return new WriteDecision.Submit<>(
+              new Command.Transact(List.of(source.unchanged()), List.of(change.apply(source))),
+              Reply.Done::revision);
+        });
+  }
+
+  private <T> CompletableFuture<T> write(
+      String namespace, Function<State, WriteDecision<T>> decide) {
+    return writer.run(
+        NamespaceNodes.source(namespace),
+        Infrastructure.getDefaultWorkerPool(),
+        state -> {
+          if (!NamespaceNodes.exists(state, namespace)) {
+            throw new MusterException(
+                ErrorCode.UNKNOWN_NAMESPACE,
+                "Namespace '" + namespace + "' does not exist. Create it first.");
+          }
+          return decide.apply(state);
+        });
+  }
+}

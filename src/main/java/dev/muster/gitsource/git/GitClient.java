@@ -1,0 +1,146 @@
+package dev.muster.gitsource.git;
+
+import dev.muster.error.MusterException;
+import dev.muster.outbound.OutboundPolicy;
+import dev.muster.store.memory.Heap;
+import io.vertx.core.Vertx;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.eclipse.jgit.internal.storage.dfs.DfsBlockCache;
+import org.eclipse.jgit.internal.storage.dfs.DfsBlockCacheConfig;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.NullProgressMonitor;
+import org.eclipse.jgit.lib.ObjectReader;
+import org.eclipse.jgit.lib.Ref;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches the newest commit of a branch or tag into memory. Thread-safe. Its methods block. */
+@Singleton
+public final class GitClient {
+  /** JGit's global cache outlives a fetch, and only duplicates a pack that is in memory anyway. */
+  private static final int BLOCK_CACHE_BYTES = 1 << 20;
+
+  private static final int CONCURRENT_FULL_DOWNLOADS_MAX = 8;
+
+  private final Vertx vertx;
+  private final OutboundPolicy policy;
+  private final GitLimits limits;
+  private final Semaphore downloadBytes;
+  private final Semaphore unpacking;
+
+  @Inject
+  public GitClient(Vertx vertx, OutboundPolicy policy) {
+    this(vertx, policy, GitLimits.DEFAULT);
+  }
+
+  GitClient(Vertx vertx, OutboundPolicy policy, GitLimits limits) {
+    this(vertx, policy, limits, new Semaphore(Heap.TRANSFERS, true));
+  }
+
+  GitClient(Vertx vertx, OutboundPolicy policy, GitLimits limits, Semaphore unpacking) {
+    this.vertx = vertx;
+    this.policy = policy;
+    this.limits = limits;
+    this.unpacking = unpacking;
+    this.downloadBytes =
+        new Semaphore(
+            limits.downloadBytes() * Math.min(Heap.TRANSFERS, CONCURRENT_FULL_DOWNLOADS_MAX));
+    NoGitConfiguration.install();
+    DfsBlockCache.reconfigure(new DfsBlockCacheConfig().setBlockLimit(BLOCK_CACHE_BYTES));
+  }
+
+  /** A downloaded commit. Until it is closed, other fetches may have to wait for its memory. */
+  public static final class Download implements AutoCloseable {
+    private final MemoryRepository repository;
+    private final FetchBudget budget;
+    private final Ref ref;
+
+    private Download(MemoryRepository repository, FetchBudget budget, Ref ref) {
+      this.repository = repository;
+      this.budget = budget;
+      this.ref = ref;
+    }
+
+    /** Unpacks a folder, or the whole commit if the name is empty. */
+    public Checkout checkout(String folder) throws IOException {
+      try (ObjectReader objects = repository.newObjectReader()) {
+        return Checkout.read(objects, ref.getObjectId(), folder);
+      }
+    }
+
+    @Override
+    public void close() {
+      repository.close();
+      budget.close();
+    }
+  }
+
+  /**
+   * Downloads the commit that a ref points to.
+   *
+   * @param knownCommit the id of a commit that the caller does not need again; may be empty
+   * @return null if the ref points to the known commit
+   * @throws IOException with a message for the user, which contains no credential
+   */
+  public @Nullable Download fetch(Remote remote, String refName, String knownCommit)
+      throws IOException {
+    var budget = new FetchBudget(policy, limits, downloadBytes, unpacking);
+    var repository = new MemoryRepository(limits, budget);
+    Download download = null;
+    Channel channel = channel(remote, budget);
+    try (channel;
+        var connection = new UploadPackConnection(repository, remote.url())) {
+      channel.open();
+      connection.listRefs(channel, refName);
+      Ref ref = find(connection, refName);
+      var commit = Objects.requireNonNullElse(ref.getPeeledObjectId(), ref.getObjectId());
+      if (!commit.name().equals(knownCommit)) {
+        connection.fetch(NullProgressMonitor.INSTANCE, List.of(ref), Set.of());
+        download = new Download(repository, budget, ref);
+      }
+      return download;
+    } catch (IOException | RuntimeException failure) {
+      download = null;
+      throw new IOException(describe(remote, failure, channel.errorOutput()), failure);
+    } finally {
+      if (download == null) {
+        repository.close();
+        budget.close();
+      }
+    }
+  }
+
+  private Channel channel(Remote remote, FetchBudget budget) {
+    if (remote.url().isHttp()) {
+      return new HttpChannel(vertx, remote, budget);
+    }
+    return remote.url().isSsh()
+        ? new SshChannel(remote, budget)
+        : new DaemonChannel(remote.url(), budget);
+  }
+
+  private static Ref find(UploadPackConnection connection, String name) throws IOException {
+    return Stream.of(Constants.R_HEADS + name, Constants.R_TAGS + name, name)
+        .map(connection::getRef)
+        .filter(ref -> ref != null && ref.getObjectId() != null)
+        .findFirst()
+        .orElseThrow(() -> new IOException("The repository has no branch or tag '" + name + "'."));
+  }
+
+  private static String describe(Remote remote, Exception failure, String errorOutput) {
+    String reason =
+        errorOutput.isBlank()
+            ? Objects.requireNonNullElse(failure.getMessage(), failure.getClass().getSimpleName())
+            : errorOutput.strip();
+    if (!remote.credential().isEmpty()) {
+      reason = reason.replace(remote.credential(), "***"); // A server can echo it.
+    }
+    return "Cannot fetch from " + remote.url().origin() + ". " + MusterException.sentence(reason);
+  }
+}

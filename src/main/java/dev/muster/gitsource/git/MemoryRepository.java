@@ -1,0 +1,90 @@
+package dev.muster.gitsource.git;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import org.eclipse.jgit.internal.storage.dfs.DfsInserter;
+import org.eclipse.jgit.internal.storage.dfs.DfsPackParser;
+import org.eclipse.jgit.internal.storage.dfs.DfsRepositoryDescription;
+import org.eclipse.jgit.internal.storage.dfs.InMemoryRepository;
+import org.eclipse.jgit.lib.AnyObjectId;
+import org.eclipse.jgit.lib.ObjectInserter;
+import org.eclipse.jgit.transport.PackedObjectInfo;
+
+/** Holds one fetched pack in memory. It stops at a pack that would unpack beyond the limits. */
+final class MemoryRepository extends InMemoryRepository {
+  private final GitLimits limits;
+  private final FetchBudget budget;
+
+  MemoryRepository(GitLimits limits, FetchBudget budget) {
+    super(new DfsRepositoryDescription("source"));
+    this.limits = limits;
+    this.budget = budget;
+  }
+
+  @Override
+  public ObjectInserter newObjectInserter() {
+    return new DfsInserter(getObjectDatabase()) {
+      @Override
+      public DfsPackParser newPackParser(InputStream pack) throws IOException {
+        // The download ends first, so that a slow server does not hold the permit.
+        byte[] compressed = pack.readAllBytes();
+        budget.beginUnpacking();
+        return new BoundedParser(this, new ByteArrayInputStream(compressed));
+      }
+    };
+  }
+
+  private final class BoundedParser extends DfsPackParser {
+    private long unpackedBytes;
+
+    BoundedParser(DfsInserter inserter, InputStream pack) {
+      super(getObjectDatabase(), inserter, pack);
+      setMaxObjectSizeLimit(GitLimits.OBJECT_BYTES_MAX);
+    }
+
+    @Override
+    protected void onPackHeader(long objects) throws IOException {
+      if (objects > limits.objects()) {
+        throw tooLarge(limits.objects() + " files and folders");
+      }
+      super.onPackHeader(objects);
+    }
+
+    @Override
+    protected void onBeginWholeObject(long position, int type, long size) throws IOException {
+      count(size);
+      super.onBeginWholeObject(position, type, size);
+    }
+
+    @Override
+    protected void onBeginOfsDelta(long position, long base, long size) throws IOException {
+      count(size);
+      super.onBeginOfsDelta(position, base, size);
+    }
+
+    @Override
+    protected void onBeginRefDelta(long position, AnyObjectId base, long size) throws IOException {
+      count(size);
+      super.onBeginRefDelta(position, base, size);
+    }
+
+    /** Counts the result of a delta, whose size is not known in advance. */
+    @Override
+    protected void onInflatedObjectData(PackedObjectInfo object, int type, byte[] data)
+        throws IOException {
+      count(data.length);
+    }
+
+    private void count(long bytes) throws IOException {
+      unpackedBytes += bytes;
+      if (unpackedBytes > limits.unpackedBytes()) {
+        throw tooLarge(limits.unpackedBytes() + " bytes");
+      }
+    }
+
+    private IOException tooLarge(String limit) {
+      return new IOException("The repository is too large: a commit has more than " + limit + ".");
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package dev.muster.gitsource.service;
+
+import dev.muster.gitsource.Source;
+import dev.muster.gitsource.SourceProgress;
+import dev.muster.gitsource.SourceSettings;
+import dev.muster.gitsource.SourceStatus;
+import dev.muster.gitsource.git.Commit;
+import dev.muster.service.config.review.RequestedItem.PlannedRollout;
+import dev.muster.store.core.State;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** A source's settings and status. It tells which credentials are set, never their values. */
+public record GitSource(
+    String namespace,
+    String url,
+    String ref,
+    String folder,
+    String into,
+    int intervalSeconds,
+    String username,
+    String hostKeys,
+    String caCertificate,
+    boolean hasCredential,
+    boolean hasWebhookSecret,
+    @Nullable PlannedRollout rollout,
+    String state,
+    @Nullable SourceCommit commit,
+    @Nullable SourceCommit proposed,
+    @Nullable Long request,
+    @Nullable SourceError error,
+    List<String> warnings,
+    int driftCount,
+    List<DriftedItem> drift,
+    long revision) {
+  public static final int DRIFT_LISTED_MAX = 200;
+
+  public record SourceCommit(String id, String author, String subject, String time) {
+    static @Nullable SourceCommit of(@Nullable Commit commit) {
+      return commit == null
+          ? null
+          : new SourceCommit(
+              commit.id(), commit.author(), commit.subject(), timestamp(commit.timeMillis()));
+    }
+  }
+
+  public record SourceError(
+      String message,
+      @Nullable SourceCommit commit,
+      List<SourceStatus.FileProblem> problems,
+      String since) {
+    static SourceError of(SourceStatus.Failure failure) {
+      return new SourceError(
+          failure.message(),
+          SourceCommit.of(failure.commit()),
+          failure.problems(),
+          timestamp(failure.sinceMillis()));
+    }
+  }
+
+  public record DriftedItem(String item, String change) {}
+
+  /**
+   * Describes a source. Finding its drift can be slow.
+   *
+   * @param withItems whether the caller may read the names and errors of the namespace's items
+   */
+  static GitSource of(State state, Source source, boolean withItems) {
+    Source.Definition definition = source.definition();
+    SourceSettings settings = definition.settings();
+    SourceSettings.Canary canary = settings.canary();
+    SourceProgress progress = SourceProgress.of(state, source);
+    SourceStatus status = progress.status();
+    SourceStatus.Proposal proposal = status.proposal();
+    SourceStatus.Failure failure = withItems ? status.failure() : null;
+    var drift = progress.drift(state);
+    return new GitSource(
+        source.namespace(),
+        settings.url(),
+        settings.ref(),
+        settings.folder(),
+        settings.into(),
+        settings.intervalSeconds(),
+        settings.username(),
+        settings.hostKeys(),
+        settings.caCertificate(),
+        !definition.credential().isEmpty(),
+        !definition.webhookSecret().isEmpty(),
+        canary == null ? null : PlannedRollout.of(canary.toPlan()),
+        progress.phase().text(),
+        SourceCommit.of(status.current()),
+        proposal == null ? null : SourceCommit.of(proposal.commit()),
+        proposal == null ? null : proposal.request(),
+        failure == null ? null : SourceError.of(failure),
+        withItems ? status.warnings() : List.of(),
+        drift.size(),
+        drift.entrySet().stream()
+            .limit(withItems ? DRIFT_LISTED_MAX : 0)
+            .map(at -> new DriftedItem(at.getKey(), at.getValue().name().toLowerCase(Locale.ROOT)))
+            .toList(),
+        source.revision());
+  }
+
+  private static String timestamp(long millis) {
+    return Instant.ofEpochMilli(millis).toString();
+  }
+}

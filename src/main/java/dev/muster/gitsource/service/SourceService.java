@@ -1,0 +1,285 @@
+package dev.muster.gitsource.service;
+
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.gitsource.PushSignature;
+import dev.muster.gitsource.Source;
+import dev.muster.gitsource.SourceProgress;
+import dev.muster.gitsource.SourceProgress.Phase;
+import dev.muster.gitsource.SourceSettings;
+import dev.muster.gitsource.SourceWriter;
+import dev.muster.gitsource.git.Commit;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Deleted;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceOperation;
+import dev.muster.service.StateWait;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Configures, reads and triggers the Git sources of namespaces. */
+@Singleton
+public class SourceService {
+  /** How long a caller waits for the sync that it triggered. Git hosts give up after 10 seconds. */
+  public static final int SYNC_WAIT_SECONDS = 8;
+
+  private static final int CACHED_COMMITS_MAX = 10_000;
+
+  private final ReplicatedStore store;
+  private final SourceWriter sources;
+  private final BlockingQueries queries;
+
+  /** Every Spring request needs the commit, and deriving it reads a whole change request. */
+  private final Map<String, CachedCommit> commits = new ConcurrentHashMap<>();
+
+  private record CachedCommit(long revision, @Nullable Commit commit) {}
+
+  SourceService(ReplicatedStore store, SourceWriter sources, BlockingQueries queries) {
+    this.store = store;
+    this.sources = sources;
+    this.queries = queries;
+  }
+
+  public record SyncTriggered(String namespace, long revision) {}
+
+  public Uni<Versioned<GitSource>> get(Call call, String namespace, ReadOptions options) {
+    return call.perform(Action.READ, configs(namespace))
+        .run(() -> queries.readOnWorker(call, options, state -> view(call, state, namespace)));
+  }
+
+  /**
+   * Stores a source. The leader then syncs it in the background. A sync publishes, and shows
+   * whether a file equals its item, which would confirm a guess of a secret.
+   */
+  public Uni<Versioned<GitSource>> put(
+      Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
+    return administer(call, Action.SOURCE_PUT, namespace)
+        .requiring(Verb.PUBLISH, configs(namespace))
+        .requiring(Verb.READ, configs(namespace))
+        .requiring(Verb.REVEAL, configs(namespace))
+        .run(
+            () ->
+                Uni.createFrom()
+                    .completionStage(sources.put(namespace, settings, update))
+                    .invoke(() -> audit(call, namespace, settings))
+                    .flatMap(
+                        written ->
+                            current(call, namespace)
+                                .map(view -> view.createdIf(written.created()))));
+  }
+
+  /** Runs only after validation, which rejects a URL with a password. */
+  private static void audit(Call call, String namespace, SourceSettings settings) {
+    call.recordAuditDetails(
+        Action.SOURCE_PUT,
+        String.join("/", address(namespace).segments()),
+        Map.of("url", settings.url(), "ref", settings.ref()));
+  }
+
+  public Uni<Versioned<Deleted>> delete(Call call, String namespace) {
+    return administer(call, Action.SOURCE_DELETE, namespace)
+        .submit(() -> sources.delete(namespace), revision -> Deleted.at(revision, namespace));
+  }
+
+  /**
+   * Syncs now. The result is only accepted if the commit waits for a review or a rollout, or if the
+   * sync takes too long and goes on in the background. Fails if the commit is not on its way.
+   *
+   * @param reapply whether to apply the commit even if it is not new, which reverts drift
+   */
+  public Uni<Versioned<GitSource>> sync(Call call, String namespace, boolean reapply) {
+    return call.perform(Action.SOURCE_SYNC, configs(namespace))
+        .run(
+            () ->
+                trigger(namespace, reapply)
+                    .call(revision -> awaitSync(namespace, revision))
+                    .chain(() -> syncResult(call, namespace)));
+  }
+
+  private Uni<Versioned<GitSource>> syncResult(Call call, String namespace) {
+    return queries
+        .readOnWorker(
+            call,
+            ReadOptions.LOCAL,
+            state -> {
+              SourceProgress.of(state, Source.require(state, namespace))
+                  .requireNoFailure(call.isAllowed(Verb.READ, configs(namespace)));
+              return view(call, state, namespace);
+            })
+        .map(view -> view.acceptedIf(!view.get().state().equals(Phase.SYNCED.text())));
+  }
+
+  /** Triggers a sync without waiting for it. If the source has a secret, it must be signed. */
+  public Uni<Versioned<SyncTriggered>> notifyPush(
+      Call call, String namespace, @Nullable PushSignature signature) {
+    return notification(call, namespace, signature)
+        .run(
+            () ->
+                verify(namespace, signature)
+                    .chain(() -> trigger(namespace, false))
+                    .map(
+                        at -> Versioned.at(at, new SyncTriggered(namespace, at)).acceptedIf(true)));
+  }
+
+  /**
+   * Syncs a namespace and the others that follow the same repository, as Config Server's {@code
+   * /monitor} covers all labels. Needs a signature, or else the permission to sync the namespace.
+   * Succeeds whatever the result of the syncs is.
+   */
+  public Uni<Versioned<Boolean>> monitor(
+      Call call, String namespace, @Nullable PushSignature signature) {
+    return notification(call, namespace, signature)
+        .run(
+            () ->
+                signature == null
+                    ? syncRepository(namespace)
+                    : verify(namespace, signature).chain(() -> syncRepository(namespace)));
+  }
+
+  /** Returns the id of the commit that this node serves for a namespace, or null if it has none. */
+  public @Nullable String currentCommit(String namespace) {
+    State state = store.local();
+    Source source = Source.find(state, namespace);
+    if (source == null) {
+      return null;
+    }
+    long inputs =
+        Stream.of(
+                NamespaceNodes.source(namespace),
+                NamespaceNodes.configs(namespace),
+                ChangeRequest.path(namespace))
+            .mapToLong(path -> state.tree().subtreeRevision(path))
+            .reduce(Rollouts.lastChanged(state, namespace), Math::max);
+    CachedCommit cached = commits.get(namespace);
+    if (cached == null || cached.revision != inputs) {
+      cached = new CachedCommit(inputs, SourceProgress.of(state, source).current());
+      if (commits.size() >= CACHED_COMMITS_MAX) {
+        commits.clear();
+      }
+      commits.put(namespace, cached);
+    }
+    return cached.commit == null ? null : cached.commit.id();
+  }
+
+  /**
+   * Returns the ref that a namespace follows, for a label that may name it or one of its commits.
+   *
+   * @param labelled the namespace that the label selects otherwise, which takes precedence
+   * @return null if the namespace has no source or the other namespace exists
+   */
+  public @Nullable String refForLabel(String namespace, String labelled) {
+    State state = store.local();
+    Source source = Source.find(state, namespace);
+    return source == null
+            || (NamespaceNodes.isName(labelled) && NamespaceNodes.exists(state, labelled))
+        ? null
+        : source.settings().ref();
+  }
+
+  private Uni<Versioned<Boolean>> syncRepository(String namespace) {
+    return trigger(namespace, false)
+        .flatMap(
+            revision -> {
+              List<Source> all = Source.list(store.local());
+              String url = Source.require(store.local(), namespace).settings().url();
+              List<Uni<Void>> syncs =
+                  all.stream()
+                      .filter(source -> source.settings().url().equals(url))
+                      .map(Source::namespace)
+                      .map(
+                          name ->
+                              name.equals(namespace)
+                                  ? awaitSync(name, revision)
+                                  : trigger(name, false).flatMap(at -> awaitSync(name, at)))
+                      .toList();
+              return Uni.combine()
+                  .all()
+                  .unis(syncs)
+                  .discardItems()
+                  .replaceWith(Versioned.at(revision, true));
+            });
+  }
+
+  private static ServiceOperation administer(Call call, Action action, String namespace) {
+    return call.withAuditSubject(address(namespace))
+        .perform(action, Addresses.namespace(namespace));
+  }
+
+  /** A signature takes the place of the permission, so the work must {@link #verify} it. */
+  private static ServiceOperation notification(
+      Call call, String namespace, @Nullable PushSignature signature) {
+    call.withAuditSubject(address(namespace));
+    return signature == null
+        ? call.perform(Action.SOURCE_SYNC, configs(namespace))
+        : call.perform(Action.SOURCE_SYNC);
+  }
+
+  private Uni<Void> verify(String namespace, @Nullable PushSignature signature) {
+    return Uni.createFrom()
+        .completionStage(store::linearizable)
+        .flatMap(state -> Workers.offload(() -> sources.accepts(state, namespace, signature)))
+        .invoke(
+            accepted -> {
+              if (!accepted) {
+                throw new MusterException(
+                    ErrorCode.INVALID_SIGNATURE,
+                    "The request is not signed with the 'webhookSecret' of a Git source.");
+              }
+            })
+        .replaceWithVoid();
+  }
+
+  private Uni<Long> trigger(String namespace, boolean reapply) {
+    return Uni.createFrom().completionStage(() -> sources.trigger(namespace, reapply));
+  }
+
+  private Uni<Void> awaitSync(String namespace, long trigger) {
+    return StateWait.until(
+        store,
+        NamespaceNodes.source(namespace),
+        Duration.ofSeconds(SYNC_WAIT_SECONDS),
+        state -> {
+          Source source = Source.find(state, namespace);
+          // A later trigger, such as the webhook of the same push, would hide the result.
+          return source == null
+              || (source.status().handledTrigger() >= trigger && !source.isTriggered());
+        });
+  }
+
+  private Uni<Versioned<GitSource>> current(Call call, String namespace) {
+    return queries.readOnWorker(call, ReadOptions.LOCAL, state -> view(call, state, namespace));
+  }
+
+  private static GitSource view(Call call, State state, String namespace) {
+    NamespaceChecks.requireExists(state, namespace);
+    return GitSource.of(
+        state, Source.require(state, namespace), call.isAllowed(Verb.READ, configs(namespace)));
+  }
+
+  private static Address configs(String namespace) {
+    return Addresses.configs(NamespaceChecks.requireName(namespace));
+  }
+
+  private static Address address(String namespace) {
+    return Addresses.namespace(NamespaceChecks.requireName(namespace), "source");
+  }
+}

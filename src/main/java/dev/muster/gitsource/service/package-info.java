@@ -1,0 +1,5 @@
+/** Operations on a namespace's Git source. */
+@NullMarked
+package dev.muster.gitsource.service;
+
+import org.jspecify.annotations.NullMarked;

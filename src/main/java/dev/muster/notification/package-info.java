@@ -1,5 +1,0 @@
-/** Webhooks, the events that they report, and their replicated delivery queues. */
-@NullMarked
-package dev.muster.notification;
-
-import org.jspecify.annotations.NullMarked;

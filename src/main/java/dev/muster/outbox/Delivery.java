@@ -1,0 +1,96 @@
+package dev.muster.outbox;
+
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import java.util.Locale;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * One event on its way to one webhook, or in that webhook's delivery log.
+ *
+ * @param key the name of its node, which sorts in the order of the events
+ * @param id the {@code webhook-id}, which is the same for every attempt
+ * @param data the event's details as a JSON object; empty in the log
+ * @param revision the revision at which the event happened
+ * @param attempts the number of completed attempts
+ */
+public record Delivery(
+    String key,
+    String id,
+    String type,
+    String summary,
+    Bytes data,
+    long revision,
+    long eventMillis,
+    Status status,
+    int attempts,
+    Attempt last) {
+
+  public enum Status {
+    PENDING,
+    DELIVERED,
+    FAILED;
+
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * The result of one request.
+   *
+   * @param httpStatus 0 if there was no response
+   * @param error empty if the receiver accepted the event
+   */
+  public record Attempt(long atMillis, int httpStatus, String error) {
+    public boolean succeeded() {
+      return error.isEmpty();
+    }
+  }
+
+  /** Returns this delivery after one more attempt. */
+  public Delivery after(Attempt attempt, Status next) {
+    return new Delivery(
+        key, id, type, summary, data, revision, eventMillis, next, attempts + 1, attempt);
+  }
+
+  /** Returns the attributes of a new delivery, whose node supplies the revision and the time. */
+  static PSortedMap<String, String> attributes(String id, String type, String summary) {
+    return TreePMap.singleton("id", id).plus("type", type).plus("summary", summary);
+  }
+
+  PSortedMap<String, String> attributes() {
+    return attributes(id, type, summary)
+        .plus("revision", Long.toString(revision))
+        .plus("event-at", Long.toString(eventMillis))
+        .plus("status", status.name())
+        .plus("attempts", Integer.toString(attempts))
+        .plus("attempt-at", Long.toString(last.atMillis))
+        .plus("http-status", Integer.toString(last.httpStatus))
+        .plus("error", last.error);
+  }
+
+  static Delivery read(String key, Node node) {
+    PSortedMap<String, String> attributes = node.attributes();
+    return new Delivery(
+        key,
+        attributes.getOrDefault("id", ""),
+        attributes.getOrDefault("type", ""),
+        attributes.getOrDefault("summary", ""),
+        node.data(),
+        number(node, "revision", node.stat().createdRevision()),
+        number(node, "event-at", node.stat().createdMillis()),
+        Status.valueOf(attributes.getOrDefault("status", Status.PENDING.name())),
+        (int) number(node, "attempts", 0),
+        new Attempt(
+            number(node, "attempt-at", 0),
+            (int) number(node, "http-status", 0),
+            attributes.getOrDefault("error", "")));
+  }
+
+  private static long number(Node node, String attribute, long absent) {
+    String text = node.attributes().get(attribute);
+    return text == null ? absent : Long.parseLong(text);
+  }
+}

@@ -1,0 +1,36 @@
+package dev.muster.outbox;
+
+import java.util.Locale;
+
+/** The events that webhooks report. The names are part of the API. */
+public enum EventType {
+  CONFIG_PUBLISHED,
+  REVIEW_OPENED,
+  REVIEW_UPDATED,
+  REVIEW_COMMENTED,
+  REVIEW_APPROVED,
+  REVIEW_UNAPPROVED,
+  REVIEW_SCHEDULED,
+  REVIEW_SCHEDULE_FAILED,
+  REVIEW_PUBLISHED,
+  REVIEW_REJECTED,
+  REVIEW_WITHDRAWN,
+  ROLLOUT_HALTED,
+  SOURCE_FAILED,
+  SERVICE_DOWN,
+  SERVICE_RECOVERED,
+  BRIDGE_FAILED,
+  BRIDGE_RECOVERED,
+  WEBHOOK_TEST;
+
+  /** Returns the name in payloads and filters, such as {@code review.schedule_failed}. */
+  public String text() {
+    return name().toLowerCase(Locale.ROOT).replaceFirst("_", ".");
+  }
+
+  /** Returns whether a filter is this type's name, or its group's, such as {@code review.*}. */
+  public boolean matches(String filter) {
+    String text = text();
+    return filter.equals(text) || filter.equals(text.substring(0, text.indexOf('.')) + ".*");
+  }
+}

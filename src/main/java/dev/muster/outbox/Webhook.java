@@ -1,0 +1,105 @@
+package dev.muster.outbox;
+
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * A webhook, stored at {@code /muster/webhooks/{namespace}/{name}}.
+ *
+ * @param id the revision that created it, which a later webhook of the same name does not share
+ * @param revision the revision that last changed its settings
+ */
+public record Webhook(String namespace, String name, long id, long revision, Settings settings) {
+  public enum Format {
+    /** A JSON event, as in the Standard Webhooks specification. */
+    STANDARD,
+    /** A message for Slack's incoming webhooks, whose URL is a credential. */
+    SLACK;
+
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * What an administrator has configured.
+   *
+   * @param url the URL to show, which is only the origin if the URL is encrypted
+   * @param events filters for {@link EventType#matches}; empty for all events
+   * @param encryptedUrl empty unless the URL is a credential
+   * @param encryptedSecret empty if deliveries are not signed
+   */
+  public record Settings(
+      String url, Format format, List<String> events, String encryptedUrl, String encryptedSecret) {
+
+    public PSortedMap<String, String> attributes() {
+      return TreePMap.singleton("url", url)
+          .plus("format", format.name())
+          .plus("events", String.join(",", events))
+          .plus("encrypted-url", encryptedUrl)
+          .plus("encrypted-secret", encryptedSecret);
+    }
+
+    private static Settings of(PSortedMap<String, String> attributes) {
+      String events = attributes.getOrDefault("events", "");
+      return new Settings(
+          attributes.getOrDefault("url", ""),
+          Format.valueOf(attributes.getOrDefault("format", Format.STANDARD.name())),
+          events.isEmpty() ? List.of() : List.of(events.split(",")),
+          attributes.getOrDefault("encrypted-url", ""),
+          attributes.getOrDefault("encrypted-secret", ""));
+    }
+  }
+
+  public static Path path(String namespace, String name) {
+    return NamespaceNodes.webhooks(namespace).child(name);
+  }
+
+  /** Returns the name that an encrypted field is bound to, so that it cannot be moved. */
+  public static String credentialOwner(String name, String field) {
+    return "webhooks/" + name + "/" + field;
+  }
+
+  public static @Nullable Webhook find(State state, String namespace, String name) {
+    Node node = state.tree().find(path(namespace, name));
+    return node == null ? null : read(namespace, name, node);
+  }
+
+  /** Returns a namespace's webhooks, sorted by name. */
+  public static List<Webhook> list(State state, String namespace) {
+    Node all = state.tree().find(NamespaceNodes.webhooks(namespace));
+    return all == null
+        ? List.of()
+        : all.children().entrySet().stream()
+            .map(child -> read(namespace, child.getKey(), child.getValue()))
+            .toList();
+  }
+
+  /** Returns the webhooks of all namespaces. */
+  public static List<Webhook> listAll(State state) {
+    Node all = state.tree().find(NamespaceNodes.WEBHOOKS);
+    return all == null
+        ? List.of()
+        : all.children().keySet().stream().flatMap(name -> list(state, name).stream()).toList();
+  }
+
+  private static Webhook read(String namespace, String name, Node node) {
+    return new Webhook(
+        namespace,
+        name,
+        node.stat().createdRevision(),
+        node.stat().modifiedRevision(),
+        Settings.of(node.attributes()));
+  }
+
+  public boolean subscribesTo(EventType type) {
+    return settings.events.isEmpty() || settings.events.stream().anyMatch(type::matches);
+  }
+}

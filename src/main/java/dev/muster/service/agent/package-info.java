@@ -1,8 +1,0 @@
-/**
- * Instances as Consul's nodes, services and checks. The HTTP API, DNS and sessions share this
- * model.
- */
-@NullMarked
-package dev.muster.service.agent;
-
-import org.jspecify.annotations.NullMarked;

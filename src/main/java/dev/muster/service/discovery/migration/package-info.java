@@ -1,5 +1,0 @@
-/** Reports which instances and consumers have moved to Muster from another registry. */
-@NullMarked
-package dev.muster.service.discovery.migration;
-
-import org.jspecify.annotations.NullMarked;

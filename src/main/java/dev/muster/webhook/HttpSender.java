@@ -1,0 +1,147 @@
+package dev.muster.webhook;
+
+import dev.muster.outbound.AddressRejectedException;
+import dev.muster.outbound.HttpUrl;
+import dev.muster.outbound.OutboundHttp;
+import dev.muster.outbound.OutboundPolicy;
+import dev.muster.outbox.Delivery;
+import dev.muster.outbox.Delivery.Attempt;
+import dev.muster.outbox.Outbox;
+import dev.muster.outbox.Webhook;
+import dev.muster.store.core.State;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Posts deliveries to an address that the outbound policy has just allowed. It follows no redirect
+ * and reads only the status of a response.
+ */
+public final class HttpSender implements Sender, AutoCloseable {
+  public static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  /** Decrypts a webhook's credential. May block. */
+  @FunctionalInterface
+  public interface Decryptor {
+    String decrypt(State state, String namespace, String owner, String encrypted);
+  }
+
+  private final OutboundHttp http;
+  private final Decryptor credentials;
+  private final LongSupplier clockMillis;
+  private final Duration timeout;
+
+  /** Runs DNS lookups and decryption. The dispatcher bounds how many run at once. */
+  private final ExecutorService workers =
+      Executors.newCachedThreadPool(
+          task -> {
+            Thread thread = new Thread(task, "muster-webhook");
+            thread.setDaemon(true);
+            return thread;
+          });
+
+  public HttpSender(
+      OutboundPolicy policy, Decryptor credentials, LongSupplier clockMillis, Duration timeout) {
+    // Webhooks on one host must not wait for each other's connections.
+    var options =
+        new HttpClientOptions().setKeepAlive(false).setMaxPoolSize(Dispatcher.IN_FLIGHT_MAX);
+    this.http = new OutboundHttp(policy, options, timeout);
+    this.credentials = credentials;
+    this.clockMillis = clockMillis;
+    this.timeout = timeout;
+  }
+
+  @Override
+  public CompletableFuture<Attempt> send(State state, Webhook webhook, Delivery delivery) {
+    long startMillis = clockMillis.getAsLong();
+    CompletableFuture<Integer> status = new CompletableFuture<>();
+    workers.execute(
+        () -> {
+          try {
+            String body = Payloads.render(webhook, delivery);
+            post(request(state, webhook, delivery.id(), startMillis / 1_000, body), body, status);
+          } catch (IOException | AddressRejectedException | RuntimeException failure) {
+            status.completeExceptionally(failure);
+          }
+        });
+    return status
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .handle(
+            (code, failure) ->
+                failure == null
+                    ? new Attempt(startMillis, code, describe(code))
+                    : new Attempt(startMillis, 0, Outbox.truncate(http.describe(failure))));
+  }
+
+  private RequestOptions request(
+      State state, Webhook webhook, String id, long timestampSeconds, String body)
+      throws UnknownHostException, AddressRejectedException {
+    Webhook.Settings settings = webhook.settings();
+    HttpUrl url =
+        HttpUrl.parse(
+            settings.encryptedUrl().isEmpty()
+                ? settings.url()
+                : decrypt(state, webhook, "url", settings.encryptedUrl()),
+            "secret");
+    RequestOptions request =
+        http.options(HttpMethod.POST, url)
+            .setURI(url.pathAndQuery())
+            .putHeader("user-agent", "muster-webhook")
+            .putHeader("content-type", "application/json")
+            .putHeader("webhook-id", id)
+            .putHeader("webhook-timestamp", Long.toString(timestampSeconds));
+    if (!settings.encryptedSecret().isEmpty()) {
+      String secret = decrypt(state, webhook, "secret", settings.encryptedSecret());
+      request.putHeader(
+          "webhook-signature", SigningSecret.parse(secret).sign(id, timestampSeconds, body));
+    }
+    return request;
+  }
+
+  private String decrypt(State state, Webhook webhook, String field, String encrypted) {
+    return credentials.decrypt(
+        state, webhook.namespace(), Webhook.credentialOwner(webhook.name(), field), encrypted);
+  }
+
+  private void post(RequestOptions options, String body, CompletableFuture<Integer> status) {
+    http.request(options)
+        .onFailure(status::completeExceptionally)
+        .onSuccess(
+            request -> {
+              request.exceptionHandler(status::completeExceptionally);
+              if (!status.isDone()) { // A late request could arrive after the next event's.
+                request
+                    .send(body)
+                    .onFailure(status::completeExceptionally)
+                    .onSuccess(
+                        response -> {
+                          response.exceptionHandler(closedEarly -> {});
+                          status.complete(response.statusCode());
+                        });
+              }
+              var unused = status.whenComplete((code, failure) -> request.connection().close());
+            });
+  }
+
+  private static String describe(int status) {
+    return switch (status / 100) {
+      case 2 -> "";
+      case 3 -> "HTTP " + status + ": redirects are not followed";
+      default -> "HTTP " + status;
+    };
+  }
+
+  @Override
+  public void close() {
+    workers.shutdownNow();
+    http.close();
+  }
+}

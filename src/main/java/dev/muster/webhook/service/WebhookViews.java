@@ -1,0 +1,78 @@
+package dev.muster.webhook.service;
+
+import dev.muster.outbound.HttpUrl;
+import dev.muster.outbox.Delivery;
+import dev.muster.outbox.Outbox;
+import dev.muster.outbox.Webhook;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Webhooks and deliveries as the API shows them, without credentials. */
+public final class WebhookViews {
+  private WebhookViews() {}
+
+  public record WebhookInfo(
+      String name,
+      @Nullable String url,
+      String origin,
+      String format,
+      List<String> events,
+      boolean signed,
+      int pending,
+      long dropped,
+      @Nullable String error,
+      long revision) {
+
+    static WebhookInfo of(Outbox outbox) {
+      Webhook webhook = outbox.webhook();
+      Webhook.Settings settings = webhook.settings();
+      Delivery.Attempt last = outbox.lastAttempt();
+      return new WebhookInfo(
+          webhook.name(),
+          settings.encryptedUrl().isEmpty() ? settings.url() : null,
+          HttpUrl.parse(settings.url(), "secret").origin(),
+          settings.format().text(),
+          settings.events(),
+          !settings.encryptedSecret().isEmpty(),
+          outbox.pendingCount(),
+          outbox.droppedCount(),
+          last == null || last.succeeded() ? null : last.error(),
+          webhook.revision());
+    }
+  }
+
+  public record WebhookList(String namespace, List<WebhookInfo> webhooks) {}
+
+  public record WebhookWritten(String namespace, String name, long revision, String result) {}
+
+  public record WebhookDelivery(
+      String id,
+      String type,
+      String summary,
+      long revision,
+      String created,
+      String status,
+      int attempts,
+      @Nullable String attempted,
+      @Nullable Integer httpStatus,
+      @Nullable String error) {
+
+    static WebhookDelivery of(Delivery delivery) {
+      Delivery.Attempt last = delivery.last();
+      return new WebhookDelivery(
+          delivery.id(),
+          delivery.type(),
+          delivery.summary(),
+          delivery.revision(),
+          Instant.ofEpochMilli(delivery.eventMillis()).toString(),
+          delivery.status().text(),
+          delivery.attempts(),
+          delivery.attempts() == 0 ? null : Instant.ofEpochMilli(last.atMillis()).toString(),
+          last.httpStatus() == 0 ? null : last.httpStatus(),
+          last.succeeded() ? null : last.error());
+    }
+  }
+
+  public record WebhookDeliveryPage(List<WebhookDelivery> deliveries, @Nullable String next) {}
+}

@@ -1,0 +1,190 @@
+package dev.muster.webhook.service;
+
+import dev.muster.config.WriteResult;
+import dev.muster.config.WriteResult.Effect;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.ConfigWrites;
+import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.change.Preconditions;
+import dev.muster.config.secret.Credentials;
+import dev.muster.error.ErrorCode;
+import dev.muster.outbound.HttpUrl;
+import dev.muster.outbox.EventType;
+import dev.muster.outbox.Notification;
+import dev.muster.outbox.Outbox;
+import dev.muster.outbox.Webhook;
+import dev.muster.outbox.Webhook.Format;
+import dev.muster.outbox.Webhook.Settings;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Creates, changes and deletes webhooks, and queues their test events. */
+@Singleton
+public class WebhookWriter {
+  public static final int PER_NAMESPACE_MAX = 10;
+
+  private static final Settings DEFAULTS = new Settings("", Format.STANDARD, List.of(), "", "");
+
+  private final ReplicatedStore store;
+  private final Credentials credentials;
+
+  WebhookWriter(ReplicatedStore store, Credentials credentials) {
+    this.store = store;
+    this.credentials = credentials;
+  }
+
+  /** Creates or changes a webhook. A secret or a Slack URL needs a master key. */
+  CompletableFuture<WriteResult> put(
+      String namespace, String name, WebhookSpec spec, Precondition precondition) {
+    return ConfigWrites.runOnWorker(
+        store, ConfigWrites.ATTEMPTS_MAX, state -> put(state, namespace, name, spec, precondition));
+  }
+
+  private PlannedWrite put(
+      State state, String namespace, String name, WebhookSpec spec, Precondition precondition) {
+    Preconditions.requireNamespace(state, namespace);
+    if (!state.settings().has(Feature.CHANGE_PIPELINE)) {
+      throw new Rejected(
+              ErrorCode.INAPPLICABLE_CHANGE,
+              "Webhooks need all members of the cluster to be upgraded.")
+          .toException();
+    }
+    Path path = Webhook.path(namespace, name);
+    Node node = state.tree().find(path);
+    Preconditions.check(precondition, describe(name), node);
+    Webhook existing = Webhook.find(state, namespace, name);
+    if (existing == null) {
+      int count = Webhook.list(state, namespace).size();
+      Limits.requireAtMost("namespace.webhooks", count + 1L, PER_NAMESPACE_MAX, "webhooks");
+    }
+    List<Guard> guards = new ArrayList<>();
+    guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
+    guards.add(
+        state.tree().find(path.parent()) == null
+            ? new Guard.Absent(path.parent())
+            : new Guard.Unchanged(path.parent(), state.revision()));
+    List<Change> changes = new ArrayList<>();
+    Settings settings =
+        merge(
+            existing == null ? null : existing.settings(),
+            spec,
+            (field, credential) ->
+                credentials.encrypt(
+                    state,
+                    namespace,
+                    Webhook.credentialOwner(name, field),
+                    credential,
+                    guards,
+                    changes));
+    if (node != null && node.attributes().equals(settings.attributes())) {
+      return PlannedWrite.unchanged(guards, node);
+    }
+    changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
+    changes.add(new Change.Put(path, Bytes.EMPTY, settings.attributes()));
+    return PlannedWrite.put(guards, changes, node == null ? Effect.CREATED : Effect.REPLACED);
+  }
+
+  /** Applies a spec. The function encrypts a field's credential. */
+  private static Settings merge(
+      @Nullable Settings existing, WebhookSpec spec, BinaryOperator<String> encrypt) {
+    Settings before = existing == null ? DEFAULTS : existing;
+    Format format = Objects.requireNonNullElse(spec.format(), before.format());
+    HttpUrl url = spec.url();
+    if (url == null && (existing == null || format != before.format())) {
+      throw new Rejected(
+              ErrorCode.MISSING_FIELD,
+              "The field 'url' is required to create a webhook or to change its format.",
+              Map.of("field", "url"))
+          .toException();
+    }
+    String shownUrl = before.url();
+    String encryptedUrl = before.encryptedUrl();
+    if (url != null) {
+      boolean isCredential = format == Format.SLACK;
+      shownUrl = isCredential ? url.origin() : url.uri().toString();
+      encryptedUrl = isCredential ? encrypt.apply("url", url.uri().toString()) : "";
+    }
+    String secret = spec.secret();
+    return new Settings(
+        shownUrl,
+        format,
+        Objects.requireNonNullElse(spec.events(), before.events()),
+        encryptedUrl,
+        secret == null
+            ? before.encryptedSecret()
+            : secret.isEmpty() ? "" : encrypt.apply("secret", secret));
+  }
+
+  /** Deletes a webhook. The leader then removes its queue and delivery log. */
+  CompletableFuture<WriteResult> delete(String namespace, String name, Precondition precondition) {
+    Path path = Webhook.path(namespace, name);
+    return ConfigWrites.run(
+        store,
+        state -> {
+          Webhook webhook = require(state, namespace, name);
+          Preconditions.check(precondition, describe(name), state.tree().find(path));
+          return PlannedWrite.deletion(
+              List.of(new Guard.Modified(path, webhook.revision())),
+              List.of(new Change.Delete(path)));
+        });
+  }
+
+  /** Queues a test event, whatever the webhook's filters. Fails if the queue is full. */
+  CompletableFuture<WriteResult> test(String namespace, String name, String author) {
+    Notification event =
+        new Notification(
+            EventType.WEBHOOK_TEST,
+            namespace,
+            ConfigEvents.summary("Test of the webhook " + name, author, ""),
+            Map.of("webhook", name, "author", author));
+    return ConfigWrites.run(
+        store,
+        state -> {
+          Outbox outbox = new Outbox(state, require(state, namespace, name));
+          if (outbox.isFull()) {
+            throw new Rejected(
+                    ErrorCode.QUEUE_FULL,
+                    "The webhook has %d pending deliveries. Its delivery log shows why."
+                        .formatted(outbox.pendingCount()))
+                .toException();
+          }
+          Guard exists = new Guard.Created(Webhook.path(namespace, name), outbox.webhook().id());
+          return PlannedWrite.put(List.of(exists), outbox.add(event), Effect.CREATED);
+        });
+  }
+
+  private static Webhook require(State state, String namespace, String name) {
+    Preconditions.requireNamespace(state, namespace);
+    Webhook webhook = Webhook.find(state, namespace, name);
+    if (webhook == null) {
+      throw notFound(name).toException();
+    }
+    return webhook;
+  }
+
+  static Rejected notFound(String name) {
+    return new Rejected(ErrorCode.UNKNOWN_WEBHOOK, "Webhook '" + name + "' does not exist.");
+  }
+
+  private static String describe(String name) {
+    return "the webhook '" + name + "'";
+  }
+}

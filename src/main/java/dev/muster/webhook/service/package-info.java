@@ -1,0 +1,5 @@
+/** Operations on webhooks. */
+@NullMarked
+package dev.muster.webhook.service;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,103 @@
+package dev.muster.bridge.engine;
+
+import static dev.muster.discovery.instance.Health.CRITICAL;
+import static dev.muster.discovery.instance.Health.PASSING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.registration.InstanceEdits;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registration;
+import dev.muster.error.ErrorCode;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that no state lists a copy beside the instance that has registered in its place. */
+class CopyReplacementTest extends BridgeFixture {
+  @BeforeEach
+  void createBridge() {
+    put(DEFAULTS);
+    remote.register("cart", "old", A, PASSING);
+  }
+
+  private void assertOnlyOriginals(String... names) {
+    assertEquals(Set.of(names), instances(NS).keySet());
+    assertEquals(List.of(), copyNames());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"old", "renamed"})
+  void registrationReplacesTheCopyWithoutInheritingItsStatus(String id) {
+    remote.register("cart", "old", A, CRITICAL);
+    pass();
+    changeStatus(key("old"), status -> status.withDraining(1L));
+    var persistent = new Registration(A, new Presence.Persistent());
+    assertTrue(registry.register(key(id), persistent).join().created());
+    assertOnlyOriginals("cart/" + id);
+    assertEquals(InstanceStatus.none(), InstanceStatus.of(node(key(id))));
+    pass();
+    assertOnlyOriginals("cart/" + id);
+  }
+
+  @Test
+  void changeOfAddressReplacesTheCopy() {
+    register(key("new"), B);
+    pass();
+    register(key("new"), A);
+    assertOnlyOriginals("cart/new");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void registrationSeesACopyThatIsCommittedJustBeforeIt(boolean serviceExists) {
+    if (serviceExists) {
+      register(key("other"), B);
+    }
+    clientStore.beforeNextCommand(this::pass);
+    register(key("new"), A);
+    assertEquals(List.of(), copyNames());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void bridgeSeesARegistrationThatIsCommittedJustBeforeItsCopy(boolean serviceExists) {
+    if (serviceExists) {
+      register(key("other"), B);
+    }
+    leaderStore.beforeNextCommand(() -> register(key("new"), A));
+    pass();
+    assertEquals(List.of(), copyNames());
+  }
+
+  @Test
+  void neitherDeletesAnInstanceThatHasJustTakenTheCopysId() {
+    pass();
+    clientStore.beforeNextCommand(() -> register(key("old"), B));
+    register(key("new"), A);
+    assertOnlyOriginals("cart/new", "cart/old");
+
+    remote.register("cart", "third", Instance.of("h", 1), PASSING);
+    pass();
+    remote.deregister("cart", "third");
+    leaderStore.beforeNextCommand(() -> register(key("third"), B));
+    pass();
+    assertOnlyOriginals("cart/new", "cart/old", "cart/third");
+  }
+
+  @Test
+  void clientsCannotRenewEditOrDeregisterACopy() {
+    pass();
+    assertEquals(ErrorCode.UNKNOWN_INSTANCE, errorCode(registry.renew(key("old"))));
+    assertEquals(ErrorCode.UNKNOWN_INSTANCE, errorCode(registry.deregister(key("old"), null)));
+    assertEquals(
+        ErrorCode.UNKNOWN_INSTANCE,
+        errorCode(InstanceEdits.edit(store, key("old"), copy -> copy.withWeight(5))));
+    assertEquals(List.of("cart/old"), copyNames());
+  }
+}

@@ -1,0 +1,137 @@
+package dev.muster.gitsource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.secret.Credentials;
+import dev.muster.config.secret.MasterKeyRotation;
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.secret.TestMasterKeys;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.gitsource.SourceWriter.CredentialUpdate;
+import dev.muster.gitsource.git.GitHttpServer;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.watch.Scope;
+import io.vertx.core.http.HttpServerOptions;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SourceWriterTest extends SourceFixture {
+  private static MusterException failure(CompletableFuture<?> write) {
+    return assertInstanceOf(
+        MusterException.class, assertThrows(CompletionException.class, write::join).getCause());
+  }
+
+  @Test
+  void encryptsCredentialsAndKeepsTheTokenOnlyForTheSameServer() {
+    repository.commit("First", "a.txt", "1");
+    try (var server = new GitHttpServer(vertx, root, new HttpServerOptions())) {
+      String url = server.requiring("git", "hunter2").url(repository.name());
+      sources
+          .put(NS, settings(url, "", "", null), new CredentialUpdate("hunter2", null, "hunter3"))
+          .join();
+      assertFalse(progress().source().node().data().utf8().contains("hunter"));
+      sources.put(NS, settings(url, "", "git", null), CredentialUpdate.NONE).join();
+      tick();
+      assertEquals("1", content("git/a.txt"));
+    }
+    sources.put(NS, settings(daemon.url("a"), "", "", null), CredentialUpdate.NONE).join();
+    assertEquals("", progress().source().definition().credential());
+    assertFalse(progress().source().definition().webhookSecret().isEmpty());
+    done(new Namespaces(store).delete(NS, true, NONE));
+    assertNull(Source.find(store.local(), NS));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "url, file:///srv/a, main, '', '',,",
+    "url, git://127.0.0.2/a, main, '', '',,",
+    "ref, git://127.0.0.1/a, a..b, '', '',,",
+    "ref, git://127.0.0.1/a, *, '', '',,",
+    "ref, git://127.0.0.1/a, '', '', '',,",
+    "folder, git://127.0.0.1/a, main, ../a, '',,",
+    "token, git://127.0.0.1/a, main, '', '', hunter2,",
+    "sshKey, http://127.0.0.1/a, main, '', '',, hunter2",
+    "hostKeys, git@127.0.0.1:a, main, '', '',,",
+    "hostKeys, git@127.0.0.1:a, main, '', ssh-ed25519 AAAA,,",
+    "hostKeys, git@127.0.0.1:a, main, '', @revoked * @KEY@,,",
+    "sshKey, git@127.0.0.1:a, main, '', @KEY@,,",
+    "sshKey, git@127.0.0.1:a, main, '', @KEY@,, hunter2"
+  })
+  void namesTheInvalidField(
+      String field,
+      String url,
+      String ref,
+      String folder,
+      String hostKeys,
+      String token,
+      String key) {
+    String hostKey =
+        "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ1mJYljeKjPBYNPVcXhuf+SdFLpea/1GeWFO1HBkF1w";
+    var settings =
+        new SourceSettings(
+            url, ref, folder, "", 30, "", hostKeys.replace("@KEY@", hostKey), "", null);
+    MusterException error =
+        failure(sources.put(NS, settings, new CredentialUpdate(token, key, null)));
+    assertEquals(field, error.member("field"), error::getMessage);
+    assertFalse(error.getMessage().contains("hunter2"));
+    assertNull(Source.find(store.local(), NS));
+  }
+
+  @Test
+  void waitsForAllMembersToBeUpgraded() {
+    try (var old = new LocalStore()) {
+      done(new Namespaces(old).put(NS, "", NONE));
+      var writer = new SourceWriter(old, new Credentials(secrets), LOOPBACK);
+      var put = writer.put(NS, settings(daemon.url("a"), "", "", null), CredentialUpdate.NONE);
+      assertEquals(ErrorCode.INAPPLICABLE_CHANGE, failure(put).code());
+    }
+  }
+
+  @Test
+  void credentialsDecryptAfterTheOldMasterKeyIsRetired() throws Exception {
+    repository.commit("First", "a.txt", "1");
+    try (var server = new GitHttpServer(vertx, root, new HttpServerOptions())) {
+      String url = server.requiring("git", "hunter2").url(repository.name());
+      sources
+          .put(NS, settings(url, "", "", null), new CredentialUpdate("hunter2", null, "hunter3"))
+          .join();
+      var onlyNewKey = new Secrets(TestMasterKeys.of("b"));
+      leader = elect(Runnable::run, onlyNewKey);
+      tick();
+      assertNull(content("a.txt"));
+
+      var rotation = new MasterKeyRotation(store, TestMasterKeys.of("b", "a"));
+      rotation.begin(claimTerm());
+      var rewrapped = store.changes(Scope.SUBTREE, Path.ROOT, store.local().revision());
+      rotation.tick(0);
+      rewrapped.get(1, TimeUnit.MINUTES);
+
+      leader = elect(Runnable::run, onlyNewKey);
+      tick();
+      assertEquals("1", content("a.txt"));
+      var signature = PushSignature.find(Map.of("X-Gitlab-Token", "hunter3")::get, new byte[0]);
+      var writer = new SourceWriter(store, new Credentials(onlyNewKey), LOOPBACK);
+      assertTrue(writer.accepts(store.local(), NS, signature));
+    }
+  }
+
+  @Test
+  void namesTheIntervalByItsField() {
+    var settings = new SourceSettings("git://127.0.0.1/a", "main", "", "", 0, "", "", "", null);
+    String message = assertThrows(RuntimeException.class, settings::validate).getMessage();
+    assertTrue(message.contains("intervalSeconds"), message);
+  }
+}

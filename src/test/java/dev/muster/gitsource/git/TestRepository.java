@@ -1,0 +1,85 @@
+package dev.muster.gitsource.git;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A repository on disk that the real {@code git} command maintains. Its branch is {@code main}. */
+public final class TestRepository {
+  public static final String AUTHOR = "Test Author <author@example.com>";
+
+  private final Path directory;
+
+  public TestRepository(Path root, String name) {
+    this.directory = root.resolve(name);
+    run(root, List.of("git", "init", "-q", "-b", "main", name));
+  }
+
+  public String name() {
+    return directory.getFileName().toString();
+  }
+
+  public Path directory() {
+    return directory;
+  }
+
+  /** Commits alternating names and contents, and returns the id. Null content deletes a file. */
+  public String commit(String message, String... files) {
+    try {
+      for (int i = 0; i < files.length; i += 2) {
+        Path file = directory.resolve(files[i]);
+        Files.createDirectories(file.getParent());
+        if (files[i + 1] == null) {
+          Files.delete(file);
+        } else {
+          Files.writeString(file, files[i + 1]);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    git("add", "-A");
+    git("commit", "-q", "--allow-empty", "-m", message);
+    return git("rev-parse", "HEAD");
+  }
+
+  public String git(String... arguments) {
+    return run(directory, Stream.concat(Stream.of("git"), Stream.of(arguments)).toList());
+  }
+
+  /** Prepares a command that ignores the machine's Git configuration. */
+  static ProcessBuilder command(List<String> command) {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "GIT_CONFIG_GLOBAL", "/dev/null",
+                "GIT_CONFIG_NOSYSTEM", "1",
+                "GIT_AUTHOR_NAME", "Test Author",
+                "GIT_AUTHOR_EMAIL", "author@example.com",
+                "GIT_COMMITTER_NAME", "Test Committer",
+                "GIT_COMMITTER_EMAIL", "committer@example.com"));
+    return builder;
+  }
+
+  static String run(Path directory, List<String> command) {
+    try {
+      Process process =
+          command(command).directory(directory.toFile()).redirectErrorStream(true).start();
+      String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+      assertEquals(0, process.onExit().join().exitValue(), output);
+      return output;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

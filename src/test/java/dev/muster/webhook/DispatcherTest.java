@@ -1,0 +1,176 @@
+package dev.muster.webhook;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.outbox.Delivery;
+import dev.muster.outbox.Delivery.Attempt;
+import dev.muster.outbox.Delivery.Status;
+import dev.muster.outbox.EventType;
+import dev.muster.outbox.Notification;
+import dev.muster.outbox.Outbox;
+import dev.muster.outbox.Webhook;
+import dev.muster.outbox.WebhookFixture;
+import dev.muster.store.core.Change;
+import dev.muster.store.replicated.write.Precondition;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class DispatcherTest {
+  private record Request(String webhook, Delivery delivery, CompletableFuture<Attempt> result) {}
+
+  private final WebhookFixture fixture = new WebhookFixture();
+  private final Deque<Request> inFlight = new ArrayDeque<>();
+  private final Dispatcher dispatcher = newLeader();
+
+  private Dispatcher newLeader() {
+    return fixture.lead(
+        new Dispatcher(
+            fixture.store,
+            (state, webhook, delivery) -> {
+              inFlight.add(new Request(webhook.name(), delivery, new CompletableFuture<>()));
+              return inFlight.getLast().result;
+            }));
+  }
+
+  @BeforeEach
+  void createWebhook() {
+    fixture.putWebhook("a");
+  }
+
+  private List<Change> event(String summary) {
+    return Outbox.emit(
+        fixture.store.local(),
+        new Notification(EventType.CONFIG_PUBLISHED, "shop", summary, Map.of()));
+  }
+
+  private void emit(String... summaries) {
+    List.of(summaries).forEach(summary -> fixture.commit(event(summary)));
+  }
+
+  /** Responds to the oldest request in flight, and returns its event. */
+  private Delivery respond(int status) {
+    Request request = inFlight.remove();
+    request.result.complete(new Attempt(fixture.nowMillis, status, status == 200 ? "" : "failed"));
+    return request.delivery;
+  }
+
+  private List<Status> statuses() {
+    return fixture.deliveries("a").stream().map(Delivery::status).toList();
+  }
+
+  @Test
+  void deliversInOrderOneAtATime() {
+    emit("1", "2");
+    dispatcher.tick(0);
+    dispatcher.tick(250);
+    assertEquals(1, inFlight.size());
+    assertEquals("1", respond(200).summary());
+    assertEquals("2", respond(200).summary());
+    assertEquals(List.of(Status.DELIVERED, Status.DELIVERED), statuses());
+    assertEquals(2, dispatcher.attempts(Status.DELIVERED));
+  }
+
+  @Test
+  void retriesTheSameEventWithExponentialBackoff() {
+    emit("1", "2");
+    Delivery first = fixture.outbox("a").next();
+    List<Long> seconds = new ArrayList<>();
+    for (long second = 0; second <= 200; second++) {
+      dispatcher.tick(second * 1_000);
+      if (!inFlight.isEmpty()) {
+        Delivery attempt = respond(503);
+        assertEquals(first.id(), attempt.id());
+        assertEquals(first.revision(), attempt.revision());
+        seconds.add(second);
+      }
+    }
+    assertEquals(List.of(0L, 1L, 3L, 7L, 15L, 31L, 63L, 123L, 183L), seconds);
+    assertEquals(9, fixture.outbox("a").next().attempts());
+
+    fixture.putWebhook("a", "config.*");
+    dispatcher.tick(200_000);
+    assertEquals(1, inFlight.size(), "new settings end the backoff");
+  }
+
+  @Test
+  void hangingWebhookDelaysNoOther() {
+    fixture.putWebhook("b");
+    emit("1", "2");
+    dispatcher.tick(0);
+    assertEquals("a", inFlight.remove().webhook);
+    respond(200);
+    respond(200);
+    assertEquals(2, fixture.outbox("a").pendingCount());
+    assertEquals(0, fixture.outbox("b").pendingCount());
+  }
+
+  @Test
+  void newLeaderRepeatsAnUncommittedAttempt() {
+    emit("1");
+    dispatcher.tick(0);
+    Dispatcher successor = newLeader();
+    Delivery late = respond(200);
+    assertEquals(List.of(Status.PENDING), statuses(), "the old leader is fenced");
+    successor.tick(0);
+    assertEquals(late.id(), respond(200).id());
+    assertEquals(List.of(Status.DELIVERED), statuses());
+  }
+
+  @Test
+  void givesUpOnAnOldEvent() {
+    emit("1");
+    fixture.nowMillis += Dispatcher.AGE_MILLIS_MAX;
+    emit("2");
+    dispatcher.tick(0);
+    respond(500);
+    respond(500);
+    assertEquals(List.of(Status.FAILED, Status.PENDING), statuses());
+  }
+
+  @Test
+  void givesUpOnARejectedBody() {
+    emit("1", "2");
+    for (int i = 0; i < Dispatcher.REJECTED_ATTEMPTS_MAX; i++) {
+      dispatcher.tick(i * Dispatcher.RETRY_MILLIS_MAX);
+      assertEquals("1", respond(413).summary());
+    }
+    respond(200);
+    assertEquals(List.of(Status.FAILED, Status.DELIVERED), statuses());
+  }
+
+  @Test
+  void boundsTheQueueAndTheLog() {
+    for (int i = 0; i < Outbox.PENDING_MAX + 3; i++) {
+      emit("" + i);
+    }
+    assertEquals(Outbox.PENDING_MAX, fixture.outbox("a").pendingCount());
+    assertEquals(3, fixture.outbox("a").droppedCount());
+    dispatcher.tick(0);
+    while (!inFlight.isEmpty()) {
+      respond(200);
+    }
+    List<Delivery> log = fixture.deliveries("a");
+    assertEquals(Outbox.LOG_ENTRIES_MAX, log.size());
+    assertEquals("" + (Outbox.PENDING_MAX - 1), log.get(log.size() - 1).summary());
+  }
+
+  @Test
+  void eventThatRacesWithADeletionIsNotSentToASuccessor() {
+    List<Change> late = event("1");
+    new Namespaces(fixture.store).delete("shop", false, new Precondition.None()).join();
+    assertEquals(List.of(), Webhook.listAll(fixture.store.local()));
+    fixture.putWebhook("a");
+    fixture.commit(late);
+    dispatcher.tick(0);
+    assertTrue(inFlight.isEmpty());
+    assertEquals(Map.of(), fixture.store.local().tree().find(Outbox.ALL).children());
+  }
+}
