@@ -59,32 +59,40 @@ class ArchitectureTest {
       store.watch store.core store.memory
       store.replicated store.core store.watch
       store.raft store.codec store.core store.memory store.replicated store.watch
-      store.leader store.core store.replicated store.watch
+      store.leader store.core store.replicated
       store.session store.core store.leader store.replicated
       store.tree store.core store.replicated
       format store.memory
       outbound format.selector
-      notification outbound store.core store.leader store.namespace store.replicated
-      audit store.core store.leader store.replicated store.hash
-      subscription store.core store.memory store.replicated store.hash
-      access audit store.core store.memory store.namespace store.replicated store.hash
-      config audit format notification outbound store.core store.leader store.memory \
-      store.namespace store.replicated store.watch store.hash
+      outbox store.core store.namespace
+      audit store.core store.hash store.leader store.replicated
+      subscription store.core store.hash store.memory store.replicated
+      access audit store.core store.hash store.memory store.namespace store.replicated
+      config audit format outbox store.core store.hash store.leader store.memory store.namespace \
+      store.replicated store.watch
       coordination store.core store.leader store.namespace store.replicated store.session \
       store.watch
-      discovery format.selector notification outbound store.core store.leader store.namespace \
-      store.replicated store.session store.watch store.hash
-      backup config store.codec store.core store.namespace store.raft store.hash
-      service access audit backup config coordination discovery format notification outbound subscription \
-      store.codec store.core store.leader store.memory store.namespace store.replicated store.session \
-      store.tree store.watch store.hash
-      protocol access audit backup config coordination discovery format notification outbound service \
-      subscription store.codec store.core store.memory store.namespace store.replicated store.session \
-      store.tree store.watch
-      migration backup service store.core
+      discovery format.selector outbound store.core store.leader store.namespace store.replicated \
+      store.session store.watch
+      backup config store.codec store.core store.hash store.namespace store.raft
+      service access audit backup config coordination discovery format subscription store.codec \
+      store.core store.hash store.leader store.memory store.namespace store.replicated \
+      store.session store.tree store.watch
+      compat access audit config coordination discovery service subscription store.core \
+      store.leader store.memory store.namespace store.replicated store.session store.tree store.watch
+      bridge access audit compat config discovery outbound outbox service subscription store.core \
+      store.hash store.leader store.namespace store.replicated
+      gitsource access audit config format outbound outbox service store.core store.hash \
+      store.leader store.memory store.namespace store.replicated
+      webhook config discovery outbound outbox service store.core store.leader store.namespace \
+      store.replicated
+      protocol access audit backup bridge compat config coordination discovery format gitsource \
+      outbound service subscription webhook store.codec store.core store.memory store.namespace \
+      store.replicated store.session store.watch
+      migration backup compat store.core
       cli backup migration store.core
-      boot access audit backup cli config coordination discovery notification outbound protocol \
-      service store subscription
+      boot access audit backup bridge cli compat config coordination discovery gitsource outbound \
+      outbox protocol service store subscription webhook
       """
           .lines()
           .map(line -> List.of(line.split(" ")))
