@@ -9,6 +9,7 @@ import dev.muster.gitsource.SourceStatus.Failure;
 import dev.muster.gitsource.git.GitClient;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.ReplicatedStore;

@@ -11,7 +11,6 @@ public final class RequestLimits {
   public static final long BODY_TIMEOUT_MILLIS = 30_000;
 
   public static final int JSON_BODY_BYTES_MAX = 64 << 10;
-  public static final int JSON_DEPTH_MAX = 32;
 
   public static final int PAGE_ITEMS_DEFAULT = 100;
   public static final int PAGE_ITEMS_MAX = 1_000;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.http.Json;
+import dev.muster.format.json.Json;
 import dev.muster.protocol.rest.session.SessionsResource;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.RejectionReason;

@@ -2,6 +2,7 @@ package dev.muster.bridge.consul;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteInstance;
@@ -14,7 +15,6 @@ import dev.muster.compat.consul.agent.InstanceIds;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.RemoteServer;
-import dev.muster.protocol.consul.catalog.ConsulDocuments;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -31,11 +31,9 @@ final class ConsulRemote implements RemoteRegistry {
   @Singleton
   static class Clients implements Factory {
     private final OutboundHttp http;
-    private final ConsulDocuments documents;
 
-    Clients(OutboundHttp http, ConsulDocuments documents) {
+    Clients(OutboundHttp http) {
       this.http = http;
-      this.documents = documents;
     }
 
     @Override
@@ -47,24 +45,18 @@ final class ConsulRemote implements RemoteRegistry {
     public RemoteRegistry open(BridgeSettings settings, String credential) {
       var server = RemoteServer.consul(http, settings.url(), credential);
       return new ConsulRemote(
-          server, settings, new RemoteCatalog(server, settings, credential.isEmpty()), documents);
+          server, settings, new RemoteCatalog(server, settings, credential.isEmpty()));
     }
   }
 
   private final RemoteServer server;
   private final BridgeSettings settings;
   private final RemoteCatalog catalog;
-  private final ConsulDocuments documents;
 
-  private ConsulRemote(
-      RemoteServer server,
-      BridgeSettings settings,
-      RemoteCatalog catalog,
-      ConsulDocuments documents) {
+  private ConsulRemote(RemoteServer server, BridgeSettings settings, RemoteCatalog catalog) {
     this.server = server;
     this.settings = settings;
     this.catalog = catalog;
-    this.documents = documents;
   }
 
   @Override
@@ -81,7 +73,7 @@ final class ConsulRemote implements RemoteRegistry {
     if (!RemoteCatalog.isReadable(service.name())) {
       throw new RejectedCopyException(RemoteCatalog.UNREADABLE_DETAIL);
     }
-    ObjectNode definition = documents.agentService(service);
+    ObjectNode definition = service.definition();
     definition.set("Meta", acceptedMeta(service.meta()));
     // Consul requires a positive weight. An instance without one is critical.
     definition.withObjectProperty("Weights").put("Passing", Math.max(1, service.weight()));
@@ -103,7 +95,7 @@ final class ConsulRemote implements RemoteRegistry {
   }
 
   private static void requireRecognizable(ObjectNode request, RemoteInstance copy) {
-    ObjectNode entry = ConsulDocuments.object();
+    ObjectNode entry = JsonNodeFactory.instance.objectNode();
     entry.set("Node", request);
     entry.set("Service", request.get("Service"));
     var readBack = new ListingBuilder();
@@ -127,14 +119,16 @@ final class ConsulRemote implements RemoteRegistry {
 
   private ObjectNode node(RemoteInstance copy) {
     String bridge = CopyWrites.mark(copy).bridgeId();
-    return ConsulDocuments.object()
+    return JsonNodeFactory.instance
+        .objectNode()
         .put("Datacenter", settings.datacenter())
         .put("Node", "muster-" + InstanceIds.uuid(bridge + "/" + copy.service() + "/" + copy.id()));
   }
 
   /** Keeps the mark, and leaves out the entries for which Consul would reject the whole copy. */
   private static ObjectNode acceptedMeta(Map<String, String> meta) {
-    ObjectNode accepted = ConsulDocuments.object().put(OriginMark.KEY, meta.get(OriginMark.KEY));
+    ObjectNode accepted =
+        JsonNodeFactory.instance.objectNode().put(OriginMark.KEY, meta.get(OriginMark.KEY));
     meta.forEach(
         (key, value) -> {
           if (accepted.size() < META_ENTRIES_MAX

@@ -6,8 +6,10 @@ import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.remote.ListingBuilder;
+import dev.muster.compat.consul.GoJson;
 import dev.muster.compat.consul.agent.Extras;
 import dev.muster.compat.consul.agent.InstanceIds;
+import dev.muster.compat.consul.agent.ServiceDefinition;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.instance.Health;
@@ -16,8 +18,6 @@ import dev.muster.discovery.instance.OriginMark;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
-import dev.muster.protocol.consul.ConsulJson;
-import dev.muster.protocol.consul.agent.ServiceDefinition;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -210,7 +210,7 @@ final class RemoteCatalog {
     JsonNode node = entry.path("Node");
     String address = node.path("Address").asText();
     Instance instance =
-        ConsulJson.decode(ConsulJson.encode(entry.path("Service")), ServiceDefinition.class)
+        GoJson.decode(GoJson.encode(entry.path("Service")), ServiceDefinition.class)
             .toInstance(node.path("Node").asText(), address);
     // The conversion replaces port 0, which would invalidate the mark of a copy without a port.
     if (entry.at("/Service/Port").asInt() == 0) {

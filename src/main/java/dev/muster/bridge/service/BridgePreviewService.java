@@ -1,7 +1,9 @@
 package dev.muster.bridge.service;
 
 import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.BridgeWriter;
 import dev.muster.bridge.follow.FollowPlan;
 import dev.muster.bridge.follow.FollowStatus;
 import dev.muster.bridge.follow.FollowedServers;

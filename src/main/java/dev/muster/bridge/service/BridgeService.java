@@ -3,9 +3,11 @@ package dev.muster.bridge.service;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.BridgeWriter;
+import dev.muster.bridge.engine.BridgeWriter.Deletion;
 import dev.muster.bridge.service.BridgeView.BridgeList;
-import dev.muster.bridge.service.BridgeWriter.Deletion;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.outbound.OutboundPolicy;
@@ -18,6 +20,7 @@ import dev.muster.service.ServiceOperation;
 import dev.muster.service.StateWait;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.namespace.NamespaceBridges;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Configures, reads and deletes bridges. */
 @Singleton
-public class BridgeService {
+public class BridgeService implements NamespaceBridges {
   /** How long a write waits for the leader's first result. */
   public static final int WAIT_SECONDS = 5;
 
@@ -145,10 +148,7 @@ public class BridgeService {
                     .map(deletion -> result(store.local(), key, deletion)));
   }
 
-  /**
-   * Deletes a namespace's bridges, for a caller that may delete the namespace. Fails if some of
-   * their copies remain.
-   */
+  @Override
   public Uni<Void> deleteAll(String namespace) {
     List<BridgeKey> keys =
         Bridge.list(store.local(), namespace).stream()

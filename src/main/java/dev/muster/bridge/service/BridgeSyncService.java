@@ -2,6 +2,7 @@ package dev.muster.bridge.service;
 
 import dev.muster.access.permission.Verb;
 import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.follow.FollowRecord;
 import dev.muster.bridge.follow.FollowedServers;
 import dev.muster.error.ErrorCode;

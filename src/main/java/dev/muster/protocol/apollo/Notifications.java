@@ -2,7 +2,7 @@ package dev.muster.protocol.apollo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.http.Json;
+import dev.muster.format.json.Json;
 import dev.muster.protocol.http.adapter.Exchange;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

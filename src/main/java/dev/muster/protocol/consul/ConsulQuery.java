@@ -1,5 +1,6 @@
 package dev.muster.protocol.consul;
 
+import dev.muster.compat.consul.GoDuration;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;

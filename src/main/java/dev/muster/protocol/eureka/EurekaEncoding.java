@@ -1,7 +1,7 @@
 package dev.muster.protocol.eureka;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.protocol.http.Json;
+import dev.muster.format.json.Json;
 import dev.muster.protocol.http.adapter.Exchange;
 import java.util.Locale;
 

@@ -3,6 +3,7 @@ package dev.muster.protocol.eureka;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.permission.Verb;
+import dev.muster.compat.eureka.InstanceMapping;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;

@@ -1,5 +1,9 @@
 package dev.muster.protocol.eureka;
 
+import dev.muster.compat.eureka.EurekaField;
+import dev.muster.compat.eureka.EurekaStatus;
+import dev.muster.compat.eureka.InstanceInfo;
+import dev.muster.compat.eureka.InstanceMapping;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSettings;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.service.RequestLimits;
+import dev.muster.format.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,7 +55,7 @@ final class EurekaXml {
   }
 
   private static JsonNode read(XMLStreamReader reader, int depth) throws XMLStreamException {
-    if (depth > RequestLimits.JSON_DEPTH_MAX) {
+    if (depth > Json.DEPTH_MAX) {
       throw new XMLStreamException("Elements are nested too deeply.");
     }
     ObjectNode element = JsonNodeFactory.instance.objectNode();

@@ -1,5 +1,9 @@
 package dev.muster.protocol.eureka;
 
+import dev.muster.compat.eureka.EurekaField;
+import dev.muster.compat.eureka.EurekaStatus;
+import dev.muster.compat.eureka.InstanceInfo;
+
 /**
  * Eureka's rules for an instance's status. Muster stores the instance's own status and its override
  * separately, because other protocols can start and cancel the drain that an override stands for.

@@ -2,6 +2,7 @@ package dev.muster.protocol.http;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.json.Json;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
 import io.netty.handler.codec.http.HttpHeaderNames;

@@ -1,5 +1,6 @@
 package dev.muster.protocol.http;
 
+import dev.muster.format.json.Json;
 import dev.muster.service.config.Renderer;
 import dev.muster.service.config.Renderer.CacheKey;
 import java.util.function.Function;

@@ -1,6 +1,7 @@
 package dev.muster.protocol.http;
 
 import dev.muster.error.MusterException;
+import dev.muster.format.json.Json;
 import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;

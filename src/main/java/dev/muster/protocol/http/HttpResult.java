@@ -1,5 +1,6 @@
 package dev.muster.protocol.http;
 
+import dev.muster.format.json.Json;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.ChangeStream;

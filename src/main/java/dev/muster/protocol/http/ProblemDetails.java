@@ -1,6 +1,7 @@
 package dev.muster.protocol.http;
 
 import dev.muster.error.MusterException;
+import dev.muster.format.json.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -2,10 +2,8 @@ package dev.muster.protocol.http;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.PercentEncoding;
 import io.vertx.ext.web.RoutingContext;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.Collections;
@@ -142,58 +140,9 @@ public final class Query {
 
   private static String decode(String raw) {
     if (raw.chars().anyMatch(c -> c >= 0x80)) {
-      throw malformed("query string");
+      throw PercentEncoding.malformed("query string");
     }
-    return decode(raw, "query string");
-  }
-
-  /**
-   * Decodes URL-encoded UTF-8 that was read as Latin-1.
-   *
-   * @param part the part of the request to name in the error
-   */
-  public static String decode(String raw, String part) {
-    if (isPlain(raw)) {
-      return raw;
-    }
-    ByteBuffer bytes = ByteBuffer.allocate(raw.length());
-    for (int i = 0; i < raw.length(); i++) {
-      char c = raw.charAt(i);
-      if (c == '%') {
-        int high = i + 2 < raw.length() ? Character.digit(raw.charAt(i + 1), 16) : -1;
-        int low = i + 2 < raw.length() ? Character.digit(raw.charAt(i + 2), 16) : -1;
-        if (high < 0 || low < 0) {
-          throw malformed(part);
-        }
-        bytes.put((byte) (high * 16 + low));
-        i += 2;
-
-      } else {
-        bytes.put((byte) (c == '+' ? ' ' : c));
-      }
-    }
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
-
-    } catch (CharacterCodingException e) {
-      throw malformed(part);
-    }
-  }
-
-  private static boolean isPlain(String raw) {
-    for (int i = 0; i < raw.length(); i++) {
-      char c = raw.charAt(i);
-      if (c == '%' || c == '+' || c >= 0x80) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static MusterException malformed(String part) {
-    return new MusterException(
-        ErrorCode.INVALID_PARAMETER,
-        "The " + part + " must be percent-encoded UTF-8. Encode '%' as %25.");
+    return PercentEncoding.decode(raw, "query string");
   }
 
   private static String printable(String name) {

@@ -2,6 +2,7 @@ package dev.muster.protocol.http;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.format.json.Json;
 import dev.muster.service.RequestLimits;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.memory.Heap;

@@ -1,5 +1,6 @@
 package dev.muster.protocol.nacos;
 
+import dev.muster.compat.nacos.NacosFields;
 import dev.muster.config.transfer.archive.NacosItems;
 import dev.muster.service.config.ItemKey;
 import java.util.Map;

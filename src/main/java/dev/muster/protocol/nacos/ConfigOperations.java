@@ -2,6 +2,7 @@ package dev.muster.protocol.nacos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.compat.nacos.NacosFields;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.archive.NacosItems;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.nacos.NacosFields;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -71,11 +72,11 @@ class ConfigRoutes {
   private Uni<HttpResult> search(Exchange exchange) {
     boolean wildcards = !exchange.parameter("search", "blur").equals("accurate");
     return NacosHttp.respond(
-        exchange, search.search(exchange.call(), NacosFields.of(exchange), wildcards));
+        exchange, search.search(exchange.call(), NacosHttp.fields(exchange), wildcards));
   }
 
   private Uni<HttpResult> detail(Exchange exchange) {
-    ConfigId id = ConfigId.of(NacosFields.of(exchange));
+    ConfigId id = ConfigId.of(NacosHttp.fields(exchange));
     return get(
         exchange,
         text -> {
@@ -102,7 +103,7 @@ class ConfigRoutes {
       }
     }
     return configs
-        .get(exchange.call(), NacosFields.of(exchange))
+        .get(exchange.call(), NacosHttp.fields(exchange))
         .flatMap(
             result ->
                 Workers.run(

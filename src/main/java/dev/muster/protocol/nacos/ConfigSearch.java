@@ -2,6 +2,7 @@ package dev.muster.protocol.nacos;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.nacos.NacosFields;
 import dev.muster.config.item.Content;
 import dev.muster.config.transfer.archive.NacosItems;
 import dev.muster.error.ErrorCode;

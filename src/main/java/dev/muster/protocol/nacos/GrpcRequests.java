@@ -2,6 +2,9 @@ package dev.muster.protocol.nacos;
 
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.access.permission.Address;
+import dev.muster.compat.nacos.NacosFields;
+import dev.muster.compat.nacos.NacosInstances;
+import dev.muster.compat.nacos.ServiceId;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.InstanceKey;

@@ -1,5 +1,8 @@
 package dev.muster.protocol.nacos;
 
+import dev.muster.compat.nacos.NacosFields;
+import dev.muster.compat.nacos.NacosInstances;
+import dev.muster.compat.nacos.ServiceId;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;

@@ -4,6 +4,7 @@ import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
 import dev.muster.access.token.Tokens;
+import dev.muster.compat.nacos.NacosFields;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
@@ -89,7 +90,7 @@ class NacosAdapter extends HttpAdapter {
 
   @Override
   protected String namespace(Exchange exchange) {
-    return NacosFields.of(exchange).namespace();
+    return NacosHttp.fields(exchange).namespace();
   }
 
   @Override

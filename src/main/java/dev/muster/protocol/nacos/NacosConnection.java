@@ -1,6 +1,7 @@
 package dev.muster.protocol.nacos;
 
 import dev.muster.access.identity.Identity;
+import dev.muster.compat.nacos.NacosFields;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.service.Call;

@@ -1,5 +1,8 @@
 package dev.muster.protocol.nacos;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.nacos.NacosFields;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
@@ -25,6 +28,13 @@ final class NacosHttp {
 
   private NacosHttp() {}
 
+  /** Returns the parameters of the query string, and of the form if it has been read. */
+  static NacosFields fields(Exchange exchange) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    exchange.parameterNames().forEach(name -> json.put(name, exchange.parameter(name, "")));
+    return new NacosFields(json, exchange.namespace());
+  }
+
   /** Creates a handler for parameters from the query string and a small form body. */
   static Routes.Handler form(BiFunction<Exchange, NacosFields, Uni<HttpResult>> handler) {
     return form(RequestLimits.JSON_BODY_BYTES_MAX, handler);
@@ -33,7 +43,7 @@ final class NacosHttp {
   static Routes.Handler form(
       int bytesMax, BiFunction<Exchange, NacosFields, Uni<HttpResult>> handler) {
     return exchange ->
-        readForm(exchange, bytesMax).chain(() -> handler.apply(exchange, NacosFields.of(exchange)));
+        readForm(exchange, bytesMax).chain(() -> handler.apply(exchange, fields(exchange)));
   }
 
   /** Reads the form, unless authentication has already read it. */

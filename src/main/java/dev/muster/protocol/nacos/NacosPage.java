@@ -1,5 +1,6 @@
 package dev.muster.protocol.nacos;
 
+import dev.muster.compat.nacos.NacosFields;
 import java.util.List;
 
 /** A page of a list, numbered from 1. */

@@ -8,7 +8,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.http.Json;
+import dev.muster.format.json.Json;
 import dev.muster.store.core.Limits;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;

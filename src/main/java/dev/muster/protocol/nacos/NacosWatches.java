@@ -1,6 +1,7 @@
 package dev.muster.protocol.nacos;
 
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.muster.compat.nacos.NacosFields;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;

@@ -1,5 +1,8 @@
 package dev.muster.protocol.nacos;
 
+import dev.muster.compat.nacos.NacosFields;
+import dev.muster.compat.nacos.NacosInstances;
+import dev.muster.compat.nacos.ServiceId;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.registration.Presence;
@@ -64,7 +67,7 @@ class NamingRoutes {
           Action.READ,
           exchange ->
               NacosHttp.respond(
-                  exchange, naming.instance(exchange.call(), NacosFields.of(exchange))));
+                  exchange, naming.instance(exchange.call(), NacosHttp.fields(exchange))));
       routes.get(
           path + "/list", Action.READ, exchange -> instances(exchange, api.startsWith("v3")));
     }
@@ -158,7 +161,7 @@ class NamingRoutes {
   }
 
   private Uni<HttpResult> instances(Exchange exchange, boolean hostsOnly) {
-    InstanceQuery query = InstanceQuery.of(NacosFields.of(exchange));
+    InstanceQuery query = InstanceQuery.of(NacosHttp.fields(exchange));
     return NacosHttp.respond(
         exchange,
         naming

@@ -1,5 +1,7 @@
 package dev.muster.protocol.nacos;
 
+import dev.muster.compat.nacos.NacosFields;
+import dev.muster.compat.nacos.NacosInstances;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.registration.InstanceOverrides;
 import java.util.Map;

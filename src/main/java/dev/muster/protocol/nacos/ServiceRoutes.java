@@ -1,5 +1,8 @@
 package dev.muster.protocol.nacos;
 
+import dev.muster.compat.nacos.NacosFields;
+import dev.muster.compat.nacos.NacosInstances;
+import dev.muster.compat.nacos.ServiceId;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.error.ErrorCode;
@@ -52,11 +55,11 @@ class ServiceRoutes {
 
   private Uni<HttpResult> names(Exchange exchange, String listField) {
     return NacosHttp.respond(
-        exchange, naming.services(exchange.call(), NacosFields.of(exchange), listField));
+        exchange, naming.services(exchange.call(), NacosHttp.fields(exchange), listField));
   }
 
   private Uni<HttpResult> detail(Exchange exchange, boolean v1) {
-    NacosFields fields = NacosFields.of(exchange);
+    NacosFields fields = NacosHttp.fields(exchange);
     return NacosHttp.respond(
         exchange,
         naming.service(
@@ -108,7 +111,7 @@ class ServiceRoutes {
   }
 
   private Uni<HttpResult> catalog(Exchange exchange) {
-    NacosFields fields = NacosFields.of(exchange);
+    NacosFields fields = NacosHttp.fields(exchange);
     boolean withInstances = fields.flag("withInstances", false);
     NacosPage page = NacosPage.of(fields);
     String name = fields.text("serviceNameParam");
@@ -141,7 +144,7 @@ class ServiceRoutes {
    * Lists a service's instances. Unlike the list that consumers read, it includes disabled ones.
    */
   private Uni<HttpResult> catalogInstances(Exchange exchange) {
-    NacosFields fields = NacosFields.of(exchange);
+    NacosFields fields = NacosHttp.fields(exchange);
     ServiceId service = ServiceId.of(fields);
     NacosPage page = NacosPage.of(fields);
     String cluster = fields.text("clusterName");

@@ -5,7 +5,7 @@ import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.merge.SpringEnvironment;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
-import dev.muster.protocol.http.Json;
+import dev.muster.format.json.Json;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.Deque;

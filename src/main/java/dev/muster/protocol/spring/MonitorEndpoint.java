@@ -2,10 +2,10 @@ package dev.muster.protocol.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.format.PercentEncoding;
 import dev.muster.gitsource.PushSignature;
 import dev.muster.gitsource.service.SourceService;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
@@ -69,7 +69,7 @@ class MonitorEndpoint {
     } catch (IOException notJson) {
       for (String field : new String(body, StandardCharsets.ISO_8859_1).split("&", -1)) {
         if (field.startsWith("path=")) {
-          paths.add(Query.decode(field.substring("path=".length()), "path"));
+          paths.add(PercentEncoding.decode(field.substring("path=".length()), "path"));
         }
       }
     }

@@ -2,7 +2,6 @@ package dev.muster.service.namespace;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.role.Roles;
-import dev.muster.bridge.service.BridgeService;
 import dev.muster.config.WriteResult;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.error.ErrorCode;
@@ -37,9 +36,9 @@ import org.jspecify.annotations.Nullable;
 public class NamespaceService {
   private final Namespaces namespaces;
   private final BlockingQueries queries;
-  private final BridgeService bridges;
+  private final NamespaceBridges bridges;
 
-  NamespaceService(Namespaces namespaces, BlockingQueries queries, BridgeService bridges) {
+  NamespaceService(Namespaces namespaces, BlockingQueries queries, NamespaceBridges bridges) {
     this.bridges = bridges;
     this.namespaces = namespaces;
     this.queries = queries;

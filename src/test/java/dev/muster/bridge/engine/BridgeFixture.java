@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.bridge.engine.BridgeSettings.Direction;
 import dev.muster.bridge.engine.BridgeStatus.Phase;
-import dev.muster.bridge.service.BridgeKey;
-import dev.muster.bridge.service.BridgeWriter;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.bridge.engine.BridgeSettings.Direction;
 import dev.muster.bridge.engine.BridgeStatus.Phase;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
-import dev.muster.bridge.service.BridgeKey;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;

@@ -1,10 +1,10 @@
 package dev.muster.bridge.follow;
 
 import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.BridgeWriter;
 import dev.muster.bridge.engine.ConfigSettings;
-import dev.muster.bridge.service.BridgeKey;
-import dev.muster.bridge.service.BridgeWriter;
 import dev.muster.cluster.Await;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.Credentials;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.http.Json;
+import dev.muster.format.json.Json;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.discovery.ServiceSets;
 import dev.muster.store.replicated.ReplicatedStore;

@@ -1,8 +1,11 @@
 package dev.muster.compat.consul.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.instance.Instance;
+import io.netty.util.NetUtil;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -83,5 +86,45 @@ public class ConsulService {
       meta.putIfAbsent("secure", "true");
     }
     return meta;
+  }
+
+  /** Returns the definition as an agent lists it, and as a catalog registration accepts it. */
+  public ObjectNode definition() {
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("ID", id())
+            .put("Service", name())
+            .put("Address", address())
+            .put("Port", port())
+            .put("EnableTagOverride", extras.has(Extras.Key.TAG_OVERRIDE));
+    tags().forEach(json.putArray("Tags")::add);
+    meta().forEach(json.putObject("Meta")::put);
+    json.putObject("Weights")
+        .put("Passing", weight())
+        .put("Warning", extras.json(Extras.Key.WARNING_WEIGHT).asInt(1));
+    ObjectNode tagged = taggedAddresses();
+    if (!tagged.isEmpty()) {
+      json.set("TaggedAddresses", tagged);
+    }
+    return json;
+  }
+
+  private ObjectNode taggedAddresses() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    if (hasAgent() && NetUtil.createByteArrayFromIpAddressString(address()) != null) {
+      String family = address().contains(":") ? "_ipv6" : "_ipv4";
+      for (String network : List.of("lan", "wan")) {
+        json.putObject(network + family).put("Address", address()).put("Port", port());
+      }
+    }
+    extras
+        .json(Extras.Key.TAGGED_ADDRESSES)
+        .forEachEntry(
+            (name, value) ->
+                json.putObject(name)
+                    .put("Address", value.path("Address").asText(""))
+                    .put("Port", value.path("Port").asInt()));
+    return json;
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.protocol.consul.agent;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.consul.GoJson;
 import dev.muster.compat.consul.agent.AgentService;
 import dev.muster.compat.consul.agent.HealthCheck;
 import dev.muster.compat.consul.agent.InstanceIds;
@@ -128,7 +129,7 @@ class AgentReadRoutes implements ConsulRoutes {
 
   private HttpResult services(Exchange exchange, NamespaceView view) {
     return filteredResponse(
-        exchange, "ID", localServices(exchange, view, null).map(documents::agentService));
+        exchange, "ID", localServices(exchange, view, null).map(ServiceEntry::definition));
   }
 
   private HttpResult checks(Exchange exchange, NamespaceView view) {
@@ -152,7 +153,7 @@ class AgentReadRoutes implements ConsulRoutes {
     Function<NamespaceView, Observation<ObjectNode>> observe =
         view ->
             Observation.of(view.version(), () -> hashedService(exchange, view))
-                .withFingerprint(() -> ConsulJson.encode(hashedService(exchange, view)))
+                .withFingerprint(() -> GoJson.encode(hashedService(exchange, view)))
                 .slowIf(view.isLarge());
     return agents
         .browse(exchange.call(), exchange.namespace(), ReadOptions.LINEARIZABLE, observe)
@@ -170,7 +171,7 @@ class AgentReadRoutes implements ConsulRoutes {
   }
 
   private ObjectNode hashedService(Exchange exchange, NamespaceView view) {
-    ObjectNode json = documents.agentService(byId(exchange, view));
+    ObjectNode json = byId(exchange, view).definition();
     return json.put("ContentHash", InstanceIds.hash(json.toString()));
   }
 
@@ -211,7 +212,7 @@ class AgentReadRoutes implements ConsulRoutes {
   private ObjectNode summary(ServiceEntry entry) {
     ObjectNode json =
         ConsulDocuments.object().put("AggregatedStatus", aggregateStatus(List.of(entry)));
-    json.set("Service", documents.agentService(entry));
+    json.set("Service", entry.definition());
     documents.serviceChecks(entry).forEach(json.putArray("Checks")::add);
     return json;
   }

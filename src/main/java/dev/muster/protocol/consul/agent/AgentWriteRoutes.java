@@ -1,10 +1,13 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.GoFields.or;
+import static dev.muster.compat.consul.GoFields.or;
 
+import dev.muster.compat.consul.GoFields;
+import dev.muster.compat.consul.agent.CheckDefinition;
 import dev.muster.compat.consul.agent.CheckLabel;
 import dev.muster.compat.consul.agent.Extras;
 import dev.muster.compat.consul.agent.HealthCheck;
+import dev.muster.compat.consul.agent.ServiceDefinition;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.health.check.CheckLimits;
@@ -13,7 +16,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulRoutes;
-import dev.muster.protocol.consul.GoFields;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;

@@ -1,14 +1,16 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.GoFields.or;
+import static dev.muster.compat.consul.GoFields.or;
 
+import dev.muster.compat.consul.GoFields;
+import dev.muster.compat.consul.agent.CheckDefinition;
 import dev.muster.compat.consul.agent.Extras;
 import dev.muster.compat.consul.agent.NodeRecords;
 import dev.muster.compat.consul.agent.NodeView;
+import dev.muster.compat.consul.agent.ServiceDefinition;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulRoutes;
-import dev.muster.protocol.consul.GoFields;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;

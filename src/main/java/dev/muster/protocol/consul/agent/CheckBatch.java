@@ -1,5 +1,6 @@
 package dev.muster.protocol.consul.agent;
 
+import dev.muster.compat.consul.agent.CheckDefinition;
 import java.util.Map;
 
 /**

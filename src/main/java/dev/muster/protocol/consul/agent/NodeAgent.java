@@ -1,11 +1,13 @@
 package dev.muster.protocol.consul.agent;
 
 import dev.muster.compat.consul.agent.AgentService;
+import dev.muster.compat.consul.agent.CheckDefinition;
 import dev.muster.compat.consul.agent.Extras;
 import dev.muster.compat.consul.agent.InstanceIds;
 import dev.muster.compat.consul.agent.NodeCheckPropagation;
 import dev.muster.compat.consul.agent.NodeRecords;
 import dev.muster.compat.consul.agent.NodeView;
+import dev.muster.compat.consul.agent.ServiceDefinition;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.compat.consul.kv.KvSessionService;
 import dev.muster.discovery.ForeignNames;

@@ -1,9 +1,11 @@
 package dev.muster.protocol.consul.agent;
 
+import dev.muster.compat.consul.GoFields;
 import dev.muster.compat.consul.agent.AgentService;
 import dev.muster.compat.consul.agent.Extras;
 import dev.muster.compat.consul.agent.NodeRecords;
 import dev.muster.compat.consul.agent.NodeView;
+import dev.muster.compat.consul.agent.ServiceDefinition;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.AgentOptions;
@@ -15,7 +17,6 @@ import dev.muster.discovery.registration.Registration;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulConfig;
-import dev.muster.protocol.consul.GoFields;
 import dev.muster.service.Call;
 import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;

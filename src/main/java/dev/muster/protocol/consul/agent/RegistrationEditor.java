@@ -1,7 +1,8 @@
 package dev.muster.protocol.consul.agent;
 
-import static dev.muster.protocol.consul.GoFields.or;
+import static dev.muster.compat.consul.GoFields.or;
 
+import dev.muster.compat.consul.agent.CheckDefinition;
 import dev.muster.compat.consul.agent.CheckLabel;
 import dev.muster.compat.consul.agent.Extras;
 import dev.muster.compat.consul.agent.InstanceIds;

@@ -1,8 +1,8 @@
 package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.consul.GoFields;
 import dev.muster.compat.consul.agent.ServiceEntry;
-import dev.muster.protocol.consul.GoFields;
 import dev.muster.protocol.consul.filter.FilterParser;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.discovery.NamespaceView;

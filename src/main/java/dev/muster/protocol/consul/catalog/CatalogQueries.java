@@ -1,10 +1,10 @@
 package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.consul.GoJson;
 import dev.muster.compat.consul.agent.AgentService;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.ForeignNames;
-import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
@@ -102,7 +102,7 @@ class CatalogQueries {
               services.stream()
                   .mapToLong(ServiceView::version)
                   .reduce(view.servicesVersion(), Math::max);
-          Supplier<byte[]> json = () -> ConsulJson.encode(response.apply(services.stream()));
+          Supplier<byte[]> json = () -> GoJson.encode(response.apply(services.stream()));
           return Observation.of(index, json)
               .withFingerprint(json)
               .slowIf(
@@ -139,7 +139,7 @@ class CatalogQueries {
       @Nullable String key,
       CatalogCriteria criteria,
       Supplier<Object> response) {
-    Supplier<byte[]> encode = () -> ConsulJson.encode(response.get());
+    Supplier<byte[]> encode = () -> GoJson.encode(response.get());
     Supplier<byte[]> json = key == null ? encode : () -> cache.bytes(key, view.identity(), encode);
     boolean cached = key != null && cache.contains(key, view.identity());
     return Observation.of(index, json)
@@ -154,8 +154,7 @@ class CatalogQueries {
 
   private static String cacheKey(Exchange exchange, CatalogCriteria criteria) {
     return new String(
-        ConsulJson.encode(
-            List.of(exchange.namespace(), exchange.context().request().path(), criteria)),
+        GoJson.encode(List.of(exchange.namespace(), exchange.context().request().path(), criteria)),
         StandardCharsets.UTF_8);
   }
 }

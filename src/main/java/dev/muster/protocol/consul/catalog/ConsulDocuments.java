@@ -2,15 +2,12 @@ package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.compat.consul.agent.ConsulService;
 import dev.muster.compat.consul.agent.Extras;
 import dev.muster.compat.consul.agent.HealthCheck;
 import dev.muster.compat.consul.agent.InstanceIds;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.protocol.consul.ConsulConfig;
-import io.netty.util.NetUtil;
 import jakarta.inject.Singleton;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -60,48 +57,8 @@ public class ConsulDocuments {
     return withIndexes(json, entry.stat().createdRevision(), entry.stat().createdRevision());
   }
 
-  public ObjectNode agentService(ConsulService entry) {
-    Extras extras = entry.extras();
-    ObjectNode json =
-        object()
-            .put("ID", entry.id())
-            .put("Service", entry.name())
-            .put("Address", entry.address())
-            .put("Port", entry.port())
-            .put("EnableTagOverride", extras.has(Extras.Key.TAG_OVERRIDE));
-    entry.tags().forEach(json.putArray("Tags")::add);
-    entry.meta().forEach(json.putObject("Meta")::put);
-    json.putObject("Weights")
-        .put("Passing", entry.weight())
-        .put("Warning", extras.json(Extras.Key.WARNING_WEIGHT).asInt(1));
-    ObjectNode tagged = taggedAddresses(entry);
-    if (!tagged.isEmpty()) {
-      json.set("TaggedAddresses", tagged);
-    }
-    return json;
-  }
-
-  private static ObjectNode taggedAddresses(ConsulService entry) {
-    ObjectNode json = object();
-    if (entry.hasAgent() && NetUtil.createByteArrayFromIpAddressString(entry.address()) != null) {
-      String family = entry.address().contains(":") ? "_ipv6" : "_ipv4";
-      for (String network : List.of("lan", "wan")) {
-        json.putObject(network + family).put("Address", entry.address()).put("Port", entry.port());
-      }
-    }
-    entry
-        .extras()
-        .json(Extras.Key.TAGGED_ADDRESSES)
-        .forEachEntry(
-            (name, value) ->
-                json.putObject(name)
-                    .put("Address", value.path("Address").asText(""))
-                    .put("Port", value.path("Port").asInt()));
-    return json;
-  }
-
   ObjectNode service(ServiceEntry entry) {
-    ObjectNode json = agentService(entry);
+    ObjectNode json = entry.definition();
     json.putObject("Proxy");
     json.putObject("Connect");
     return withIndexes(json, entry.stat().createdRevision(), entry.stat().modifiedRevision());

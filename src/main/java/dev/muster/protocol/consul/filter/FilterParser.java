@@ -1,10 +1,10 @@
 package dev.muster.protocol.consul.filter;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.compat.consul.GoJson;
 import dev.muster.error.MusterException;
 import dev.muster.format.FormatException;
 import dev.muster.format.schema.Patterns;
-import dev.muster.protocol.consul.ConsulJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -160,7 +160,7 @@ public final class FilterParser {
     }
     if (token.length() > 1 && token.startsWith("\"")) {
       try {
-        return ConsulJson.decode(tokens.pop().getBytes(StandardCharsets.UTF_8), String.class);
+        return GoJson.decode(tokens.pop().getBytes(StandardCharsets.UTF_8), String.class);
       } catch (MusterException malformed) {
         throw invalid(token + " has an invalid escape sequence");
       }

@@ -1,5 +1,6 @@
 package dev.muster.protocol.consul.kv;
 
+import dev.muster.compat.consul.GoJson;
 import dev.muster.compat.consul.kv.KvEntry;
 import dev.muster.compat.consul.kv.KvOperation;
 import dev.muster.compat.consul.kv.KvOperation.KvVerb;
@@ -98,7 +99,7 @@ class KvRoutes implements ConsulRoutes {
       return ConsulJson.ok(KvJson.entries(entries));
     }
     byte[] json =
-        cache.bytesOfValue(cacheKey, entries, () -> ConsulJson.encode(KvJson.entries(entries)));
+        cache.bytesOfValue(cacheKey, entries, () -> GoJson.encode(KvJson.entries(entries)));
     return HttpResult.of(200).withSharedBody(HttpResult.JSON, json);
   }
 

@@ -1,14 +1,14 @@
 package dev.muster.protocol.consul.kv;
 
-import static dev.muster.protocol.consul.GoFields.list;
-import static dev.muster.protocol.consul.GoFields.or;
+import static dev.muster.compat.consul.GoFields.list;
+import static dev.muster.compat.consul.GoFields.or;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.compat.consul.GoDuration;
 import dev.muster.compat.consul.agent.HealthCheck;
 import dev.muster.compat.consul.kv.KvSession;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.consul.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

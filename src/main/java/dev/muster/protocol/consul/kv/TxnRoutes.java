@@ -1,6 +1,6 @@
 package dev.muster.protocol.consul.kv;
 
-import static dev.muster.protocol.consul.GoFields.or;
+import static dev.muster.compat.consul.GoFields.or;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -2,10 +2,10 @@ package dev.muster.protocol.http.adapter;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.PercentEncoding;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.Query;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
@@ -58,7 +58,7 @@ public final class Exchange {
 
   /** Returns a path parameter, percent-decoded once. A plus sign stays a plus sign. */
   public String path(String name) {
-    return Query.decode(rawPath(name).replace("+", "%2B"), "path");
+    return PercentEncoding.decode(rawPath(name).replace("+", "%2B"), "path");
   }
 
   /** Returns a path parameter as it was sent. */
@@ -164,8 +164,9 @@ public final class Exchange {
       if (!pair.isEmpty()) {
         String[] parts = pair.split("=", 2);
         parameters
-            .computeIfAbsent(Query.decode(parts[0], "parameters"), name -> new ArrayList<>(1))
-            .add(parts.length == 1 ? "" : Query.decode(parts[1], "parameters"));
+            .computeIfAbsent(
+                PercentEncoding.decode(parts[0], "parameters"), name -> new ArrayList<>(1))
+            .add(parts.length == 1 ? "" : PercentEncoding.decode(parts[1], "parameters"));
       }
     }
   }

@@ -2,8 +2,8 @@ package dev.muster.protocol.rest.discovery;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.format.json.Json;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.PollParams;

@@ -5,7 +5,7 @@ import dev.muster.discovery.health.FlapDamping;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.StoredInstance;
-import dev.muster.protocol.http.Json;
+import dev.muster.format.json.Json;
 import dev.muster.service.Cursor;
 import dev.muster.service.Seconds;
 import dev.muster.service.discovery.CatalogService.RegisteredInstance;

@@ -6,9 +6,9 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.format.json.Json;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.Json;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;

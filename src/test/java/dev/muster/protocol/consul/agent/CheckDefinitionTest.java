@@ -3,6 +3,8 @@ package dev.muster.protocol.consul.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.muster.compat.consul.GoJson;
+import dev.muster.compat.consul.agent.CheckDefinition;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.CheckTlsSettings;
@@ -10,7 +12,6 @@ import dev.muster.discovery.health.check.TargetPort;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
-import dev.muster.protocol.consul.ConsulJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CheckDefinitionTest {
   private static CheckDefinition parse(String fields) {
-    return ConsulJson.decode(
+    return GoJson.decode(
         ("{" + fields + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8),
         CheckDefinition.class);
   }

@@ -5,10 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.access.identity.Identity;
+import dev.muster.compat.consul.GoJson;
 import dev.muster.compat.consul.agent.NodeView;
+import dev.muster.compat.consul.agent.ServiceDefinition;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
@@ -74,7 +75,7 @@ class NodeAgentTest {
   }
 
   private void registerWithoutChecks(NodeView before) {
-    var web = ConsulJson.decode("{\"Name\":\"web\"}".getBytes(UTF_8), ServiceDefinition.class);
+    var web = GoJson.decode("{\"Name\":\"web\"}".getBytes(UTF_8), ServiceDefinition.class);
     var checks = new CheckBatch(Map.of(), false, true);
     agent()
         .register(Uni.createFrom().item(before), web, NODE, extras -> {}, checks)

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.compat.consul.GoJson;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.consul.ConsulJson;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FilterParserTest {
   private static final JsonNode ENTRY =
-      ConsulJson.decode(
+      GoJson.decode(
           """
       {"Port": 80, "Name": "a \\"b\\"", "Tags": ["x"], "Meta": {"a.b": "1.5"},
        "Checks": [{"Status": "passing"}, {"Status": "warning"}]}

@@ -2,7 +2,7 @@ package dev.muster.protocol.rest.discovery.bridge;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
-import dev.muster.bridge.service.BridgeKey;
+import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.service.BridgePreviewService;
 import dev.muster.bridge.service.BridgePreviewService.BridgePreview;
 import dev.muster.bridge.service.BridgeService;

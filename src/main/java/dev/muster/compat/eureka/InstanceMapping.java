@@ -1,4 +1,4 @@
-package dev.muster.protocol.eureka;
+package dev.muster.compat.eureka;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Converts between Eureka's instances and Muster's. A Eureka field is stored as metadata only if it
  * cannot be derived from the rest of the instance.
  */
-final class InstanceMapping {
+public final class InstanceMapping {
   private static final Pattern WEIGHT = Pattern.compile("[1-9]\\d{0,8}");
   private static final String AVAILABILITY_ZONE = "availability-zone";
   private static final String DATA_CENTER_PREFIX = "eureka.dataCenterInfo.metadata.";
@@ -37,23 +37,24 @@ final class InstanceMapping {
 
   private InstanceMapping() {}
 
-  static String service(String app) {
+  public static String service(String app) {
     return ForeignNames.escape(app.toLowerCase(Locale.ROOT));
   }
 
-  static String app(String service) {
+  public static String app(String service) {
     return ForeignNames.unescape(service).toUpperCase(Locale.ROOT);
   }
 
   /** Returns the id itself or, if Muster does not allow it, a UUID derived from it. */
-  static String id(String instanceId) {
+  public static String id(String instanceId) {
     return DiscoveryLimits.isName(instanceId)
             && instanceId.length() <= InstanceLimits.BASELINE_NAME_LENGTH
         ? instanceId
         : UUID.nameUUIDFromBytes(instanceId.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
-  static Instance toMuster(String service, String id, InstanceInfo info, @Nullable Long ttlMillis) {
+  public static Instance toMuster(
+      String service, String id, InstanceInfo info, @Nullable Long ttlMillis) {
     SortedMap<String, String> metadata = new TreeMap<>(info.metadata());
     metadata.keySet().removeIf(InstanceMapping::isReserved);
     if (info.flag(EurekaField.SECURE_PORT_ENABLED)
@@ -73,12 +74,12 @@ final class InstanceMapping {
     return instance(info, metadata);
   }
 
-  static InstanceInfo toEureka(String service, InstanceView view) {
+  public static InstanceInfo toEureka(String service, InstanceView view) {
     return toEureka(service, view.id(), view.instance(), view.ttlMillis());
   }
 
   /** Converts an instance of any protocol. Malformed {@code eureka.*} metadata is ignored. */
-  static InstanceInfo toEureka(
+  public static InstanceInfo toEureka(
       String service, String id, Instance instance, @Nullable Long ttlMillis) {
     Map<EurekaField, String> fields = deriveFields(service, id, instance, ttlMillis);
     for (EurekaField field : EurekaField.values()) {

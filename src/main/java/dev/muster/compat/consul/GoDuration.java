@@ -1,4 +1,4 @@
-package dev.muster.protocol.consul;
+package dev.muster.compat.consul;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;

@@ -1,10 +1,8 @@
-package dev.muster.bridge.service;
+package dev.muster.bridge.engine;
 
-import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.Bridge.Definition;
 import dev.muster.bridge.engine.Bridge.Retired;
 import dev.muster.bridge.engine.Bridge.Target;
-import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -117,7 +115,7 @@ public class BridgeWriter {
   }
 
   /** Otherwise an administrator could read a credential by pointing the bridge at their server. */
-  static String keptCredential(@Nullable Bridge before, BridgeSettings settings) {
+  public static String keptCredential(@Nullable Bridge before, BridgeSettings settings) {
     if (before == null || before.definition().target().credential().isEmpty()) {
       return "";
     }

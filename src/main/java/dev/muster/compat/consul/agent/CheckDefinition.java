@@ -1,9 +1,10 @@
-package dev.muster.protocol.consul.agent;
+package dev.muster.compat.consul.agent;
 
-import static dev.muster.protocol.consul.GoFields.or;
+import static dev.muster.compat.consul.GoFields.or;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.compat.consul.GoFields;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
@@ -12,8 +13,7 @@ import dev.muster.discovery.health.check.StatusRanges;
 import dev.muster.discovery.health.check.TargetPort;
 import dev.muster.discovery.instance.Health;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.consul.GoFields;
-import dev.muster.protocol.http.Query;
+import dev.muster.format.PercentEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A check in a request body. */
-record CheckDefinition(
+public record CheckDefinition(
     @Nullable String id,
     @JsonAlias("check_id") @Nullable String checkId,
     @Nullable String name,
@@ -71,38 +71,38 @@ record CheckDefinition(
       Set.of("", "localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
 
   /** Joins the fields {@code Check} and {@code Checks}. */
-  static List<CheckDefinition> all(
+  public static List<CheckDefinition> all(
       @Nullable CheckDefinition check, @Nullable List<CheckDefinition> checks) {
     return Stream.concat(Stream.ofNullable(check), GoFields.list(checks).stream()).toList();
   }
 
   /** Returns whether this is the empty object that some clients send for no check. */
-  boolean isBlank() {
+  public boolean isBlank() {
     return ttlMillis() == 0
         && GoFields.millis("Interval", interval) == 0
         && GoFields.list(args).isEmpty()
         && Stream.of(http, tcp, grpc, aliasService, aliasNode).noneMatch(GoFields::isSet);
   }
 
-  String idOr(String defaultId) {
+  public String idOr(String defaultId) {
     return or(checkId, or(id, defaultId));
   }
 
-  Health initialStatus() {
+  public Health initialStatus() {
     return GoFields.status(or(status, Health.CRITICAL.text()));
   }
 
-  long ttlMillis() {
+  public long ttlMillis() {
     return GoFields.millis("TTL", ttl);
   }
 
   /** Returns how long the check may stay critical, or 0 for no limit. */
-  long deregisterMillis() {
+  public long deregisterMillis() {
     long millis = GoFields.millis("DeregisterCriticalServiceAfter", deregisterCriticalServiceAfter);
     return millis == 0 ? 0 : Math.max(millis, DEREGISTER_MILLIS_MIN);
   }
 
-  void requireSupported() {
+  public void requireSupported() {
     if (Stream.of(http, tcp, grpc).filter(GoFields::isSet).count() != (ttlMillis() == 0 ? 1 : 0)) {
       throw MusterException.invalidField(
           "Check",
@@ -116,7 +116,7 @@ record CheckDefinition(
    * @param extended whether every cluster member supports redirects and a timeout above the
    *     interval
    */
-  CheckSpec toSpec(String specId, String address, boolean extended) {
+  public CheckSpec toSpec(String specId, String address, boolean extended) {
     Matcher target = TARGET.matcher(or(http, or(tcp, or(grpc, ""))));
     if (!target.matches()) {
       throw MusterException.invalidField(
@@ -187,7 +187,8 @@ record CheckDefinition(
     SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     if (userInfo != null) {
       byte[] credentials =
-          Query.decode(userInfo.replace("+", "%2B"), "HTTP check").getBytes(StandardCharsets.UTF_8);
+          PercentEncoding.decode(userInfo.replace("+", "%2B"), "HTTP check")
+              .getBytes(StandardCharsets.UTF_8);
       headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
     }
     if (header != null) {

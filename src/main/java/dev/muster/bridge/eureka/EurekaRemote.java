@@ -1,4 +1,4 @@
-package dev.muster.protocol.eureka;
+package dev.muster.bridge.eureka;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -8,15 +8,18 @@ import dev.muster.bridge.engine.RemoteRegistry;
 import dev.muster.bridge.remote.CopyWrites;
 import dev.muster.bridge.remote.ListingBuilder;
 import dev.muster.bridge.remote.ListingCache;
+import dev.muster.compat.eureka.EurekaField;
+import dev.muster.compat.eureka.EurekaStatus;
+import dev.muster.compat.eureka.InstanceInfo;
+import dev.muster.compat.eureka.InstanceJson;
+import dev.muster.compat.eureka.InstanceMapping;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
-import dev.muster.protocol.http.Json;
 import jakarta.inject.Singleton;
-import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -130,11 +133,10 @@ final class EurekaRemote implements RemoteRegistry {
     fields.put(EurekaField.RENEWAL_SECONDS, Integer.toString(RENEWAL_SECONDS));
     fields.put(EurekaField.LEASE_SECONDS, Integer.toString(leaseSeconds));
     String app = InstanceMapping.app(copy.service());
-    String json =
-        ListedInstance.encode(
+    JsonNode json =
+        InstanceJson.encode(
             app, new InstanceInfo(fields, shown.metadata(), shown.dataCenter()), 0, 0);
-    CopyWrites.requireRecognizable(
-        convert(List.of(Json.decode(json.getBytes(StandardCharsets.UTF_8), JsonNode.class))), copy);
+    CopyWrites.requireRecognizable(convert(List.of(json)), copy);
 
     RemoteResponse current =
         server.send("GET", path(copy, shown.text(EurekaField.INSTANCE_ID)), "");

@@ -1,4 +1,4 @@
-package dev.muster.protocol.nacos;
+package dev.muster.bridge.nacos;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,6 +8,9 @@ import dev.muster.bridge.engine.RemoteRegistry;
 import dev.muster.bridge.remote.CopyWrites;
 import dev.muster.bridge.remote.ListingBuilder;
 import dev.muster.bridge.remote.ListingCache;
+import dev.muster.compat.nacos.NacosFields;
+import dev.muster.compat.nacos.NacosInstances;
+import dev.muster.compat.nacos.ServiceId;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;

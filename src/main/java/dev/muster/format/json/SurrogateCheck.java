@@ -1,4 +1,4 @@
-package dev.muster.protocol.http;
+package dev.muster.format.json;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -42,7 +42,8 @@ public final class SurrogateCheck {
     return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
   }
 
-  static String check(String text, @Nullable JsonParser parser) throws UnpairedSurrogateException {
+  public static String check(String text, @Nullable JsonParser parser)
+      throws UnpairedSurrogateException {
     int index = ParseStrings.indexOfUnpairedSurrogate(text);
     if (index >= 0) {
       throw new UnpairedSurrogateException(parser, index, text.charAt(index));

@@ -1,4 +1,4 @@
-package dev.muster.protocol.nacos;
+package dev.muster.bridge.nacos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

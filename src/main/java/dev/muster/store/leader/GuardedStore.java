@@ -1,4 +1,4 @@
-package dev.muster.gitsource;
+package dev.muster.store.leader;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -23,7 +23,7 @@ public final class GuardedStore extends ForwardingStore {
   private final List<Guard> guards;
 
   /** Fails a write whose sync is obsolete, instead of letting the writer retry it. */
-  static final class ObsoleteSyncException extends RuntimeException {
+  public static final class ObsoleteSyncException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 

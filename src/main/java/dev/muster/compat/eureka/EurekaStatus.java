@@ -1,17 +1,17 @@
-package dev.muster.protocol.eureka;
+package dev.muster.compat.eureka;
 
 import java.util.Arrays;
 import java.util.Optional;
 
 /** An instance's status in Eureka's terms. Registry hash codes rely on the alphabetical order. */
-enum EurekaStatus {
+public enum EurekaStatus {
   DOWN,
   OUT_OF_SERVICE,
   STARTING,
   UNKNOWN,
   UP;
 
-  static Optional<EurekaStatus> find(String name) {
+  public static Optional<EurekaStatus> find(String name) {
     return Arrays.stream(values()).filter(status -> status.name().equalsIgnoreCase(name)).findAny();
   }
 }

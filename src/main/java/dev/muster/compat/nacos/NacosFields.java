@@ -1,4 +1,4 @@
-package dev.muster.protocol.nacos;
+package dev.muster.compat.nacos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,8 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.config.transfer.archive.NacosItems;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.http.Json;
-import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.format.json.Json;
 import dev.muster.store.core.Limits;
 import java.util.List;
 import java.util.Locale;
@@ -21,32 +20,26 @@ import java.util.TreeMap;
  *
  * @param defaultNamespace the Muster namespace for Nacos' {@code public} namespace
  */
-record NacosFields(JsonNode json, String defaultNamespace) {
-  static NacosFields of(Exchange exchange) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    exchange.parameterNames().forEach(name -> json.put(name, exchange.parameter(name, "")));
-    return new NacosFields(json, exchange.namespace());
-  }
-
+public record NacosFields(JsonNode json, String defaultNamespace) {
   /** Returns the namespace as the client wrote it. Each API has its own name for the field. */
-  String tenant() {
+  public String tenant() {
     return text("tenant", text("namespaceId", text("namespace")));
   }
 
-  String namespace() {
+  public String namespace() {
     String tenant = tenant();
     return tenant.isEmpty() || tenant.equals("public") ? defaultNamespace : tenant;
   }
 
-  String group() {
+  public String group() {
     return text("group", text("groupName", NacosItems.DEFAULT_GROUP));
   }
 
-  String text(String name) {
+  public String text(String name) {
     return text(name, "");
   }
 
-  String text(String name, String defaultValue) {
+  public String text(String name, String defaultValue) {
     JsonNode value = json.path(name);
     if (value.isContainerNode()) {
       throw MusterException.invalidParameter(name, "must not be an object or an array");
@@ -54,7 +47,7 @@ record NacosFields(JsonNode json, String defaultNamespace) {
     return value.isNull() || value.asText().isEmpty() ? defaultValue : value.asText();
   }
 
-  String required(String name) {
+  public String required(String name) {
     String value = text(name);
     if (value.isEmpty()) {
       throw MusterException.invalidParameter(name, "is required");
@@ -62,7 +55,7 @@ record NacosFields(JsonNode json, String defaultNamespace) {
     return value;
   }
 
-  boolean flag(String name, boolean defaultValue) {
+  public boolean flag(String name, boolean defaultValue) {
     return switch (text(name).toLowerCase(Locale.ROOT)) {
       case "" -> defaultValue;
       case "true" -> true;
@@ -71,11 +64,11 @@ record NacosFields(JsonNode json, String defaultNamespace) {
     };
   }
 
-  int integer(String name, int defaultValue) {
+  public int integer(String name, int defaultValue) {
     return text(name).isEmpty() ? defaultValue : integer(name);
   }
 
-  int integer(String name) {
+  public int integer(String name) {
     try {
       return Integer.parseInt(required(name));
     } catch (NumberFormatException malformed) {
@@ -84,7 +77,7 @@ record NacosFields(JsonNode json, String defaultNamespace) {
   }
 
   /** Returns a nested object, which HTTP clients send as JSON text or as {@code a=1,b=2}. */
-  NacosFields object(String name) {
+  public NacosFields object(String name) {
     if (json.path(name).isObject()) {
       return new NacosFields(json.path(name), defaultNamespace);
     }
@@ -105,7 +98,7 @@ record NacosFields(JsonNode json, String defaultNamespace) {
     return new NacosFields(object, defaultNamespace);
   }
 
-  List<NacosFields> list(String name, int sizeMax) {
+  public List<NacosFields> list(String name, int sizeMax) {
     // HTTP clients send an array as JSON text.
     JsonNode array =
         json.path(name).isTextual()
@@ -119,14 +112,14 @@ record NacosFields(JsonNode json, String defaultNamespace) {
   }
 
   /** Returns a copy in which a field that is absent or empty has this value. */
-  NacosFields withDefault(String name, String value) {
+  public NacosFields withDefault(String name, String value) {
     ObjectNode copy = JsonNodeFactory.instance.objectNode();
     json.forEachEntry(copy::set);
     return new NacosFields(copy.put(name, text(name, value)), defaultNamespace);
   }
 
   /** Returns all fields that are not null. */
-  SortedMap<String, String> toMap() {
+  public SortedMap<String, String> toMap() {
     SortedMap<String, String> map = new TreeMap<>();
     json.forEachEntry(
         (name, value) -> {

@@ -1,16 +1,14 @@
-package dev.muster.protocol.consul.agent;
+package dev.muster.compat.consul.agent;
 
-import static dev.muster.protocol.consul.GoFields.or;
+import static dev.muster.compat.consul.GoFields.or;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import dev.muster.compat.consul.agent.Extras;
-import dev.muster.compat.consul.agent.InstanceIds;
+import dev.muster.compat.consul.GoFields;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.protocol.consul.GoFields;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +38,7 @@ public record ServiceDefinition(
     @Nullable CheckDefinition check,
     @Nullable List<CheckDefinition> checks) {
   /** Stands in for a missing port, because older Muster versions reject port 0. */
-  static final int PORT_PLACEHOLDER = 1;
+  public static final int PORT_PLACEHOLDER = 1;
 
   record Weights(int passing, int warning) {}
 
@@ -48,11 +46,11 @@ public record ServiceDefinition(
 
   record Connect(@JsonAlias("sidecar_service") @Nullable Map<String, Object> sidecarService) {}
 
-  String serviceName() {
+  public String serviceName() {
     return GoFields.required("Name", or(name, or(service, "")));
   }
 
-  String serviceId() {
+  public String serviceId() {
     return or(id, serviceName());
   }
 

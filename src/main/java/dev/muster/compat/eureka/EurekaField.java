@@ -1,9 +1,9 @@
-package dev.muster.protocol.eureka;
+package dev.muster.compat.eureka;
 
 import java.util.regex.Pattern;
 
 /** The scalar fields of a Eureka registration, named by their path in the JSON document. */
-enum EurekaField {
+public enum EurekaField {
   INSTANCE_ID("instanceId"),
   HOST_NAME("hostName"),
   IP_ADDRESS("ipAddr"),
@@ -49,7 +49,7 @@ enum EurekaField {
     }
   }
 
-  final String path;
+  public final String path;
   final String metadataKey;
   final Syntax syntax;
 

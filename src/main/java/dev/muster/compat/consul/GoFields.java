@@ -1,4 +1,4 @@
-package dev.muster.protocol.consul;
+package dev.muster.compat.consul;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.discovery.instance.Health;

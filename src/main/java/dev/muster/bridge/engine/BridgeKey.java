@@ -1,6 +1,5 @@
-package dev.muster.bridge.service;
+package dev.muster.bridge.engine;
 
-import dev.muster.bridge.engine.Bridge;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.NamespaceChecks;
@@ -25,11 +24,11 @@ public record BridgeKey(String namespace, String name) {
     }
   }
 
-  Path path() {
+  public Path path() {
     return Bridge.path(namespace, name);
   }
 
-  @Nullable Bridge find(State state) {
+  public @Nullable Bridge find(State state) {
     return Bridge.find(state, namespace, name);
   }
 

@@ -1,4 +1,4 @@
-package dev.muster.protocol.http;
+package dev.muster.format.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
@@ -21,7 +21,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.service.RequestLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -32,13 +31,13 @@ import java.util.regex.Pattern;
  * reverse), fractions for integers and trailing tokens are rejected with the field's path.
  */
 public final class Json {
+  public static final int DEPTH_MAX = 32;
+
   private static final ObjectMapper MAPPER =
       JsonMapper.builder(
               JsonFactory.builder()
                   .streamReadConstraints(
-                      StreamReadConstraints.builder()
-                          .maxNestingDepth(RequestLimits.JSON_DEPTH_MAX)
-                          .build())
+                      StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
                   .build())
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -144,7 +143,7 @@ public final class Json {
       return new MusterException(
           ErrorCode.INVALID_JSON,
           "The request body exceeds a JSON limit: at most "
-              + RequestLimits.JSON_DEPTH_MAX
+              + DEPTH_MAX
               + " levels of nesting and 1,000 digits per number.");
     }
     if (error instanceof JsonMappingException mapping

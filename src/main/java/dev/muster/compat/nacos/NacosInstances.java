@@ -1,4 +1,4 @@
-package dev.muster.protocol.nacos;
+package dev.muster.compat.nacos;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,10 +20,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between Nacos and Muster instances. Fields that Muster lacks are kept as metadata. */
-final class NacosInstances {
+public final class NacosInstances {
   static final String DEFAULT_CLUSTER = "DEFAULT";
-  static final String WEIGHT = "nacos.weight";
-  static final String ENABLED = "nacos.enabled";
+  public static final String WEIGHT = "nacos.weight";
+  public static final String ENABLED = "nacos.enabled";
   private static final String CLUSTER = "nacos.cluster";
   private static final String ID = "nacos.instanceId";
   private static final String IP = "nacos.ip";
@@ -42,24 +42,24 @@ final class NacosInstances {
   private NacosInstances() {}
 
   /** Returns the key, whose id is {@code ip:port} or {@code ip:port@cluster}. */
-  static InstanceKey key(ServiceId service, NacosFields fields) {
+  public static InstanceKey key(ServiceId service, NacosFields fields) {
     return service.instance(id(fields));
   }
 
-  static String id(NacosFields fields) {
+  public static String id(NacosFields fields) {
     String cluster = cluster(fields);
     return endpoint(fields)
         + (cluster.equals(DEFAULT_CLUSTER) ? "" : "@" + ForeignNames.escape(cluster));
   }
 
   /** Returns {@code ip:port}, which begins the instance's id in any cluster. */
-  static String endpoint(NacosFields fields) {
+  public static String endpoint(NacosFields fields) {
     String ip = ip(fields);
     // An id cannot start with a colon, as ::1 does.
     return ForeignNames.escape(ip.startsWith(":") ? "0" + ip : ip) + ":" + fields.integer("port");
   }
 
-  static Overridable decode(NacosFields fields, Safeguards safeguards) {
+  public static Overridable decode(NacosFields fields, Safeguards safeguards) {
     String address = Instance.usableAddress(ip(fields));
     SortedMap<String, String> metadata = metadata(fields);
     putUnlessDefault(metadata, CLUSTER, cluster(fields), DEFAULT_CLUSTER);
@@ -91,13 +91,13 @@ final class NacosInstances {
   }
 
   /** Returns the request's metadata without the keys that Muster uses. */
-  static SortedMap<String, String> metadata(NacosFields fields) {
+  public static SortedMap<String, String> metadata(NacosFields fields) {
     SortedMap<String, String> metadata = fields.object("metadata").toMap();
     metadata.keySet().removeIf(NacosInstances::isReserved);
     return metadata;
   }
 
-  static String weight(NacosFields fields) {
+  public static String weight(NacosFields fields) {
     return parseWeight(fields.text("weight", "1"))
         .orElseThrow(
             () ->
@@ -106,20 +106,20 @@ final class NacosInstances {
         .toString();
   }
 
-  static String enabled(NacosFields fields) {
+  public static String enabled(NacosFields fields) {
     return Boolean.toString(fields.flag("enabled", fields.flag("enable", true)));
   }
 
-  static boolean isHealthy(Instance instance) {
+  public static boolean isHealthy(Instance instance) {
     return !"false".equals(instance.metadata().get(HEALTHY));
   }
 
-  static Instance withHealthy(Instance current, boolean healthy) {
+  public static Instance withHealthy(Instance current, boolean healthy) {
     return replaceOverride(current, Map.of(), Map.of(HEALTHY, Boolean.toString(healthy)));
   }
 
   /** Restores the metadata that the previous override replaced, and applies the new one. */
-  static Instance replaceOverride(
+  public static Instance replaceOverride(
       Instance current, Map<String, String> previous, Map<String, String> override) {
     SortedMap<String, String> metadata = new TreeMap<>(current.metadata());
     for (String key : previous.keySet()) {
@@ -183,12 +183,12 @@ final class NacosInstances {
   }
 
   /** Encodes an instance, whichever protocol registered it. A drained one is disabled. */
-  static ObjectNode encode(ServiceId service, InstanceView view) {
+  public static ObjectNode encode(ServiceId service, InstanceView view) {
     return encode(
         service, view.instance(), view.acceptsTraffic(), view.isDrained(), view.session() != null);
   }
 
-  static ObjectNode encode(
+  public static ObjectNode encode(
       ServiceId service,
       Instance instance,
       boolean acceptsTraffic,
@@ -239,7 +239,7 @@ final class NacosInstances {
     return json;
   }
 
-  static String cluster(Instance instance) {
+  public static String cluster(Instance instance) {
     return instance.metadata().getOrDefault(CLUSTER, DEFAULT_CLUSTER);
   }
 

@@ -1,4 +1,4 @@
-package dev.muster.protocol.eureka;
+package dev.muster.compat.eureka;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.error.MusterException;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
  *
  * @param dataCenter the metadata of an Amazon data center
  */
-record InstanceInfo(
+public record InstanceInfo(
     Map<EurekaField, String> fields, Map<String, String> metadata, Map<String, String> dataCenter) {
   /** Names a Java class in Eureka's JSON. It is never a metadata key. */
   static final String TYPE_MARKER = "@class";
@@ -46,7 +46,7 @@ record InstanceInfo(
   }
 
   /** Reads and validates a registration request. Unknown fields are ignored. */
-  static InstanceInfo parse(String app, JsonNode document) {
+  public static InstanceInfo parse(String app, JsonNode document) {
     JsonNode json = document.path("instance");
     if (!json.isObject()) {
       throw MusterException.invalidField("instance", "must be an object");
@@ -103,43 +103,43 @@ record InstanceInfo(
     return metadata;
   }
 
-  String text(EurekaField field) {
+  public String text(EurekaField field) {
     return fields.getOrDefault(field, "");
   }
 
-  int number(EurekaField field) {
+  public int number(EurekaField field) {
     return Integer.parseInt(text(field));
   }
 
-  boolean flag(EurekaField field) {
+  public boolean flag(EurekaField field) {
     return Boolean.parseBoolean(text(field));
   }
 
-  EurekaStatus status(EurekaField field) {
+  public EurekaStatus status(EurekaField field) {
     return EurekaStatus.find(text(field)).orElse(EurekaStatus.UNKNOWN);
   }
 
   /** Returns whether the instance registered through the Eureka API. */
-  boolean isFromEureka() {
+  public boolean isFromEureka() {
     return fields.containsKey(EurekaField.DIRTY_MILLIS);
   }
 
   /** Returns when the client last changed its registration, or 0 if it did not say. */
-  long dirtyMillis() {
+  public long dirtyMillis() {
     return Long.parseLong(fields.getOrDefault(EurekaField.DIRTY_MILLIS, "0"));
   }
 
-  boolean isOlderThan(long otherDirtyMillis) {
+  public boolean isOlderThan(long otherDirtyMillis) {
     return dirtyMillis() != 0 && dirtyMillis() < otherDirtyMillis;
   }
 
-  InstanceInfo with(EurekaField field, EurekaStatus value) {
+  public InstanceInfo with(EurekaField field, EurekaStatus value) {
     Map<EurekaField, String> changed = new EnumMap<>(fields);
     changed.put(field, value.name());
     return new InstanceInfo(changed, metadata, dataCenter);
   }
 
-  InstanceInfo plusMetadata(Map<String, String> entries) {
+  public InstanceInfo plusMetadata(Map<String, String> entries) {
     Map<String, String> merged = new TreeMap<>(metadata);
     merged.putAll(entries);
     return new InstanceInfo(fields, merged, dataCenter);
