@@ -8,6 +8,7 @@ import dev.muster.access.role.RoleBindings;
 import dev.muster.access.role.Roles;
 import dev.muster.access.token.Tokens;
 import dev.muster.access.user.SignIns;
+import dev.muster.access.user.SsoSessions;
 import dev.muster.access.user.Users;
 import dev.muster.protocol.http.TrustedProxies;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -55,6 +56,12 @@ class AccessProducer {
   @Singleton
   SignIns signIns(Users users, ReplicatedStore store, OptimisticWriter writer) {
     return new SignIns(users, store, writer, System::currentTimeMillis);
+  }
+
+  @Produces
+  @Singleton
+  SsoSessions ssoSessions(OptimisticWriter writer) {
+    return new SsoSessions(writer);
   }
 
   @Produces

@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.coordination.recipe.Barriers;
 import dev.muster.coordination.recipe.Counters;
 import dev.muster.coordination.recipe.DoubleBarriers;
 import dev.muster.coordination.recipe.Groups;
@@ -49,6 +50,12 @@ class CoordinationProducer {
   @Singleton
   Groups groups(ReplicatedStore store) {
     return new Groups(newWriter(store));
+  }
+
+  @Produces
+  @Singleton
+  Barriers barriers(ReplicatedStore store) {
+    return new Barriers(newWriter(store));
   }
 
   @Produces

@@ -11,6 +11,7 @@ import dev.muster.discovery.protection.Zones;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.discovery.registration.InstanceDrains;
 import dev.muster.discovery.registration.InstanceRegistry;
+import dev.muster.discovery.registration.InstanceUpdates;
 import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.Sessions;
@@ -71,6 +72,13 @@ class DiscoveryProducer {
   @Singleton
   InstanceDrains drains(ReplicatedStore store, InstanceStatusWriter statusWriter) {
     return new InstanceDrains(store, statusWriter, System::currentTimeMillis);
+  }
+
+  @Produces
+  @Singleton
+  InstanceUpdates instanceUpdates(
+      ReplicatedStore store, InstanceRegistry registry, InstanceDrains drains) {
+    return new InstanceUpdates(store, registry, drains);
   }
 
   @Produces

@@ -12,6 +12,7 @@ import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.SessionErrors;
 import dev.muster.store.session.SessionId;
+import dev.muster.store.session.SessionKind;
 import dev.muster.store.session.Sessions;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -24,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens, resumes and closes sessions. If a future fails, the client should try another node. */
 public final class ZnodeSessions {
-  /** Stored with each session, and marks it as a ZooKeeper session. */
-  private static final String OWNER_PREFIX = "ZooKeeper client at ";
-
   private final ReplicatedStore store;
   private final Sessions sessions;
   private final ConsistentView view;
@@ -40,7 +38,7 @@ public final class ZnodeSessions {
   /** Returns the unit, in milliseconds, to which a session's expiry is rounded up. */
   public static ToLongFunction<Session> expiryGranularity(Duration tick) {
     long tickMillis = Math.max(1, tick.toMillis());
-    return session -> session.owner().startsWith(OWNER_PREFIX) ? tickMillis : 1;
+    return session -> SessionKind.of(session) == SessionKind.ZOOKEEPER ? tickMillis : 1;
   }
 
   /** Waits briefly for this node to reach the newest revision that a client has seen. */
@@ -50,7 +48,8 @@ public final class ZnodeSessions {
 
   public CompletableFuture<ZnodeSession> open(int timeoutMillis, String address) {
     createSystemNodes();
-    Command.OpenSession open = sessions.newSession(timeoutMillis, OWNER_PREFIX + address);
+    Command.OpenSession open =
+        sessions.newSession(timeoutMillis, SessionKind.ZOOKEEPER.owner(address));
     var session = new ZnodeSession(open.id(), 0, timeoutMillis, open.secret());
     return store.submit(open).thenCompose(reply -> whenVisible(revision(reply), session));
   }
@@ -139,9 +138,6 @@ public final class ZnodeSessions {
   }
 
   private static long revision(Reply reply) {
-    if (reply instanceof Reply.Done done) {
-      return done.revision();
-    }
-    throw new RejectedException((Reply.Rejected) reply);
+    return RejectedException.requireDone(reply).revision();
   }
 }

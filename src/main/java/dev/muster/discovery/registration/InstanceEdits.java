@@ -7,6 +7,7 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -19,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Changes one aspect of a registered instance, and keeps its health, checks and drain. */
+/** Narrow writes to a registered instance. An edit keeps its health, checks and drain. */
 public final class InstanceEdits {
   private InstanceEdits() {}
 
@@ -33,6 +34,22 @@ public final class InstanceEdits {
   public static CompletableFuture<Long> takeOver(
       ReplicatedStore store, InstanceKey key, long session, String owner) {
     return GuardedWrites.retry(key, () -> tryTakeOver(store, key, session, owner));
+  }
+
+  /** Removes an instance unless another session has taken it over. The session stays open. */
+  public static CompletableFuture<Void> removeIfOwned(
+      ReplicatedStore store, InstanceKey key, long session) {
+    Node node = store.local().tree().find(key.path());
+    if (node == null || !node.stat().lifetime().equals(new NodeLifetime.Ephemeral(session))) {
+      return CompletableFuture.completedFuture(null);
+    }
+    // If the guard fails, the instance has been removed or taken over, and nothing is left to do.
+    return store
+        .submit(
+            new Command.Transact(
+                List.of(new Guard.Created(key.path(), node.stat().createdRevision())),
+                List.of(new Change.Delete(key.path()))))
+        .thenAccept(reply -> {});
   }
 
   private static CompletableFuture<@Nullable Long> tryEdit(

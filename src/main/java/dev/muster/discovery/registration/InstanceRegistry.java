@@ -25,6 +25,7 @@ import dev.muster.store.session.SessionId;
 import dev.muster.store.session.Sessions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -87,6 +88,24 @@ public final class InstanceRegistry {
                     .keepAlive(bound.session(), bound.secret())
                     .thenCompose(session -> writer.write(key, registration, session, store.local()))
                 : writer.write(key, registration, null, store.local()));
+  }
+
+  /**
+   * Registers an instance with its {@linkplain InstanceOverrides override} applied, and repeats the
+   * registration if the override changed meanwhile. An override edit that commits later updates the
+   * instance itself.
+   */
+  public CompletableFuture<Registered> registerWithOverride(
+      InstanceKey key, Function<Map<String, String>, Registration> withOverride) {
+    return GuardedWrites.retry(
+        key,
+        () -> {
+          Map<String, String> override = InstanceOverrides.find(store.local(), key);
+          return register(key, withOverride.apply(override))
+              .thenApply(
+                  done ->
+                      override.equals(InstanceOverrides.find(store.local(), key)) ? done : null);
+        });
   }
 
   /**

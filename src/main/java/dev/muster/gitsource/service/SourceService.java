@@ -2,17 +2,15 @@ package dev.muster.gitsource.service;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
-import dev.muster.config.review.ChangeRequest;
-import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.PushSignature;
+import dev.muster.gitsource.ServedCommits;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceProgress;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.SourceSettings;
 import dev.muster.gitsource.SourceWriter;
-import dev.muster.gitsource.git.Commit;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -32,8 +30,6 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Configures, reads and triggers the Git sources of namespaces. */
@@ -42,16 +38,10 @@ public class SourceService {
   /** How long a caller waits for the sync that it triggered. Git hosts give up after 10 seconds. */
   public static final int SYNC_WAIT_SECONDS = 8;
 
-  private static final int CACHED_COMMITS_MAX = 10_000;
-
   private final ReplicatedStore store;
   private final SourceWriter sources;
   private final BlockingQueries queries;
-
-  /** Every Spring request needs the commit, and deriving it reads a whole change request. */
-  private final Map<String, CachedCommit> commits = new ConcurrentHashMap<>();
-
-  private record CachedCommit(long revision, @Nullable Commit commit) {}
+  private final ServedCommits commits = new ServedCommits();
 
   SourceService(ReplicatedStore store, SourceWriter sources, BlockingQueries queries) {
     this.store = store;
@@ -157,27 +147,7 @@ public class SourceService {
 
   /** Returns the id of the commit that this node serves for a namespace, or null if it has none. */
   public @Nullable String currentCommit(String namespace) {
-    State state = store.local();
-    Source source = Source.find(state, namespace);
-    if (source == null) {
-      return null;
-    }
-    long inputs =
-        Stream.of(
-                NamespaceNodes.source(namespace),
-                NamespaceNodes.configs(namespace),
-                ChangeRequest.path(namespace))
-            .mapToLong(path -> state.tree().subtreeRevision(path))
-            .reduce(Rollouts.lastChanged(state, namespace), Math::max);
-    CachedCommit cached = commits.get(namespace);
-    if (cached == null || cached.revision != inputs) {
-      cached = new CachedCommit(inputs, SourceProgress.of(state, source).current());
-      if (commits.size() >= CACHED_COMMITS_MAX) {
-        commits.clear();
-      }
-      commits.put(namespace, cached);
-    }
-    return cached.commit == null ? null : cached.commit.id();
+    return commits.find(store.local(), namespace);
   }
 
   /**

@@ -3,13 +3,10 @@ package dev.muster.service.backup;
 import dev.muster.access.permission.Address;
 import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFormat;
-import dev.muster.config.item.ConfigPages;
-import dev.muster.config.item.Configs;
-import dev.muster.config.item.Content;
-import dev.muster.config.item.ItemMetadata;
+import dev.muster.backup.ItemsRestore;
+import dev.muster.backup.SettingsRestore;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.schema.Schemas;
-import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.ErrorCode;
@@ -24,7 +21,6 @@ import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.transfer.Transfer;
 import dev.muster.service.config.transfer.TransferOptions;
 import dev.muster.service.config.transfer.TransferService;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -36,8 +32,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -97,7 +91,7 @@ public class NamespaceRestoreService {
     String namespace = part.namespace();
     State state = store.linearizable().join();
     long version = version(state, namespace);
-    var restore = new SettingsRestore(store, namespace, options.change());
+    var restore = new SettingsRestore(store, namespace, !options.change().isDirect());
     List<SettingsRestore.Step> steps =
         part.prefix().isEmpty() ? restore.plan(state, backup.state(), options.mode()) : List.of();
     boolean missing = !NamespaceNodes.exists(state, namespace);
@@ -108,7 +102,7 @@ public class NamespaceRestoreService {
     if (part.prefix().isEmpty()) {
       notes.addAll(restore.warnings(state, backup.state()));
     }
-    Bundle bundle = bundle(state, backup, part, notes);
+    Bundle bundle = new ItemsRestore(secrets).bundle(state, backup, part, notes);
 
     Runnable prepare =
         () -> {
@@ -146,49 +140,5 @@ public class NamespaceRestoreService {
         .mapToLong(node -> node.stat().subtreeRevision())
         .max()
         .orElse(Versioned.ABSENT);
-  }
-
-  private Bundle bundle(State current, Backup backup, Backup.Part part, List<String> notes) {
-    SortedMap<String, Bundle.Item> items = new TreeMap<>();
-    for (ConfigPages.Item saved :
-        ConfigPages.page(backup.state(), part.namespace(), part.prefix(), "", Integer.MAX_VALUE)
-            .items()) {
-      Bundle.Item item = decrypt(backup.state(), part.namespace(), saved.name(), saved.node());
-      items.put(item.name(), reuseStoredIfUnchanged(current, part.namespace(), item));
-    }
-    List<Bundle.SkippedFile> retainedSecrets =
-        Bundle.of(current, part.namespace(), part.prefix()).skipped().stream()
-            .filter(secret -> !items.containsKey(secret.file()))
-            .map(
-                secret ->
-                    new Bundle.SkippedFile(
-                        secret.file(), "is a secret that is not in the backup, and is kept"))
-            .toList();
-    return new Bundle(
-        items, retainedSecrets, notes, List.of(), "the backup of " + backup.createdAt());
-  }
-
-  /**
-   * Returns an unchanged secret as it is stored now, so that the import does not publish it again.
-   * The planner would compare it only for a caller with the reveal permission.
-   */
-  private Bundle.Item reuseStoredIfUnchanged(State current, String namespace, Bundle.Item item) {
-    Node node = Configs.find(current, namespace, item.name());
-    try {
-      return node != null && decrypt(current, namespace, item.name(), node).equals(item)
-          ? new Bundle.Item(item.name(), Content.of(node), item.metadata())
-          : item;
-    } catch (SecretException unreadable) {
-      return item; // The restore repairs it.
-    }
-  }
-
-  private Bundle.Item decrypt(State state, String namespace, String name, Node node) {
-    Content stored = Content.of(node);
-    Content plain =
-        stored.isEncrypted()
-            ? stored.withData(secrets.decrypt(state, namespace, name, stored.data()), false)
-            : stored;
-    return new Bundle.Item(name, plain, ItemMetadata.of(node.attributes()));
   }
 }

@@ -2,9 +2,8 @@ package dev.muster.service.coordination;
 
 import static dev.muster.service.coordination.CoordinationCalls.address;
 
-import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.PrimitiveKey;
-import dev.muster.coordination.Primitives;
+import dev.muster.coordination.recipe.Barriers;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -14,37 +13,24 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.write.OptimisticWriter;
-import dev.muster.store.replicated.write.WriteDecision;
-import dev.muster.store.replicated.write.WriteQueues;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Barriers, which block their waiters from when they are raised until they are lifted. */
+/** Reads, awaits, raises and lifts barriers. */
 @Singleton
 public class BarrierService {
-  private static final String COLLECTION = "barriers";
-
-  /** The child node that exists while the barrier is raised. */
-  private static final String RAISED = "raised";
-
-  private final OptimisticWriter writer;
+  private final Barriers barriers;
   private final CoordinationCalls calls;
   private final BlockingQueries queries;
 
-  BarrierService(ReplicatedStore store, CoordinationCalls calls, BlockingQueries queries) {
-    this.writer = new OptimisticWriter(store, new WriteQueues());
+  BarrierService(Barriers barriers, CoordinationCalls calls, BlockingQueries queries) {
+    this.barriers = barriers;
     this.calls = calls;
     this.queries = queries;
   }
@@ -54,16 +40,12 @@ public class BarrierService {
 
   public record BarrierPage(List<BarrierStatus> barriers, @Nullable String next) {}
 
-  public static PrimitiveKey key(String namespace, String name) {
-    return new PrimitiveKey(namespace, COLLECTION, CoordinationLimits.checkName("barrier", name));
-  }
-
   public Uni<Versioned<BarrierPage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
     return calls.list(
         call,
         namespace,
-        COLLECTION,
+        Barriers.COLLECTION,
         options,
         (state, all) -> cursor.page(all, BarrierService::ifRaised, BarrierPage::new));
   }
@@ -71,17 +53,17 @@ public class BarrierService {
   public Uni<Versioned<BarrierStatus>> get(Call call, PrimitiveKey key, ReadOptions options) {
     StateQuery<BarrierStatus> query =
         state -> {
-          BarrierStatus status = status(key.name(), key.find(state));
+          BarrierStatus status = status(state, key);
           return Observation.of(status.revision(), () -> status);
         };
-    return calls.poll(call, key, options, WatchPoint.node(key.path().child(RAISED)), query);
+    return calls.poll(call, key, options, WatchPoint.node(Barriers.raisedPath(key)), query);
   }
 
   /** Returns the barrier once it is lifted or the timeout has passed. */
   public Uni<Versioned<BarrierStatus>> awaitLifted(
       Call call, PrimitiveKey key, ReadOptions options) {
-    Predicate<State> lifted = state -> !status(key.name(), key.find(state)).raised();
-    List<WatchPoint> points = List.of(WatchPoint.node(key.path().child(RAISED)));
+    Predicate<State> lifted = state -> !status(state, key).raised();
+    List<WatchPoint> points = List.of(WatchPoint.node(Barriers.raisedPath(key)));
     return call.perform(Action.READ, address(key))
         .run(
             () ->
@@ -99,73 +81,42 @@ public class BarrierService {
                                 ? Uni.createFrom().item(state)
                                 : calls.awaitState(call, options.timeout(), lifted, now -> points))
                     .invoke(() -> call.markWaited(options.timeout()))
-                    .map(state -> current(state, key)));
+                    .map(state -> versioned(state.revision(), status(state, key))));
   }
 
   public Uni<Versioned<BarrierStatus>> raise(Call call, PrimitiveKey key) {
-    Change create = Change.Create.persistent(key.path().child(RAISED), Bytes.EMPTY);
-    Function<Reply.Done, Versioned<BarrierStatus>> created =
-        done ->
-            versioned(done.revision(), raised(key.name(), Primitives.lastStat(done)))
-                .createdIf(true);
-    return write(
-        call,
-        Action.BARRIER_PUT,
-        key,
-        state -> {
-          Versioned<BarrierStatus> before = current(state, key);
-          return before.get().raised()
-              ? new WriteDecision.Return<>(before)
-              : Primitives.submit(state, key, List.of(create), created);
-        });
+    return call.perform(Action.BARRIER_PUT, address(key))
+        .submit(
+            () -> fenced(call).raise(key),
+            update -> updated(key, update).createdIf(update.changed()));
   }
 
   public Uni<Versioned<BarrierStatus>> lift(Call call, PrimitiveKey key) {
-    Change delete = new Change.Delete(key.path().child(RAISED));
-    return write(
-        call,
-        Action.BARRIER_DELETE,
-        key,
-        state -> {
-          Versioned<BarrierStatus> before = current(state, key);
-          return !before.get().raised()
-              ? new WriteDecision.Return<>(before)
-              : Primitives.submit(
-                  state,
-                  key,
-                  List.of(delete),
-                  done -> versioned(done.revision(), status(key.name(), null)));
-        });
+    return call.perform(Action.BARRIER_DELETE, address(key))
+        .submit(() -> fenced(call).lift(key), update -> updated(key, update));
   }
 
-  private <T> Uni<Versioned<T>> write(
-      Call call,
-      Action action,
-      PrimitiveKey key,
-      Function<State, WriteDecision<Versioned<T>>> decide) {
-    return call.perform(action, address(key))
-        .submit(
-            () -> call.fenced(writer, writer::withStore).run(key.path(), decide), result -> result);
+  private Barriers fenced(Call call) {
+    return call.fenced(barriers, barriers::withStore);
   }
 
   private static @Nullable BarrierStatus ifRaised(String name, Node barrier) {
-    BarrierStatus status = status(name, barrier);
-    return status.raised() ? status : null;
+    Stat raised = Barriers.raised(barrier);
+    return raised == null ? null : status(name, raised);
   }
 
-  private static BarrierStatus status(String name, @Nullable Node barrier) {
-    Node raised = barrier == null ? null : barrier.child(RAISED);
+  private static BarrierStatus status(State state, PrimitiveKey key) {
+    return status(key.name(), Barriers.raised(key.find(state)));
+  }
+
+  private static BarrierStatus status(String name, @Nullable Stat raised) {
     return raised == null
         ? new BarrierStatus(name, false, Versioned.ABSENT, null)
-        : raised(name, raised.stat());
+        : new BarrierStatus(name, true, raised.createdRevision(), raised.createdMillis());
   }
 
-  private static BarrierStatus raised(String name, Stat stat) {
-    return new BarrierStatus(name, true, stat.createdRevision(), stat.createdMillis());
-  }
-
-  private static Versioned<BarrierStatus> current(State state, PrimitiveKey key) {
-    return versioned(state.revision(), status(key.name(), key.find(state)));
+  private static Versioned<BarrierStatus> updated(PrimitiveKey key, Barriers.Update update) {
+    return versioned(update.revision(), status(key.name(), update.raised()));
   }
 
   private static Versioned<BarrierStatus> versioned(long revision, BarrierStatus status) {

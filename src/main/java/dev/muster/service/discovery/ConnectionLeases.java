@@ -9,11 +9,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.session.KeepAlive;
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.Sessions;
@@ -173,23 +169,10 @@ public class ConnectionLeases {
                   forAll(
                       obsolete,
                       key ->
-                          removeIfOwned(key, presence.session()).thenRun(() -> keys.remove(key))))
+                          InstanceEdits.removeIfOwned(store, key, presence.session())
+                              .thenRun(() -> keys.remove(key))))
           .whenComplete((done, failure) -> registered.remove(service, Set.of()));
     }
-  }
-
-  private CompletableFuture<Void> removeIfOwned(InstanceKey key, long session) {
-    Node node = store.local().tree().find(key.path());
-    if (node == null || !node.stat().lifetime().equals(new NodeLifetime.Ephemeral(session))) {
-      return CompletableFuture.completedFuture(null);
-    }
-    // If the guard fails, the instance has been removed or taken over, and nothing is left to do.
-    return store
-        .submit(
-            new Command.Transact(
-                List.of(new Guard.Created(key.path(), node.stat().createdRevision())),
-                List.of(new Change.Delete(key.path()))))
-        .thenAccept(reply -> {});
   }
 
   private static <T> CompletableFuture<Void> forAll(

@@ -1,24 +1,19 @@
 package dev.muster.service.discovery;
 
-import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.Registrant;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.registration.DeclaredStatus;
-import dev.muster.discovery.registration.InstanceDrains;
 import dev.muster.discovery.registration.InstanceRegistry;
+import dev.muster.discovery.registration.InstanceUpdates;
+import dev.muster.discovery.registration.InstanceUpdates.Update;
 import dev.muster.discovery.registration.Registration;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.write.RetryLoop;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -32,30 +27,18 @@ import org.jspecify.annotations.Nullable;
 public class InstanceUpdateService {
   private final ReplicatedStore store;
   private final InstanceRegistry registry;
-  private final InstanceDrains drains;
+  private final InstanceUpdates updates;
   private final AddressPolicy policy;
 
   InstanceUpdateService(
       ReplicatedStore store,
       InstanceRegistry registry,
-      InstanceDrains drains,
+      InstanceUpdates updates,
       AddressPolicy policy) {
     this.store = store;
     this.registry = registry;
-    this.drains = drains;
+    this.updates = updates;
     this.policy = policy;
-  }
-
-  public sealed interface Update {
-    /** Stores a leased or persistent registration and its status in one revision. */
-    record Store(Registration registration, DeclaredStatus status) implements Update {
-      public Store by(Registrant registrant) {
-        return new Store(registration.by(registrant), status);
-      }
-    }
-
-    /** Starts or cancels a drain, and leaves the rest alone. */
-    record Drain(boolean draining) implements Update {}
   }
 
   /**
@@ -67,15 +50,7 @@ public class InstanceUpdateService {
       Call call, Action action, InstanceKey key, Function<@Nullable InstanceView, Update> decide) {
     return call.perform(action, ServiceKey.addressOf(key))
         .submit(
-            () ->
-                RetryLoop.<Long>run(
-                    DiscoveryLimits.ATTEMPTS_MAX,
-                    InstanceUpdateService::contention,
-                    () ->
-                        store
-                            .linearizable()
-                            .thenCompose(
-                                state -> attempt(key, decide.apply(find(state, key)), state))),
+            () -> updates.apply(key, state -> decide.apply(find(state, key))),
             revision -> Versioned.at(revision, key));
   }
 
@@ -121,21 +96,6 @@ public class InstanceUpdateService {
     } catch (InvalidInstanceException denied) {
       return false;
     }
-  }
-
-  /** Returns the revision of the change, or null after a conflict. */
-  private CompletableFuture<@Nullable Long> attempt(InstanceKey key, Update update, State state) {
-    if (update instanceof Update.Store store) {
-      return registry
-          .tryRegister(key, store.registration.with(store.status), state)
-          .thenApply(done -> done == null ? null : done.revision());
-    }
-    return (((Update.Drain) update).draining ? drains.begin(key) : drains.end(key))
-        .thenApply(InstanceDrains.Drain::revision);
-  }
-
-  static MusterException contention() {
-    return new MusterException(ErrorCode.CONTENTION, "The instance keeps changing. Try again.");
   }
 
   private static @Nullable InstanceView find(State state, InstanceKey key) {

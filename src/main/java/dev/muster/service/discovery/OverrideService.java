@@ -1,6 +1,5 @@
 package dev.muster.service.discovery;
 
-import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.StoredInstance;
@@ -16,7 +15,6 @@ import dev.muster.service.Versioned;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.write.RetryLoop;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
@@ -84,27 +82,15 @@ public class OverrideService {
     return call.perform(Action.INSTANCE_UPDATE, service.address());
   }
 
-  /**
-   * Registers an instance, and retries if its override changed meanwhile. An override edit that
-   * commits later updates the instance itself.
-   */
+  /** Registers an instance with its override. The caller has been authorized. */
   CompletableFuture<Registered> store(
       Call call, InstanceKey key, Overridable instance, Presence presence) {
-    return RetryLoop.run(
-        DiscoveryLimits.ATTEMPTS_MAX,
-        InstanceUpdateService::contention,
-        () -> {
-          Map<String, String> override = InstanceOverrides.find(store.local(), key);
-          return registry
-              .register(
-                  key,
-                  new Registration(instance.withOverride(override), presence)
-                      .with(instance.safeguards())
-                      .by(call.registrant()))
-              .thenApply(
-                  done ->
-                      override.equals(InstanceOverrides.find(store.local(), key)) ? done : null);
-        });
+    return registry.registerWithOverride(
+        key,
+        override ->
+            new Registration(instance.withOverride(override), presence)
+                .with(instance.safeguards())
+                .by(call.registrant()));
   }
 
   private static boolean switchesTraffic(State state, InstanceKey key, Overridable instance) {

@@ -14,7 +14,6 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.Heartbeats;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.SessionId;
 import dev.muster.store.session.Sessions;
@@ -33,19 +32,13 @@ public class SessionService {
 
   private final ReplicatedStore store;
   private final Sessions sessions;
-  private final Heartbeats heartbeats;
   private final BlockingQueries queries;
   private final WaitingCalls waiting;
 
   SessionService(
-      ReplicatedStore store,
-      Sessions sessions,
-      Heartbeats heartbeats,
-      BlockingQueries queries,
-      WaitingCalls waiting) {
+      ReplicatedStore store, Sessions sessions, BlockingQueries queries, WaitingCalls waiting) {
     this.store = store;
     this.sessions = sessions;
-    this.heartbeats = heartbeats;
     this.queries = queries;
     this.waiting = waiting;
   }
@@ -160,7 +153,7 @@ public class SessionService {
   }
 
   private SessionSummary summary(Session session) {
-    OptionalLong left = heartbeats.millisLeft(session.id());
+    OptionalLong left = sessions.millisLeft(session.id());
     return new SessionSummary(
         SessionId.format(session.id()),
         session.owner(),

@@ -16,6 +16,7 @@ import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.write.RetryLoop;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -107,6 +108,11 @@ public final class Sessions {
     return session == null
         ? CompletableFuture.completedFuture(false)
         : heartbeats.renew(session).thenApply(recorded -> store.local().sessions().containsKey(id));
+  }
+
+  /** Returns the time until the session expires, if this node is the leader and tracks it. */
+  public OptionalLong millisLeft(long id) {
+    return heartbeats.millisLeft(id);
   }
 
   /** Ends the session and deletes the nodes that it owns. */

@@ -24,6 +24,8 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.write.Precondition;
+import dev.muster.webhook.WebhookSpec;
+import dev.muster.webhook.WebhookWriter;
 import dev.muster.webhook.service.WebhookViews.WebhookDelivery;
 import dev.muster.webhook.service.WebhookViews.WebhookDeliveryPage;
 import dev.muster.webhook.service.WebhookViews.WebhookInfo;
@@ -163,11 +165,7 @@ public class WebhookService {
   }
 
   private static Outbox outbox(State state, WebhookKey key) {
-    Webhook webhook = Webhook.find(state, key.namespace, key.name);
-    if (webhook == null) {
-      throw WriteResults.error(WebhookWriter.notFound(key.name));
-    }
-    return new Outbox(state, webhook);
+    return new Outbox(state, WebhookWriter.require(state, key.namespace, key.name));
   }
 
   private static WebhookWritten written(WebhookKey key, WriteResult.Written write, String result) {

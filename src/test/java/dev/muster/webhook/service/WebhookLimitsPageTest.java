@@ -7,6 +7,7 @@ import dev.muster.outbound.HttpUrl;
 import dev.muster.outbox.Outbox;
 import dev.muster.webhook.Dispatcher;
 import dev.muster.webhook.HttpSender;
+import dev.muster.webhook.WebhookWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

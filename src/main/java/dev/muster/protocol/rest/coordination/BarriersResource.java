@@ -3,6 +3,7 @@ package dev.muster.protocol.rest.coordination;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.coordination.PrimitiveKey;
+import dev.muster.coordination.recipe.Barriers;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -37,7 +38,7 @@ public class BarriersResource {
 
   public record BarrierPath(@RestPath String namespace, @RestPath String barrier) {
     PrimitiveKey key() {
-      return BarrierService.key(NamespaceChecks.requireName(namespace), barrier);
+      return Barriers.key(NamespaceChecks.requireName(namespace), barrier);
     }
   }
 

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.coordination.recipe.Barriers;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.LongPollTestBase;
-import dev.muster.service.coordination.BarrierService;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -79,7 +79,7 @@ class BarriersResourceTest extends LongPollTestBase {
   }
 
   private long barrierRevision() {
-    return BarrierService.key(namespace, "release").find(store.local()).stat().subtreeRevision();
+    return Barriers.key(namespace, "release").find(store.local()).stat().subtreeRevision();
   }
 
   @Test
@@ -118,7 +118,7 @@ class BarriersResourceTest extends LongPollTestBase {
 
   @Test
   void laggingNodeDoesNotReleaseWaiter() throws Exception {
-    var key = BarrierService.key(namespace, "release");
+    var key = Barriers.key(namespace, "release");
     store.holdBack();
     store.submitFromOtherNode(
         new Command.Transact(

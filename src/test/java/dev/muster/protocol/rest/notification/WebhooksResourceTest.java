@@ -7,7 +7,7 @@ import static org.hamcrest.Matchers.equalTo;
 
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
-import dev.muster.webhook.service.WebhookWriter;
+import dev.muster.webhook.WebhookWriter;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;

@@ -1,12 +1,10 @@
-package dev.muster.service.backup;
+package dev.muster.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.config.change.request.ChangePipeline.ReviewMode;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.transfer.BundleChanges;
-import dev.muster.service.config.transfer.ChangeOptions;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.State;
@@ -17,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class SettingsRestoreTest {
   private static final String RULE_CHANGES =
@@ -34,11 +30,10 @@ class SettingsRestoreTest {
     configure(Map.of("description", "new", "approvals", "1", "freeze.a", "1000 2000 sale"));
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"AUTO", "ALWAYS"})
-  void reviewedRestoreKeepsApprovalsAndFreezes(ReviewMode review) {
+  @Test
+  void reviewedRestoreKeepsApprovalsAndFreezes() {
     ChangeRule rule = ChangeRule.of(store.local(), "n");
-    var restore = new SettingsRestore(store, "n", new ChangeOptions(false, false, review, null));
+    var restore = new SettingsRestore(store, "n", true);
 
     assertEquals(
         List.of("Changes the namespace's settings (description: new -> old)."), run(restore));
@@ -54,7 +49,7 @@ class SettingsRestoreTest {
 
   @Test
   void directRestoreRestoresAllSettings() {
-    var restore = new SettingsRestore(store, "n", ChangeOptions.DEFAULT);
+    var restore = new SettingsRestore(store, "n", false);
 
     assertEquals(List.of(), restore.warnings(store.local(), saved));
     assertEquals(

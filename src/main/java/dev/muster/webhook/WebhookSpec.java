@@ -1,11 +1,10 @@
-package dev.muster.webhook.service;
+package dev.muster.webhook;
 
 import static dev.muster.error.MusterException.invalidField;
 
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbox.EventType;
 import dev.muster.outbox.Webhook.Format;
-import dev.muster.webhook.SigningSecret;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dev.muster.webhook.service;
+package dev.muster.webhook;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Effect;
@@ -52,7 +52,7 @@ public class WebhookWriter {
   }
 
   /** Creates or changes a webhook. A secret or a Slack URL needs a master key. */
-  CompletableFuture<WriteResult> put(
+  public CompletableFuture<WriteResult> put(
       String namespace, String name, WebhookSpec spec, Precondition precondition) {
     return ConfigWrites.runOnWorker(
         store, ConfigWrites.ATTEMPTS_MAX, state -> put(state, namespace, name, spec, precondition));
@@ -134,7 +134,8 @@ public class WebhookWriter {
   }
 
   /** Deletes a webhook. The leader then removes its queue and delivery log. */
-  CompletableFuture<WriteResult> delete(String namespace, String name, Precondition precondition) {
+  public CompletableFuture<WriteResult> delete(
+      String namespace, String name, Precondition precondition) {
     Path path = Webhook.path(namespace, name);
     return ConfigWrites.run(
         store,
@@ -148,12 +149,12 @@ public class WebhookWriter {
   }
 
   /** Queues a test event, whatever the webhook's filters. Fails if the queue is full. */
-  CompletableFuture<WriteResult> test(String namespace, String name, String author) {
+  public CompletableFuture<WriteResult> test(String namespace, String name, String author) {
     Notification event =
         new Notification(
             EventType.WEBHOOK_TEST,
             namespace,
-            ConfigEvents.summary("Test of the webhook " + name, author, ""),
+            "Test of the webhook " + name + (author.isEmpty() ? "" : " (by " + author + ")"),
             Map.of("webhook", name, "author", author));
     return ConfigWrites.run(
         store,
@@ -171,17 +172,15 @@ public class WebhookWriter {
         });
   }
 
-  private static Webhook require(State state, String namespace, String name) {
+  /** Returns a webhook, or fails if it or its namespace does not exist. */
+  public static Webhook require(State state, String namespace, String name) {
     Preconditions.requireNamespace(state, namespace);
     Webhook webhook = Webhook.find(state, namespace, name);
     if (webhook == null) {
-      throw notFound(name).toException();
+      throw new Rejected(ErrorCode.UNKNOWN_WEBHOOK, "Webhook '" + name + "' does not exist.")
+          .toException();
     }
     return webhook;
-  }
-
-  static Rejected notFound(String name) {
-    return new Rejected(ErrorCode.UNKNOWN_WEBHOOK, "Webhook '" + name + "' does not exist.");
   }
 
   private static String describe(String name) {

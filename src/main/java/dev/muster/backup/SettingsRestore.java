@@ -1,20 +1,18 @@
-package dev.muster.service.backup;
+package dev.muster.backup;
 
+import dev.muster.config.WriteResult;
 import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.transfer.BundleChanges;
-import dev.muster.service.Errors;
-import dev.muster.service.config.WriteResults;
-import dev.muster.service.config.transfer.ChangeOptions;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
 import java.time.Instant;
@@ -28,9 +26,9 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /** Plans the writes that restore a namespace's schemas and settings. */
-final class SettingsRestore {
+public final class SettingsRestore {
   /** One planned change. {@code write} blocks, and throws if the change is rejected. */
-  record Step(String description, Runnable write) {}
+  public record Step(String description, Runnable write) {}
 
   private final ReplicatedStore store;
   private final SchemaWriter schemas;
@@ -38,17 +36,19 @@ final class SettingsRestore {
   private final boolean keepsRule;
 
   /**
-   * Settings are written directly, so a restore that asks for a review or a canary keeps the
-   * current approvals and freezes. It could otherwise turn reviews off without one.
+   * Creates a restore. Settings are written directly, without a review or a canary.
+   *
+   * @param keepsRule whether to keep the current approvals and freezes. A restore that asks for a
+   *     review or a canary must keep them, or it could turn reviews off without one
    */
-  SettingsRestore(ReplicatedStore store, String namespace, ChangeOptions options) {
-    this.keepsRule = !options.isDirect();
+  public SettingsRestore(ReplicatedStore store, String namespace, boolean keepsRule) {
+    this.keepsRule = keepsRule;
     this.store = store;
     this.schemas = new SchemaWriter(store);
     this.namespace = namespace;
   }
 
-  List<Step> plan(State current, State saved, BundleChanges.Mode mode) {
+  public List<Step> plan(State current, State saved, BundleChanges.Mode mode) {
     List<Step> steps = new ArrayList<>();
     for (Schema schema : schemasIn(current)) {
       if (mode == BundleChanges.Mode.MIRROR
@@ -57,7 +57,7 @@ final class SettingsRestore {
             new Step(
                 "Deletes the schema of '" + schema.target() + "'.",
                 () ->
-                    WriteResults.accepted(
+                    requireAccepted(
                         schemas.delete(namespace, schema.target(), unchanged(schema)).join())));
       }
     }
@@ -92,7 +92,7 @@ final class SettingsRestore {
   }
 
   /** Returns the warning about the approvals and freezes that are not restored, if any differ. */
-  List<String> warnings(State current, State saved) {
+  public List<String> warnings(State current, State saved) {
     List<String> skipped = keepsRule ? ruleChanges(current, saved) : List.of();
     return skipped.isEmpty()
         ? List.of()
@@ -154,7 +154,7 @@ final class SettingsRestore {
   }
 
   private void putSchema(Schema schema, @Nullable Schema existing) {
-    WriteResults.accepted(
+    requireAccepted(
         schemas
             .put(
                 namespace,
@@ -173,8 +173,12 @@ final class SettingsRestore {
             ? List.of()
             : List.of(new Guard.Modified(path, existing.stat().modifiedRevision()));
     var write = new Command.Transact(guards, List.of(new Change.SetAttributes(path, settings)));
-    if (store.submit(write).join() instanceof Reply.Rejected rejected) {
-      throw Errors.of(rejected);
+    RejectedException.requireDone(store.submit(write).join());
+  }
+
+  private static void requireAccepted(WriteResult result) {
+    if (result instanceof WriteResult.Rejected rejected) {
+      throw rejected.toException();
     }
   }
 

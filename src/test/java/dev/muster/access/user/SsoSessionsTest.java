@@ -1,4 +1,4 @@
-package dev.muster.service.access;
+package dev.muster.access.user;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class SsoSessionServiceTest {
+class SsoSessionsTest {
   private final LocalStore store = new LocalStore();
-  private final SsoSessionService sessions =
-      new SsoSessionService(new OptimisticWriter(store, new WriteQueues()), null);
+  private final SsoSessions sessions =
+      new SsoSessions(new OptimisticWriter(store, new WriteQueues()));
 
   @AfterEach
   void close() {
@@ -24,7 +24,7 @@ class SsoSessionServiceTest {
   }
 
   private String put(String secret, String content) {
-    sessions.put(secret, content, Duration.ofHours(1)).await().indefinitely();
+    sessions.put(secret, content, Duration.ofHours(1)).join();
     return secret;
   }
 
@@ -36,12 +36,12 @@ class SsoSessionServiceTest {
             .limit(AccessLimits.SESSIONS_PER_USER_MAX)
             .toList();
     put(secrets.get(0), "refreshed");
-    assertEquals("first", SsoSessionService.content(store.local(), secrets.get(1)));
+    assertEquals("first", SsoSessions.content(store.local(), secrets.get(1)));
 
     put(sessions.newSecret("jane"), "one more");
-    assertEquals("refreshed", SsoSessionService.content(store.local(), secrets.get(0)));
-    assertNull(SsoSessionService.content(store.local(), secrets.get(1)));
-    assertEquals("first", SsoSessionService.content(store.local(), secrets.get(2)));
-    assertEquals("other", SsoSessionService.content(store.local(), other));
+    assertEquals("refreshed", SsoSessions.content(store.local(), secrets.get(0)));
+    assertNull(SsoSessions.content(store.local(), secrets.get(1)));
+    assertEquals("first", SsoSessions.content(store.local(), secrets.get(2)));
+    assertEquals("other", SsoSessions.content(store.local(), other));
   }
 }

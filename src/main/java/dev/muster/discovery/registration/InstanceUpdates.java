@@ -1,0 +1,57 @@
+package dev.muster.discovery.registration;
+
+import dev.muster.discovery.Registrant;
+import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Read-modify-write updates of an instance. Thread-safe and non-blocking. */
+public final class InstanceUpdates {
+  private final ReplicatedStore store;
+  private final InstanceRegistry registry;
+  private final InstanceDrains drains;
+
+  public InstanceUpdates(ReplicatedStore store, InstanceRegistry registry, InstanceDrains drains) {
+    this.store = store;
+    this.registry = registry;
+    this.drains = drains;
+  }
+
+  public sealed interface Update {
+    /** Stores a leased or persistent registration and its status in one revision. */
+    record Store(Registration registration, DeclaredStatus status) implements Update {
+      public Store by(Registrant registrant) {
+        return new Store(registration.by(registrant), status);
+      }
+    }
+
+    /** Starts or cancels a drain, and leaves the rest alone. */
+    record Drain(boolean draining) implements Update {}
+  }
+
+  /**
+   * Decides on an update in a linearizable state, applies it and returns its revision. Decides
+   * again if the instance changed in between, and fails with a contention error after too many
+   * attempts.
+   */
+  public CompletableFuture<Long> apply(InstanceKey key, Function<State, Update> decide) {
+    return GuardedWrites.retry(
+        key,
+        () -> store.linearizable().thenCompose(state -> attempt(key, decide.apply(state), state)));
+  }
+
+  /** Returns the revision of the change, or null after a conflict. */
+  private CompletableFuture<@Nullable Long> attempt(InstanceKey key, Update update, State state) {
+    if (update instanceof Update.Store put) {
+      return registry
+          .tryRegister(key, put.registration.with(put.status), state)
+          .thenApply(done -> done == null ? null : done.revision());
+    }
+    return (((Update.Drain) update).draining ? drains.begin(key) : drains.end(key))
+        .thenApply(InstanceDrains.Drain::revision);
+  }
+}

@@ -1,0 +1,47 @@
+package dev.muster.gitsource;
+
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.gitsource.git.Commit;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the commit that each namespace serves. Every Spring request needs the commit, and deriving
+ * it reads a whole change request. Thread-safe.
+ */
+public final class ServedCommits {
+  private static final int CACHED_COMMITS_MAX = 10_000;
+
+  private final Map<String, CachedCommit> commits = new ConcurrentHashMap<>();
+
+  private record CachedCommit(long revision, @Nullable Commit commit) {}
+
+  /** Returns the id of the commit that a namespace serves, or null if it has none. */
+  public @Nullable String find(State state, String namespace) {
+    Source source = Source.find(state, namespace);
+    if (source == null) {
+      return null;
+    }
+    long inputs =
+        Stream.of(
+                NamespaceNodes.source(namespace),
+                NamespaceNodes.configs(namespace),
+                ChangeRequest.path(namespace))
+            .mapToLong(path -> state.tree().subtreeRevision(path))
+            .reduce(Rollouts.lastChanged(state, namespace), Math::max);
+    CachedCommit cached = commits.get(namespace);
+    if (cached == null || cached.revision != inputs) {
+      cached = new CachedCommit(inputs, SourceProgress.of(state, source).current());
+      if (commits.size() >= CACHED_COMMITS_MAX) {
+        commits.clear();
+      }
+      commits.put(namespace, cached);
+    }
+    return cached.commit == null ? null : cached.commit.id();
+  }
+}
