@@ -1,4 +1,6 @@
-/** Go's conventions for JSON and durations, which Consul's wire format follows. */
+/**
+ * Consul's data model: {@code kv} maps it to configuration items, and {@code agent} to instances.
+ */
 @NullMarked
 package dev.muster.compat.consul;
 

@@ -1,5 +1,6 @@
 package dev.muster.compat.zookeeper;
 
+import dev.muster.compat.zookeeper.model.ZnodePaths;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;

@@ -1,5 +1,12 @@
 package dev.muster.compat.zookeeper;
 
+import dev.muster.compat.zookeeper.model.ZnodeAuthenticator;
+import dev.muster.compat.zookeeper.model.ZnodeCaller;
+import dev.muster.compat.zookeeper.model.ZnodePaths;
+import dev.muster.compat.zookeeper.model.ZnodeQuotas;
+import dev.muster.compat.zookeeper.model.ZnodeSession;
+import dev.muster.compat.zookeeper.read.ConsistentView;
+import dev.muster.compat.zookeeper.write.ZnodeTransaction;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterStatus;

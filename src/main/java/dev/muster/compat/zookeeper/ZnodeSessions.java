@@ -1,5 +1,9 @@
 package dev.muster.compat.zookeeper;
 
+import dev.muster.compat.zookeeper.model.ZnodeLimits;
+import dev.muster.compat.zookeeper.model.ZnodePaths;
+import dev.muster.compat.zookeeper.model.ZnodeSession;
+import dev.muster.compat.zookeeper.read.ConsistentView;
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;

@@ -1,6 +1,6 @@
 /**
- * ZooKeeper's data model on the replicated tree: sessions, reads, watches, transactions and quotas.
- * Nothing here knows the wire format.
+ * ZooKeeper's data model on the replicated tree. This package has the adapter's entry point,
+ * sessions and the list of members.
  */
 @NullMarked
 package dev.muster.compat.zookeeper;

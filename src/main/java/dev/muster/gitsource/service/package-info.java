@@ -1,4 +1,4 @@
-/** Operations on a namespace's Git source. */
+/** Authorizes and audits the operations on a namespace's Git source. */
 @NullMarked
 package dev.muster.gitsource.service;
 

@@ -1,6 +1,6 @@
 package dev.muster.migration.zookeeper;
 
-import dev.muster.compat.zookeeper.KeeperCode;
+import dev.muster.compat.zookeeper.model.KeeperCode;
 import dev.muster.store.core.Bytes;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;

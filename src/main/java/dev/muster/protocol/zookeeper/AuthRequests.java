@@ -1,7 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.compat.zookeeper.KeeperCode;
-import dev.muster.compat.zookeeper.ZnodeException;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeException;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.protocol.zookeeper.sasl.SaslExchange;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package dev.muster.protocol.zookeeper;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.muster.compat.zookeeper.ZnodeCaller;
-import dev.muster.compat.zookeeper.ZnodeSession;
-import dev.muster.compat.zookeeper.ZnodeSnapshot;
+import dev.muster.compat.zookeeper.model.ZnodeCaller;
+import dev.muster.compat.zookeeper.model.ZnodeSession;
+import dev.muster.compat.zookeeper.read.ZnodeSnapshot;
 import dev.muster.store.codec.Version;
 import dev.muster.store.replicated.ClusterStatus;
 import io.micrometer.core.instrument.Timer;

@@ -1,7 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.compat.zookeeper.ZnodeSession;
 import dev.muster.compat.zookeeper.ZnodeSessions;
+import dev.muster.compat.zookeeper.model.ZnodeSession;
 import dev.muster.store.core.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

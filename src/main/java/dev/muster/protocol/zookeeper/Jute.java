@@ -1,7 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.compat.zookeeper.KeeperCode;
-import dev.muster.compat.zookeeper.ZnodeStat;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeStat;
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.NodeLifetime;
 import java.io.IOException;

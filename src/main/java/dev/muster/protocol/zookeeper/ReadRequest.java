@@ -1,8 +1,8 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.compat.zookeeper.KeeperCode;
-import dev.muster.compat.zookeeper.ZnodeException;
-import dev.muster.compat.zookeeper.ZnodeReader;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeException;
+import dev.muster.compat.zookeeper.read.ZnodeReader;
 import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;

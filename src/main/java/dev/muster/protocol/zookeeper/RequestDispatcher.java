@@ -1,12 +1,12 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.compat.zookeeper.ClientWatches;
-import dev.muster.compat.zookeeper.KeeperCode;
-import dev.muster.compat.zookeeper.ZnodeException;
-import dev.muster.compat.zookeeper.ZnodeReader;
-import dev.muster.compat.zookeeper.ZnodeSession;
-import dev.muster.compat.zookeeper.ZnodeSnapshot;
-import dev.muster.compat.zookeeper.ZnodeTransaction;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeException;
+import dev.muster.compat.zookeeper.model.ZnodeSession;
+import dev.muster.compat.zookeeper.read.ClientWatches;
+import dev.muster.compat.zookeeper.read.ZnodeReader;
+import dev.muster.compat.zookeeper.read.ZnodeSnapshot;
+import dev.muster.compat.zookeeper.write.ZnodeTransaction;
 import dev.muster.service.Errors;
 import dev.muster.store.core.LimitExceededException;
 import java.io.ByteArrayInputStream;

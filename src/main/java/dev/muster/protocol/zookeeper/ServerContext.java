@@ -1,7 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.compat.zookeeper.ConsistentView;
 import dev.muster.compat.zookeeper.ZnodeService;
+import dev.muster.compat.zookeeper.read.ConsistentView;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import io.micrometer.core.instrument.Timer;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.compat.zookeeper.ZnodeSession;
 import dev.muster.compat.zookeeper.ZnodeSessions;
+import dev.muster.compat.zookeeper.model.ZnodeSession;
 import java.util.concurrent.CompletableFuture;
 
 /**

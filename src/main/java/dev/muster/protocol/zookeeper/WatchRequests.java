@@ -1,9 +1,9 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.compat.zookeeper.ClientWatches;
-import dev.muster.compat.zookeeper.ClientWatches.WatchType;
-import dev.muster.compat.zookeeper.KeeperCode;
-import dev.muster.compat.zookeeper.ZnodeException;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeException;
+import dev.muster.compat.zookeeper.read.ClientWatches;
+import dev.muster.compat.zookeeper.read.ClientWatches.WatchType;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

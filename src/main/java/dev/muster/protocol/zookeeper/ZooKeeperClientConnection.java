@@ -1,10 +1,10 @@
 package dev.muster.protocol.zookeeper;
 
 import dev.muster.access.identity.ClientCertificate;
-import dev.muster.compat.zookeeper.WatchEvent;
-import dev.muster.compat.zookeeper.ZnodeCaller;
-import dev.muster.compat.zookeeper.ZnodeClient;
-import dev.muster.compat.zookeeper.ZnodeSession;
+import dev.muster.compat.zookeeper.model.ZnodeCaller;
+import dev.muster.compat.zookeeper.model.ZnodeSession;
+import dev.muster.compat.zookeeper.read.WatchEvent;
+import dev.muster.compat.zookeeper.read.ZnodeClient;
 import io.netty.channel.Channel;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;

@@ -1,8 +1,8 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.compat.zookeeper.CreateMode;
-import dev.muster.compat.zookeeper.KeeperCode;
-import dev.muster.compat.zookeeper.ZnodeTransaction;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.write.CreateMode;
+import dev.muster.compat.zookeeper.write.ZnodeTransaction;
 import java.io.IOException;
 import org.apache.jute.InputArchive;
 import org.apache.jute.Record;

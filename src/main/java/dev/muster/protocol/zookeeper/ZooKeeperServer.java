@@ -3,7 +3,7 @@ package dev.muster.protocol.zookeeper;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.muster.compat.zookeeper.ZnodeService;
-import dev.muster.compat.zookeeper.ZnodeSession;
+import dev.muster.compat.zookeeper.model.ZnodeSession;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.store.memory.ClientMemory.Use;
 import dev.muster.store.memory.Heap;

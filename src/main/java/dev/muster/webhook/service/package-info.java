@@ -1,4 +1,4 @@
-/** Operations on webhooks. */
+/** Authorizes and audits the operations on webhooks. */
 @NullMarked
 package dev.muster.webhook.service;
 

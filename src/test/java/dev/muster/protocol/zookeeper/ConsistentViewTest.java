@@ -2,11 +2,11 @@ package dev.muster.protocol.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.compat.zookeeper.ClientWatches;
-import dev.muster.compat.zookeeper.WatchEvent;
-import dev.muster.compat.zookeeper.ZnodeCaller;
-import dev.muster.compat.zookeeper.ZnodeClient;
 import dev.muster.compat.zookeeper.ZnodeService;
+import dev.muster.compat.zookeeper.model.ZnodeCaller;
+import dev.muster.compat.zookeeper.read.ClientWatches;
+import dev.muster.compat.zookeeper.read.WatchEvent;
+import dev.muster.compat.zookeeper.read.ZnodeClient;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;

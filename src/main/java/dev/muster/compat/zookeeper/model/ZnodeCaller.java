@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.model;
 
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
@@ -38,7 +38,7 @@ public final class ZnodeCaller {
   private volatile boolean superUser;
   private volatile boolean hasSaslId;
 
-  ZnodeCaller(
+  public ZnodeCaller(
       ZnodeAuthenticator authenticator, String address, @Nullable X509Certificate certificate) {
     this.authenticator = authenticator;
     this.address = address;
@@ -172,17 +172,17 @@ public final class ZnodeCaller {
         || (certificate != null && certificate.getNotAfter().toInstant().isBefore(Instant.now()));
   }
 
-  List<Acl.Principal> aclIds() {
+  public List<Acl.Principal> aclIds() {
     return aclIds;
   }
 
   /** Returns whether the ACL grants any of the permissions. */
-  boolean isPermittedBy(Acl acl, int permissions) {
+  public boolean isPermittedBy(Acl acl, int permissions) {
     return superUser || acl == Acl.OPEN || acl.permits(permissions, aclIds);
   }
 
   /** Returns the guard that checks a node's ACL when a write is applied. */
-  Guard aclGuard(Path path, int permission) {
+  public Guard aclGuard(Path path, int permission) {
     return superUser ? new Guard.Exists(path) : new Guard.Permitted(path, permission, aclIds);
   }
 
@@ -194,7 +194,7 @@ public final class ZnodeCaller {
   }
 
   /** Returns whether the caller may read the node or one of its descendants. */
-  boolean canSee(Path path) {
+  public boolean canSee(Path path) {
     EffectivePermissions granted = access.permissions();
     return granted == EffectivePermissions.ALL
         || granted.allowsAtOrBelow(Verb.READ, address(path))
@@ -205,7 +205,7 @@ public final class ZnodeCaller {
    * Requires a role that allows the action. Otherwise audits the denial and fails with {@code
    * NO_AUTH}.
    */
-  void require(Action action, Path path) {
+  public void require(Action action, Path path) {
     boolean inServices = path.depth() > 1 && path.isAtOrUnder(InstanceKey.SERVICES);
     Verb verb = action == Action.READ ? Verb.READ : inServices ? Verb.REGISTER : Verb.WRITE;
     if (!isAllowed(verb, path)) {
@@ -214,7 +214,7 @@ public final class ZnodeCaller {
   }
 
   /** Audits a denial, unless it is of an anonymous read, and returns the error for the client. */
-  ZnodeException deny(Action action, Path path, MusterException reason) {
+  public ZnodeException deny(Action action, Path path, MusterException reason) {
     if (action != Action.READ || !access.identity().name().isEmpty()) {
       access.audit(action, TreeAddresses.outsideNamespaces(path.segments()), reason);
     }
@@ -222,7 +222,7 @@ public final class ZnodeCaller {
   }
 
   /** Like {@link #deny}, for a request that the roles allow but the znode does not. */
-  ZnodeException denyByNode(Action action, Path path) {
+  public ZnodeException denyByNode(Action action, Path path) {
     return deny(
         action,
         path,

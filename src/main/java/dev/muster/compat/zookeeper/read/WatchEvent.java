@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.read;
 
 import org.jspecify.annotations.Nullable;
 

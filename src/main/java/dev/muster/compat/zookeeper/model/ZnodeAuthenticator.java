@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.model;
 
 import dev.muster.access.identity.ClientCertificate;
 import dev.muster.access.identity.Identity;

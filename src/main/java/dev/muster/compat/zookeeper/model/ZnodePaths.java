@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.model;
 
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.InvalidPathException;
@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
  * and discovery parses every {@code /services/a/b/c} as an instance. Clients' own znodes there are
  * stored under an escaped name, which every Muster version ignores for both purposes.
  */
-final class ZnodePaths {
+public final class ZnodePaths {
   static final Path HISTORY = Path.of("/history");
   static final Path SYSTEM = Path.of("/zookeeper");
-  static final Path QUOTA = SYSTEM.child("quota");
-  static final Path CONFIG = SYSTEM.child("config");
-  static final Set<String> UNDELETABLE =
+  public static final Path QUOTA = SYSTEM.child("quota");
+  public static final Path CONFIG = SYSTEM.child("config");
+  public static final Set<String> UNDELETABLE =
       Set.of("/", SYSTEM.toString(), QUOTA.toString(), CONFIG.toString());
 
   /** Stands in for the suffix of a sequential node until it is known. */
-  static final String SEQUENCE_PLACEHOLDER = "0000000000";
+  public static final String SEQUENCE_PLACEHOLDER = "0000000000";
 
   /** Starts with a dot, which no instance id does. Stored in the tree, so it cannot change. */
   private static final String ESCAPE = ".zk-";
@@ -38,7 +38,7 @@ final class ZnodePaths {
   private ZnodePaths() {}
 
   /** Returns null if the path is invalid. As in ZooKeeper, the empty path is the root. */
-  static @Nullable Path parse(String text) {
+  public static @Nullable Path parse(String text) {
     try {
       return text.isEmpty() ? Path.ROOT : Path.of(text);
     } catch (InvalidPathException | LimitExceededException invalid) {
@@ -47,7 +47,7 @@ final class ZnodePaths {
   }
 
   /** Like {@link #parse}, with ZooKeeper's additional rules for writes. */
-  static @Nullable Path parseStrictly(String text) {
+  public static @Nullable Path parseStrictly(String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if ((c >= '\ud800' && c <= '\uf8ff') || c >= '\ufff0') {
@@ -58,12 +58,12 @@ final class ZnodePaths {
   }
 
   /** Returns the tree path for a path in a request, or null if it is invalid. */
-  static @Nullable Path resolve(State state, @Nullable String text) {
+  public static @Nullable Path resolve(State state, @Nullable String text) {
     Path path = text == null ? null : parse(text);
     return path == null ? null : toTree(state, path);
   }
 
-  static Path toTree(State state, Path path) {
+  public static Path toTree(State state, Path path) {
     int index = escapableSegment(path);
     if (index < 0 || (index == InstanceKey.SERVICE_DEPTH && isNamespace(state, path.segment(1)))) {
       return path;
@@ -71,7 +71,7 @@ final class ZnodePaths {
     return replace(path, index, ESCAPE + path.segment(index));
   }
 
-  static Path toClient(Path path) {
+  public static Path toClient(Path path) {
     if (!isEscaped(path)) {
       return path;
     }
@@ -79,12 +79,12 @@ final class ZnodePaths {
     return replace(path, index, path.segment(index).substring(ESCAPE.length()));
   }
 
-  static boolean isEscaped(Path path) {
+  public static boolean isEscaped(Path path) {
     int index = escapableSegment(path);
     return index >= 0 && path.segment(index).startsWith(ESCAPE);
   }
 
-  static boolean isNamespace(State state, String name) {
+  public static boolean isNamespace(State state, String name) {
     return NamespaceNodes.isName(name) && NamespaceNodes.exists(state, name);
   }
 
@@ -92,7 +92,7 @@ final class ZnodePaths {
    * Returns whether the path is {@code /config} or {@code /services}, which hold both namespaces
    * and clients' nodes.
    */
-  static boolean isSharedRoot(Path path) {
+  public static boolean isSharedRoot(Path path) {
     return path.equals(NamespaceNodes.CONFIG) || path.equals(InstanceKey.SERVICES);
   }
 

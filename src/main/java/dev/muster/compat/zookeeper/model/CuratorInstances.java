@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.model;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * is stored too, so that Curator clients get their own fields back. Health checks are never
  * included.
  */
-final class CuratorInstances {
+public final class CuratorInstances {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final String ADDRESS = "address";
@@ -54,10 +54,10 @@ final class CuratorInstances {
 
   private CuratorInstances() {}
 
-  record Parsed(Instance instance, Bytes stored) {}
+  public record Parsed(Instance instance, Bytes stored) {}
 
   /** Parses an instance, or throws {@link InvalidInstanceException}. */
-  static Parsed read(byte @Nullable [] data) {
+  public static Parsed read(byte @Nullable [] data) {
     Limits.requireAtMost(
         "instance.json", data == null ? 0 : data.length, ZnodeLimits.INSTANCE_BYTES_MAX, "bytes");
     String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
@@ -117,7 +117,7 @@ final class CuratorInstances {
    * Renders an instance in Curator's format, and returns other nodes unchanged. Health and weight
    * rules determine {@code enabled}, so they count toward the version too.
    */
-  static Node render(State state, Path path, Node node) {
+  public static Node render(State state, Path path, Node node) {
     if (!InstanceKey.isInstance(path)) {
       return node;
     }
@@ -153,14 +153,14 @@ final class CuratorInstances {
   }
 
   /** Returns whether the path holds a service's settings, which include its weight rules. */
-  static boolean isSettings(Path path) {
+  public static boolean isSettings(Path path) {
     return path.depth() == InstanceKey.SERVICE_DEPTH + 1
         && path.isAtOrUnder(InstanceKey.SERVICES)
         && path.name().equals(ServiceSettings.NODE);
   }
 
   /** Returns whether this is an instance whose weight rules may postdate the revision. */
-  static boolean mayHaveNewRules(State state, @Nullable Path path, long revision) {
+  public static boolean mayHaveNewRules(State state, @Nullable Path path, long revision) {
     // Deleted settings leave no trace of their own, so any later change of children counts.
     return path != null
         && InstanceKey.isInstance(path)

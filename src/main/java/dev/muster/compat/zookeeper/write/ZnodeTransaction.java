@@ -1,5 +1,15 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.write;
 
+import dev.muster.compat.zookeeper.model.Acls;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeCaller;
+import dev.muster.compat.zookeeper.model.ZnodeException;
+import dev.muster.compat.zookeeper.model.ZnodePaths;
+import dev.muster.compat.zookeeper.model.ZnodeQuotas;
+import dev.muster.compat.zookeeper.model.ZnodeSession;
+import dev.muster.compat.zookeeper.model.ZnodeStat;
+import dev.muster.compat.zookeeper.model.ZnodeVisibility;
+import dev.muster.compat.zookeeper.read.ZnodeSnapshot;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.Action;
 import dev.muster.store.core.Acl;
@@ -59,7 +69,7 @@ public final class ZnodeTransaction {
    */
   public record Commit(List<Result> results, long revision, ZnodeSnapshot snapshot) {}
 
-  ZnodeTransaction(
+  public ZnodeTransaction(
       ReplicatedStore store, ZnodeQuotas quotas, ZnodeCaller caller, ZnodeSession session) {
     this.store = store;
     this.state = store.local();

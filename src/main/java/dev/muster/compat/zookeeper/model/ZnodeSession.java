@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.model;
 
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Guard;
@@ -8,7 +8,7 @@ public record ZnodeSession(long id, long holder, int timeoutMillis, Bytes passwo
   /** The result of resuming an unknown session, or with a wrong password. */
   public static final ZnodeSession EXPIRED = new ZnodeSession(0, 0, 0, Bytes.wrap(new byte[16]));
 
-  Guard guard() {
+  public Guard guard() {
     return new Guard.SessionHeld(id, holder);
   }
 }

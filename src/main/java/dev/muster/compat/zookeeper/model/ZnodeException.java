@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.model;
 
 /** Fails one request with a {@link KeeperCode}. The connection stays open. */
 public final class ZnodeException extends RuntimeException {
@@ -10,7 +10,7 @@ public final class ZnodeException extends RuntimeException {
   }
 
   /** The detail is only logged, because the protocol has no error messages. */
-  ZnodeException(int code, String detail) {
+  public ZnodeException(int code, String detail) {
     super(detail, null, false, false);
     this.code = code;
   }

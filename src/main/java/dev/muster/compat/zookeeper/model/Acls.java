@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.model;
 
 import dev.muster.store.core.Acl;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 
 /** Validates ACLs and derives the identities in them. */
-final class Acls {
+public final class Acls {
   static final String DIGEST = "digest";
   static final String IP = "ip";
 
@@ -31,7 +31,7 @@ final class Acls {
   private Acls() {}
 
   /** Expands {@code auth} to the caller's identities, or fails with {@code INVALID_ACL}. */
-  static Acl validate(List<Acl.Rule> requested, List<Acl.Principal> callerIds) {
+  public static Acl validate(List<Acl.Rule> requested, List<Acl.Principal> callerIds) {
     List<Acl.Rule> rules = new ArrayList<>();
     for (Acl.Rule each : requested) {
       if (rules.size() > ZnodeLimits.ACL_RULES_MAX) {
@@ -80,7 +80,7 @@ final class Acls {
     }
   }
 
-  static Acl.Rule maskDigest(Acl.Rule rule) {
+  public static Acl.Rule maskDigest(Acl.Rule rule) {
     return rule.principal().scheme().equals(DIGEST)
         ? new Acl.Rule(
             rule.permissions(),

@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.read;
 
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Path;
@@ -44,7 +44,7 @@ public final class ConsistentView implements AutoCloseable {
 
   private record Waiter(long revision, Runnable task) {}
 
-  ConsistentView(ReplicatedStore store) {
+  public ConsistentView(ReplicatedStore store) {
     this.store = store;
   }
 

@@ -1,5 +1,10 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.read;
 
+import dev.muster.compat.zookeeper.model.CuratorInstances;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeException;
+import dev.muster.compat.zookeeper.model.ZnodePaths;
+import dev.muster.compat.zookeeper.model.ZnodeVisibility;
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;

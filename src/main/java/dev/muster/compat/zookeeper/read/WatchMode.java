@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.read;
 
 /** Bit flags for a client's watches on one path. */
 final class WatchMode {

@@ -1,4 +1,6 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.read;
+
+import dev.muster.compat.zookeeper.model.ZnodeCaller;
 
 /** A connected client. The callbacks run under the view's lock and must not block. */
 public interface ZnodeClient {

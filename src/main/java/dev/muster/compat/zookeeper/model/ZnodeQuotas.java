@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.model;
 
 import dev.muster.access.permission.Verb;
 import dev.muster.store.core.Bytes;
@@ -15,7 +15,7 @@ import org.jboss.logging.Logger;
  * The quotas that clients set under {@code /zookeeper/quota}. As in ZooKeeper, they are checked
  * against this node's state, and only the nearest ancestor's quota applies.
  */
-final class ZnodeQuotas {
+public final class ZnodeQuotas {
   private static final Logger LOG = Logger.getLogger(ZnodeQuotas.class);
   private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -25,17 +25,17 @@ final class ZnodeQuotas {
   private final boolean isEnforced;
   private final AtomicLong lastWarningNanos = new AtomicLong(System.nanoTime() - WARNING_NANOS);
 
-  ZnodeQuotas(boolean isEnforced) {
+  public ZnodeQuotas(boolean isEnforced) {
     this.isEnforced = isEnforced;
   }
 
-  static boolean areSet(State state) {
+  public static boolean areSet(State state) {
     Node quota = state.tree().find(ZnodePaths.QUOTA);
     return quota != null && !quota.children().isEmpty();
   }
 
   /** Returns whether adding these bytes and nodes is rejected. Soft violations are only logged. */
-  boolean rejects(State state, Path path, long bytes, int nodes) {
+  public boolean rejects(State state, Path path, long bytes, int nodes) {
     Node quota = state.tree().find(ZnodePaths.QUOTA);
     Path quotaRoot = null;
     String limits = "";
@@ -82,7 +82,7 @@ final class ZnodeQuotas {
   }
 
   /** Fills a statistics node with the current usage. Returns other nodes unchanged. */
-  static Node withUsage(State state, ZnodeCaller caller, Path path, Node node) {
+  public static Node withUsage(State state, ZnodeCaller caller, Path path, Node node) {
     int depth = path.depth() - ZnodePaths.QUOTA.depth() - 1;
     if (depth < 1 || !path.name().equals(STATS) || !path.isAtOrUnder(ZnodePaths.QUOTA)) {
       return node;

@@ -1,5 +1,8 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.read;
 
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeException;
+import dev.muster.compat.zookeeper.model.ZnodeLimits;
 import dev.muster.store.core.Limits;
 import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.Heap;

@@ -1,5 +1,14 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.read;
 
+import dev.muster.compat.zookeeper.model.Acls;
+import dev.muster.compat.zookeeper.model.CuratorInstances;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeCaller;
+import dev.muster.compat.zookeeper.model.ZnodeException;
+import dev.muster.compat.zookeeper.model.ZnodePaths;
+import dev.muster.compat.zookeeper.model.ZnodeQuotas;
+import dev.muster.compat.zookeeper.model.ZnodeStat;
+import dev.muster.compat.zookeeper.model.ZnodeVisibility;
 import dev.muster.service.Action;
 import dev.muster.service.tree.TreeAccess;
 import dev.muster.store.core.Acl;

@@ -1,6 +1,12 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.write;
 
-import dev.muster.compat.zookeeper.ZnodeTransaction.Result;
+import dev.muster.compat.zookeeper.model.CuratorInstances;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeException;
+import dev.muster.compat.zookeeper.model.ZnodePaths;
+import dev.muster.compat.zookeeper.model.ZnodeSession;
+import dev.muster.compat.zookeeper.model.ZnodeStat;
+import dev.muster.compat.zookeeper.write.ZnodeTransaction.Result;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;

@@ -1,5 +1,9 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.write;
 
+import dev.muster.compat.zookeeper.model.CuratorInstances;
+import dev.muster.compat.zookeeper.model.KeeperCode;
+import dev.muster.compat.zookeeper.model.ZnodeException;
+import dev.muster.compat.zookeeper.model.ZnodePaths;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Registrant;
 import dev.muster.discovery.instance.Copies;

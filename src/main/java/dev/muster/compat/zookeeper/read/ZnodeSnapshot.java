@@ -1,5 +1,7 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.read;
 
+import dev.muster.compat.zookeeper.model.ZnodeCaller;
+import dev.muster.compat.zookeeper.model.ZnodePaths;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
@@ -11,7 +13,7 @@ import java.util.Map;
 public final class ZnodeSnapshot {
   final State state;
 
-  ZnodeSnapshot(State state) {
+  public ZnodeSnapshot(State state) {
     this.state = state;
   }
 

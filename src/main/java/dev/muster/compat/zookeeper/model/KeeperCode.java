@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.model;
 
 import dev.muster.store.core.RejectionReason;
 
@@ -29,7 +29,7 @@ public final class KeeperCode {
 
   private KeeperCode() {}
 
-  static int of(RejectionReason reason) {
+  public static int of(RejectionReason reason) {
     return switch (reason) {
       case NODE_EXISTS -> NODE_EXISTS;
       case NO_NODE, NO_PARENT -> NO_NODE;

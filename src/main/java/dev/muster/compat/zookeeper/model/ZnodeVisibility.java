@@ -1,4 +1,4 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.model;
 
 import dev.muster.access.permission.Verb;
 import dev.muster.discovery.instance.InstanceKey;
@@ -12,12 +12,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which tree nodes are znodes. To a client, a hidden node does not exist. */
-final class ZnodeVisibility {
+public final class ZnodeVisibility {
   private static final Set<String> INTERNAL = Set.of("muster", "history");
 
   private ZnodeVisibility() {}
 
-  static boolean isHidden(Path path) {
+  public static boolean isHidden(Path path) {
     return !path.isRoot() && (INTERNAL.contains(path.segment(0)) || isServiceMetadata(path));
   }
 
@@ -33,12 +33,12 @@ final class ZnodeVisibility {
   }
 
   /** Returns the node at a client path, or null if it is absent or hidden. */
-  static @Nullable Node find(State state, String text) {
+  public static @Nullable Node find(State state, String text) {
     Path path = ZnodePaths.resolve(state, text);
     return path == null || isHidden(path) ? null : state.tree().find(path);
   }
 
-  static long nodesBelowRoot(Node root) {
+  public static long nodesBelowRoot(Node root) {
     long nodes = 0;
     for (Map.Entry<String, Node> child : root.children().entrySet()) {
       nodes += INTERNAL.contains(child.getKey()) ? 0 : child.getValue().subtreeNodes();
@@ -47,7 +47,7 @@ final class ZnodeVisibility {
   }
 
   /** Returns the client-side names of the children that the caller may see. */
-  static List<String> children(Path path, Node node, ZnodeCaller caller) {
+  public static List<String> children(Path path, Node node, ZnodeCaller caller) {
     List<String> names = new ArrayList<>(node.children().keySet());
     if (!caller.isAllowed(Verb.READ, path)) {
       names.removeIf(name -> !caller.canSee(path.child(name)));

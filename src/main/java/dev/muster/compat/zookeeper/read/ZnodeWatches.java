@@ -1,10 +1,13 @@
-package dev.muster.compat.zookeeper;
+package dev.muster.compat.zookeeper.read;
 
-import static dev.muster.compat.zookeeper.WatchEvent.CHILDREN_CHANGED;
-import static dev.muster.compat.zookeeper.WatchEvent.CREATED;
-import static dev.muster.compat.zookeeper.WatchEvent.DATA_CHANGED;
-import static dev.muster.compat.zookeeper.WatchEvent.DELETED;
+import static dev.muster.compat.zookeeper.read.WatchEvent.CHILDREN_CHANGED;
+import static dev.muster.compat.zookeeper.read.WatchEvent.CREATED;
+import static dev.muster.compat.zookeeper.read.WatchEvent.DATA_CHANGED;
+import static dev.muster.compat.zookeeper.read.WatchEvent.DELETED;
 
+import dev.muster.compat.zookeeper.model.CuratorInstances;
+import dev.muster.compat.zookeeper.model.ZnodePaths;
+import dev.muster.compat.zookeeper.model.ZnodeVisibility;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.Event;
