@@ -19,6 +19,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.muster.access.ratelimit.RateLimiter;
 import dev.muster.access.role.Authorizer;
 import dev.muster.audit.AuditLog;
+import dev.muster.concurrent.Scheduler;
 import dev.muster.config.secret.Secrets;
 import dev.muster.service.discovery.PublicCatalog;
 import dev.muster.store.core.Node;
@@ -37,7 +38,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.Timer;
 import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,10 +53,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Enforces the direction of dependencies. */
 class ArchitectureTest {
-  /** Each package, followed by the others that it may use. Every package may use {@code error}. */
+  /**
+   * Each package, followed by the others that it may use. Every package may use {@code error} and
+   * {@code concurrent}.
+   */
   private static final Map<String, Set<String>> DEPENDENCIES =
       """
       error
+      concurrent
       store.core
       store.hash
       store.memory
@@ -111,7 +121,7 @@ class ArchitectureTest {
   @MethodSource("packages")
   void usesOnlyAllowedPackages(String name) {
     String[] allowed =
-        Stream.concat(Stream.of("error"), DEPENDENCIES.get(name).stream())
+        Stream.concat(Stream.of("error", "concurrent"), DEPENDENCIES.get(name).stream())
             .map(ArchitectureTest::in)
             .toArray(String[]::new);
     noClasses()
@@ -225,6 +235,38 @@ class ArchitectureTest {
         .check(MAIN);
   }
 
+  /** Shutdown hooks are exempt, because the JVM starts their threads. */
+  @Test
+  void onlyTheConcurrentPackageCreatesThreads() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(in("concurrent"))
+        .should()
+        .callCodeUnitWhere(
+            DescribedPredicate.describe(
+                "creates a thread or repeats a job",
+                call -> {
+                  JavaClass owner = call.getTargetOwner();
+                  boolean createsThreads =
+                      call.getName().equals("<init>")
+                          ? Stream.of(
+                                  Thread.class,
+                                  ThreadFactory.class,
+                                  ThreadPoolExecutor.class,
+                                  ForkJoinPool.class,
+                                  Timer.class)
+                              .anyMatch(owner::isAssignableTo)
+                          : owner.isEquivalentTo(Executors.class)
+                              && call.getName().startsWith("new");
+                  return call.getName().matches("scheduleAtFixedRate|scheduleWithFixedDelay")
+                      || (createsThreads
+                          && !owner.isEquivalentTo(Scheduler.class)
+                          && call.getOrigin().getMethodCallsFromSelf().stream()
+                              .noneMatch(nameMatching("addShutdownHook")));
+                }))
+        .check(MAIN);
+  }
+
   @Test
   void onlyRaftKnowsJGroups() {
     noClasses()
@@ -244,7 +286,8 @@ class ArchitectureTest {
         .resideInAPackage("org.jgroups..")
         .should()
         .dependOnClassesThat(
-            resideInAPackage("dev.muster..").and(not(resideInAPackage(in("store.raft")))))
+            resideInAPackage("dev.muster..")
+                .and(not(resideInAnyPackage(in("store.raft"), in("concurrent")))))
         .allowEmptyShould(true)
         .check(MAIN);
   }

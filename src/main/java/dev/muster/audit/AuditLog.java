@@ -1,5 +1,6 @@
 package dev.muster.audit;
 
+import dev.muster.concurrent.Scheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -10,9 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,10 +39,10 @@ public final class AuditLog implements AutoCloseable {
   private final AtomicInteger queueSize = new AtomicInteger();
   private final AtomicInteger lost = new AtomicInteger();
   private final AtomicBoolean writeScheduled = new AtomicBoolean();
-  private final ScheduledExecutorService writerThread = newThread("muster-audit");
+  private final Scheduler writerThread = new Scheduler("muster-audit");
 
   /** Runs fsync, so that it does not delay the writer thread. */
-  private final ScheduledExecutorService fsyncThread = newThread("muster-audit-disk");
+  private final Scheduler fsyncThread = new Scheduler("muster-audit-disk");
 
   private volatile boolean failing;
 
@@ -56,27 +55,15 @@ public final class AuditLog implements AutoCloseable {
   public static AuditLog open(Path directory, String node, Retention retention, LongSupplier clock)
       throws IOException {
     AuditLog log = new AuditLog(directory, new AuditWriter(directory, node, retention, clock));
-    log.schedulePeriodic(AuditLimits.FSYNC_INTERVAL_MILLIS, log::fsync);
-    log.schedulePeriodic(AuditLimits.FAILURE_WINDOW_MILLIS, log::endFailureWindow);
+    log.fsyncThread.repeat(Duration.ofMillis(AuditLimits.FSYNC_INTERVAL_MILLIS), log::fsync);
+    log.fsyncThread.repeat(
+        Duration.ofMillis(AuditLimits.FAILURE_WINDOW_MILLIS), log::endFailureWindow);
     return log;
   }
 
   private AuditLog(Path directory, AuditWriter writer) {
     this.directory = directory;
     this.writer = writer;
-  }
-
-  static ScheduledExecutorService newThread(String name) {
-    return Executors.newSingleThreadScheduledExecutor(
-        task -> {
-          Thread daemon = new Thread(task, name);
-          daemon.setDaemon(true);
-          return daemon;
-        });
-  }
-
-  private void schedulePeriodic(long millis, Runnable task) {
-    var unused = fsyncThread.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
   }
 
   /**

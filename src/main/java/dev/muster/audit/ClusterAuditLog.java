@@ -1,5 +1,6 @@
 package dev.muster.audit;
 
+import dev.muster.concurrent.Scheduler;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.PeerBroadcast;
 import dev.muster.store.replicated.peer.PeerCodec;
@@ -13,7 +14,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +33,10 @@ public final class ClusterAuditLog implements AutoCloseable {
   private final Peers peers;
   private final PeerBroadcast nodes;
   private final AuditLog localLog;
-  private final ScheduledExecutorService searchThread = AuditLog.newThread("muster-audit-search");
+  private final Scheduler searchThread = new Scheduler("muster-audit-search");
 
   /** A separate thread, so that searches do not queue behind a verification. */
-  private final ScheduledExecutorService verifyThread = AuditLog.newThread("muster-audit-check");
+  private final Scheduler verifyThread = new Scheduler("muster-audit-check");
 
   public ClusterAuditLog(ReplicatedStore store, Peers peers, AuditLog localLog) {
     this.store = store;
@@ -54,12 +54,8 @@ public final class ClusterAuditLog implements AutoCloseable {
   public void start() {
     AuditCheckpointer checkpointer =
         new AuditCheckpointer(store, peers.self(), localLog, verifyThread);
-    var unused =
-        searchThread.scheduleWithFixedDelay(
-            checkpointer::checkpoint,
-            AuditLimits.CHECKPOINT_INTERVAL_MILLIS,
-            AuditLimits.CHECKPOINT_INTERVAL_MILLIS,
-            TimeUnit.MILLISECONDS);
+    searchThread.repeat(
+        Duration.ofMillis(AuditLimits.CHECKPOINT_INTERVAL_MILLIS), checkpointer::checkpoint);
   }
 
   /** Serves a search or, if the request has no query, a verification. */

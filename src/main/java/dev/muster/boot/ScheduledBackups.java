@@ -1,6 +1,7 @@
 package dev.muster.boot;
 
 import dev.muster.backup.BackupSchedule;
+import dev.muster.concurrent.Scheduler;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -11,16 +12,13 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** Runs the backup schedule, if one is configured, and publishes its metrics. */
 @Singleton
 class ScheduledBackups {
-  private final ScheduledExecutorService executor =
-      Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "muster-backups"));
+  private final Scheduler scheduler = new Scheduler("muster-backups");
 
   void start(
       @Observes StartupEvent event,
@@ -31,7 +29,7 @@ class ScheduledBackups {
   }
 
   void stop(@Observes ShutdownEvent event) {
-    executor.shutdownNow();
+    scheduler.shutdownNow();
   }
 
   private static BackupSchedule open(Path directory, MusterConfig config, ReplicatedStore store) {
@@ -58,6 +56,6 @@ class ScheduledBackups {
     FunctionCounter.builder("muster.backup.failures", schedule, BackupSchedule::failures)
         .description("Scheduled backups that failed")
         .register(registry);
-    var unused = executor.scheduleWithFixedDelay(schedule::runIfDue, 1, 1, TimeUnit.SECONDS);
+    scheduler.repeat(Duration.ofSeconds(1), schedule::runIfDue);
   }
 }

@@ -2,6 +2,7 @@ package dev.muster.boot;
 
 import dev.muster.access.identity.KubernetesIssuer;
 import dev.muster.access.identity.ServiceAccountTokens;
+import dev.muster.concurrent.Scheduler;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.event.Observes;
@@ -11,10 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 import org.jose4j.lang.JoseException;
 
@@ -25,11 +24,9 @@ import org.jose4j.lang.JoseException;
 @Singleton
 class ServiceAccountProducer {
   private static final Logger LOG = Logger.getLogger("muster");
-  private static final long REFRESH_SECONDS = 10;
+  private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(10);
 
-  /** Starts its thread with the first task. */
-  private final ScheduledExecutorService refresher =
-      Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "kubernetes-keys"));
+  private final Scheduler refresher = new Scheduler("kubernetes-keys");
 
   /** The last logged outcome. Only the refresher's thread uses it. */
   private String reported = "";
@@ -67,9 +64,8 @@ class ServiceAccountProducer {
 
   private ServiceAccountTokens start(String audience, KubernetesIssuer issuer) {
     ServiceAccountTokens tokens = new ServiceAccountTokens(audience, System::currentTimeMillis);
-    var unused =
-        refresher.scheduleWithFixedDelay(
-            () -> refresh(tokens, issuer), 0, REFRESH_SECONDS, TimeUnit.SECONDS);
+    refresher.execute(() -> refresh(tokens, issuer));
+    refresher.repeat(REFRESH_INTERVAL, () -> refresh(tokens, issuer));
     return tokens;
   }
 

@@ -1,6 +1,7 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.concurrent.Threads;
 import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,6 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 
 /** The items in a folder, each as a file. */
@@ -93,7 +93,7 @@ final class FolderSource implements SyncSource {
       ApiRequest poll = poll(false).waiting(30);
       waits.add(() -> !api.json(poll).path("changed").isEmpty());
     }
-    ExecutorService threads = Executors.newCachedThreadPool();
+    ExecutorService threads = Threads.cachedPool("muster-wait");
     try {
       return threads.invokeAny(waits);
     } catch (ExecutionException e) {

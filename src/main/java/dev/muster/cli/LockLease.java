@@ -1,14 +1,12 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.concurrent.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** A session that holds one lock and renews itself in the background. */
 final class LockLease {
@@ -17,7 +15,7 @@ final class LockLease {
   private final String lock;
   private final Duration ttl;
   private final JsonNode session;
-  private final ScheduledExecutorService heartbeats = Executors.newSingleThreadScheduledExecutor();
+  private final Scheduler heartbeats = new Scheduler("muster-lock");
   private volatile long token;
   private volatile long confirmedNanos;
   private volatile boolean revoked;
@@ -37,8 +35,7 @@ final class LockLease {
                         ttl.toSeconds(),
                         "owner",
                         "muster lock, process " + ProcessHandle.current().pid())));
-    var unused =
-        heartbeats.scheduleAtFixedRate(this::renew, 0, ttl.toMillis() / 8, TimeUnit.MILLISECONDS);
+    heartbeats.repeatAtFixedRate(ttl.dividedBy(8), this::renew);
   }
 
   /** Waits in the lock's queue, and returns false on timeout. */

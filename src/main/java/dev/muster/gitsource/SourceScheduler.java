@@ -1,5 +1,6 @@
 package dev.muster.gitsource;
 
+import dev.muster.concurrent.Threads;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollouts;
@@ -51,7 +52,7 @@ public final class SourceScheduler implements LeaderTask {
   private LeaderTerm term = new LeaderTerm(0);
 
   public SourceScheduler(ReplicatedStore store, Secrets secrets, Supplier<GitClient> git) {
-    this(store, secrets, git, System::currentTimeMillis, SourceScheduler::startThread);
+    this(store, secrets, git, System::currentTimeMillis, Threads.perTask("muster-git-sync"));
   }
 
   SourceScheduler(
@@ -92,12 +93,6 @@ public final class SourceScheduler implements LeaderTask {
       schedule.tick(state, source, termMillis);
     }
     schedules = kept;
-  }
-
-  private static void startThread(Runnable sync) {
-    Thread thread = new Thread(sync, "muster-git-sync");
-    thread.setDaemon(true);
-    thread.start();
   }
 
   /** When one version of a source's settings was last synced. */

@@ -1,8 +1,10 @@
 package dev.muster.subscription;
 
+import dev.muster.concurrent.Scheduler;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.ClientSummary.TargetType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,9 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -23,7 +22,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +34,6 @@ public final class SubscriptionRegistry implements AutoCloseable {
 
   /** The timeout of a query that scans all of a node's listeners. */
   static final long SCAN_TIMEOUT_MILLIS = 2_000;
-
-  private static final Logger LOG = Logger.getLogger(SubscriptionRegistry.class);
 
   final ListenerTable listeners;
   final ReaderTable readers;
@@ -52,10 +48,10 @@ public final class SubscriptionRegistry implements AutoCloseable {
   private final AtomicInteger drainChecks = new AtomicInteger();
   private final AtomicBoolean startRevisionRequested = new AtomicBoolean();
   private final long startedAtMillis;
-  private final ScheduledExecutorService timer = newThread("muster-subscribers");
+  private final Scheduler timer = new Scheduler("muster-subscribers");
 
   /** Separate from the timer, so that a long scan does not delay a drain. */
-  private final ScheduledExecutorService scanner = newThread("muster-listeners");
+  private final Scheduler scanner = new Scheduler("muster-listeners");
 
   /** The cluster's revision at startup. Before the restart, this node sent nothing newer. */
   private volatile long startRevision = Long.MAX_VALUE;
@@ -73,15 +69,6 @@ public final class SubscriptionRegistry implements AutoCloseable {
     this.untracked = new UntrackedRequests(clockMillis);
   }
 
-  private static ScheduledExecutorService newThread(String name) {
-    return Executors.newSingleThreadScheduledExecutor(
-        task -> {
-          Thread thread = new Thread(task, name);
-          thread.setDaemon(true);
-          return thread;
-        });
-  }
-
   /** Starts removing expired entries. */
   public void start() {
     readStartRevision();
@@ -89,15 +76,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
   }
 
   void everySecond(Runnable task) {
-    Runnable guarded =
-        () -> {
-          try {
-            task.run();
-          } catch (Throwable failure) { // Anything that escapes would cancel the schedule.
-            LOG.error("Failed to remove expired subscribers or listeners; retrying", failure);
-          }
-        };
-    var unused = timer.scheduleWithFixedDelay(guarded, 1, 1, TimeUnit.SECONDS);
+    timer.repeat(Duration.ofSeconds(1), task);
   }
 
   void tick() {

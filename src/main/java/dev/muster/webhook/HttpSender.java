@@ -1,5 +1,6 @@
 package dev.muster.webhook;
 
+import dev.muster.concurrent.Threads;
 import dev.muster.outbound.AddressRejectedException;
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.OutboundHttp;
@@ -17,7 +18,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -40,13 +40,7 @@ public final class HttpSender implements Sender, AutoCloseable {
   private final Duration timeout;
 
   /** Runs DNS lookups and decryption. The dispatcher bounds how many run at once. */
-  private final ExecutorService workers =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "muster-webhook");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ExecutorService workers = Threads.cachedPool("muster-webhook");
 
   public HttpSender(
       OutboundPolicy policy, Decryptor credentials, LongSupplier clockMillis, Duration timeout) {

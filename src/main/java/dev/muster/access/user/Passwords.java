@@ -1,6 +1,7 @@
 package dev.muster.access.user;
 
 import dev.muster.access.AccessLimits;
+import dev.muster.concurrent.Threads;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Limits;
@@ -8,11 +9,9 @@ import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,24 +52,9 @@ final class Passwords {
 
   private final SecureRandom random = new SecureRandom();
   private final String dummyHash = PasswordHash.dummy(random);
-  private final ThreadPoolExecutor workers = newPool();
-
-  private static ThreadPoolExecutor newPool() {
-    ThreadPoolExecutor workers =
-        new ThreadPoolExecutor(
-            AccessLimits.CONCURRENT_HASHES_MAX,
-            AccessLimits.CONCURRENT_HASHES_MAX,
-            10,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(AccessLimits.QUEUED_HASHES_MAX),
-            work -> {
-              Thread thread = new Thread(work, "muster-passwords");
-              thread.setDaemon(true);
-              return thread;
-            });
-    workers.allowCoreThreadTimeOut(true);
-    return workers;
-  }
+  private final ExecutorService workers =
+      Threads.boundedPool(
+          "muster-passwords", AccessLimits.CONCURRENT_HASHES_MAX, AccessLimits.QUEUED_HASHES_MAX);
 
   private <T> CompletableFuture<T> run(Supplier<T> work) {
     try {

@@ -2,6 +2,7 @@ package dev.muster.boot.training;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.concurrent.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -63,7 +63,7 @@ final class Workload {
   void run() throws IOException, InterruptedException {
     send("PUT " + NAMESPACE);
     Callable<Integer> task = this::sendRound;
-    ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
+    ExecutorService clients = Threads.fixedPool("muster-training", CLIENTS);
     try {
       for (Future<Integer> sent : clients.invokeAll(Collections.nCopies(ROUNDS, task))) {
         sent.get();

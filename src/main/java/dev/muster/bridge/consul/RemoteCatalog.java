@@ -10,6 +10,7 @@ import dev.muster.compat.consul.GoJson;
 import dev.muster.compat.consul.agent.Extras;
 import dev.muster.compat.consul.agent.InstanceIds;
 import dev.muster.compat.consul.agent.ServiceDefinition;
+import dev.muster.concurrent.Threads;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.instance.Health;
@@ -29,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -127,7 +127,7 @@ final class RemoteCatalog {
   }
 
   private static void readAll(List<String> names, Consumer<String> read) {
-    ExecutorService threads = Executors.newFixedThreadPool(READS_IN_FLIGHT_MAX);
+    ExecutorService threads = Threads.fixedPool("muster-bridge-read", READS_IN_FLIGHT_MAX);
     try {
       names.stream()
           .map(name -> CompletableFuture.runAsync(() -> read.accept(name), threads))

@@ -1,6 +1,7 @@
 package dev.muster.bridge.engine;
 
 import dev.muster.bridge.engine.Bridge.Retired;
+import dev.muster.concurrent.Threads;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -41,12 +41,7 @@ public final class BridgeScheduler implements LeaderTask {
   private List<Bridge> bridges = List.of();
 
   public BridgeScheduler(ReplicatedStore store, Connector connector, InstanceLimits limits) {
-    this(
-        store,
-        connector,
-        limits,
-        System::currentTimeMillis,
-        Executors.newCachedThreadPool(BridgeScheduler::newThread));
+    this(store, connector, limits, System::currentTimeMillis, Threads.cachedPool("muster-bridge"));
   }
 
   BridgeScheduler(
@@ -96,12 +91,6 @@ public final class BridgeScheduler implements LeaderTask {
       schedules.put(bridge.path(), schedule);
       schedule.tick(bridge, termMillis);
     }
-  }
-
-  private static Thread newThread(Runnable work) {
-    Thread thread = new Thread(work, "muster-bridge");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** The passes for one definition of a bridge. */

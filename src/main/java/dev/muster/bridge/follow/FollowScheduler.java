@@ -1,6 +1,7 @@
 package dev.muster.bridge.follow;
 
 import dev.muster.bridge.engine.Bridge;
+import dev.muster.concurrent.Threads;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.outbound.OutboundHttp;
@@ -136,9 +137,7 @@ public final class FollowScheduler implements LeaderTask {
         running = true;
         startedMillis = termMillis;
         startedTrigger = trigger;
-        Thread thread = new Thread(this::poll, "muster-bridge-config");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.create("muster-bridge-config", this::poll).start();
       }
     }
 

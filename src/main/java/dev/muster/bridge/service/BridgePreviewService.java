@@ -8,6 +8,7 @@ import dev.muster.bridge.follow.FollowPlan;
 import dev.muster.bridge.follow.FollowStatus;
 import dev.muster.bridge.follow.FollowedServers;
 import dev.muster.bridge.follow.RemoteKeys;
+import dev.muster.concurrent.Threads;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.secret.Credentials;
 import dev.muster.discovery.instance.OriginMark;
@@ -28,11 +29,17 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the other server with a bridge's settings, without storing or changing anything. */
 @Singleton
 public class BridgePreviewService {
+  /**
+   * A worker thread has the server's Vert.x context, which the outbound client must not inherit.
+   */
+  private static final Executor PREVIEW_THREADS = Threads.perTask("muster-bridge-preview");
+
   public static final int CHANGES_MAX = 1_000;
 
   private final ConcurrencyLimit limit =
@@ -88,16 +95,7 @@ public class BridgePreviewService {
                                     .linearizable()
                                     .thenApplyAsync(
                                         state -> read(state, key, settings, credential, force),
-                                        BridgePreviewService::startThread)))));
-  }
-
-  /**
-   * A worker thread has the server's Vert.x context, which the outbound client must not inherit.
-   */
-  private static void startThread(Runnable preview) {
-    Thread thread = new Thread(preview, "muster-bridge-preview");
-    thread.setDaemon(true);
-    thread.start();
+                                        PREVIEW_THREADS)))));
   }
 
   private Versioned<BridgePreview> read(

@@ -1,5 +1,6 @@
 package dev.muster.config.delivery;
 
+import dev.muster.concurrent.Scheduler;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ConfigWrites;
@@ -20,8 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -98,15 +98,8 @@ public final class DeliveryRecorder implements AutoCloseable {
    */
   public static DeliveryRecorder open(
       ReplicatedStore store, String node, LongSupplier clockMillis) {
-    ScheduledThreadPoolExecutor thread =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread created = new Thread(task, "muster-deliveries");
-              created.setDaemon(true);
-              return created;
-            },
-            new ThreadPoolExecutor.DiscardPolicy());
+    Scheduler thread = new Scheduler("muster-deliveries");
+    thread.setRejectedExecutionHandler(new DiscardPolicy());
     Timer timer =
         (task, delayMillis) -> {
           var unused = thread.schedule(task, delayMillis, TimeUnit.MILLISECONDS);

@@ -1,5 +1,6 @@
 package dev.muster.migration.compare;
 
+import dev.muster.concurrent.Threads;
 import dev.muster.migration.compare.ComparisonPlan.Query;
 import dev.muster.migration.compare.ComparisonReport.Difference;
 import dev.muster.migration.compare.ComparisonReport.Unreadable;
@@ -14,7 +15,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +58,7 @@ public final class ServerComparison {
       ComparisonPlan plan, Predicate<String> isExcluded, BiConsumer<Integer, Integer> progress) {
     List<Query> queries =
         plan.queries().stream().filter(each -> !isExcluded.test(each.name())).toList();
-    ExecutorService readers = Executors.newFixedThreadPool(QUERIES_IN_FLIGHT_MAX);
+    ExecutorService readers = Threads.fixedPool("muster-compare", QUERIES_IN_FLIGHT_MAX);
     try {
       Queue<CompletableFuture<Responses>> inFlight = new ArrayDeque<>();
       for (int done = 0; done < queries.size(); done++) {

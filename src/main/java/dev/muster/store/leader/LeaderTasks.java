@@ -1,13 +1,13 @@
 package dev.muster.store.leader;
 
+import dev.muster.concurrent.Scheduler;
 import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ReplicatedStore;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
@@ -30,13 +30,7 @@ public final class LeaderTasks implements AutoCloseable {
   private final ReplicatedStore store;
   private final List<LeaderTask> leaderTasks;
   private final FeatureActivation features;
-  private final ScheduledExecutorService scheduler =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "muster-leader-tasks");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final Scheduler scheduler = new Scheduler("muster-leader-tasks");
 
   private long term = -1;
   private @Nullable CompletableFuture<Reply> claim;
@@ -52,12 +46,7 @@ public final class LeaderTasks implements AutoCloseable {
   }
 
   public void start() {
-    var unused =
-        scheduler.scheduleWithFixedDelay(
-            () -> runLoggingErrors(() -> tick(System.nanoTime())),
-            TICK_MILLIS,
-            TICK_MILLIS,
-            TimeUnit.MILLISECONDS);
+    scheduler.repeat(Duration.ofMillis(TICK_MILLIS), () -> tick(System.nanoTime()));
   }
 
   /** Runs one tick. Called on the scheduler's thread, or directly by a test. */
@@ -125,17 +114,7 @@ public final class LeaderTasks implements AutoCloseable {
   }
 
   private void forEachTask(Consumer<LeaderTask> action) {
-    leaderTasks.forEach(task -> runLoggingErrors(() -> action.accept(task)));
-  }
-
-  private static void runLoggingErrors(Runnable task) {
-    try {
-      task.run();
-    } catch (
-        Throwable
-            unexpected) { // Catches Errors too, because an uncaught one would cancel the schedule.
-      LOG.error("A leader task failed; retrying", unexpected);
-    }
+    leaderTasks.forEach(task -> Scheduler.runLoggingFailure(() -> action.accept(task)));
   }
 
   @Override

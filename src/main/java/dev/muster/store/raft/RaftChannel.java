@@ -1,5 +1,6 @@
 package dev.muster.store.raft;
 
+import dev.muster.concurrent.Scheduler;
 import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.log.LogOptions;
 import dev.muster.store.raft.membership.Configuration;
@@ -59,7 +60,7 @@ public final class RaftChannel implements AutoCloseable {
   private final DurableLog log;
   private final MemberResolver resolver;
   private final CompletableFuture<Void> removed = new CompletableFuture<>();
-  private final PeriodicTasks timers = new PeriodicTasks();
+  private final Scheduler certificateTimer = new Scheduler("muster-certificates");
 
   private RaftChannel(RaftConfig config, JChannel channel, GuardedRaft raft, DurableLog log) {
     this.config = config;
@@ -149,7 +150,7 @@ public final class RaftChannel implements AutoCloseable {
         .getProtocolStack()
         .getTransport()
         .setSocketFactory(new MemberSocketFactory(credentials));
-    timers.schedule(CERTIFICATE_CHECK_INTERVAL, "muster-certificates", credentials::checkFiles);
+    certificateTimer.repeat(CERTIFICATE_CHECK_INTERVAL, credentials::checkFiles);
   }
 
   /** Returns the JGroups XML configuration with this member's settings filled in. */
@@ -249,7 +250,7 @@ public final class RaftChannel implements AutoCloseable {
       }
     }
     channel.close();
-    timers.close();
+    certificateTimer.shutdownNow();
     log.close();
   }
 }

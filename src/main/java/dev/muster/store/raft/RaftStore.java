@@ -1,5 +1,7 @@
 package dev.muster.store.raft;
 
+import dev.muster.concurrent.Scheduler;
+import dev.muster.concurrent.Threads;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Path;
@@ -40,13 +42,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 import org.jgroups.Address;
 import org.jgroups.raft.util.Utils;
-import org.jgroups.util.DefaultThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +71,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   private final RaftConfig config;
   private final DirectoryLock lock;
   private final ExecutorService completions;
-  private final PeriodicTasks timers = new PeriodicTasks();
+  private final List<Scheduler> timers = new CopyOnWriteArrayList<>();
   private final EventLog events;
   private final LiveState live;
   private final Proposals proposals;
@@ -147,8 +148,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     Files.createDirectories(config.directory());
 
     Halt markingHalt = DivergedDirectory.markOnDivergence(config.directory(), halt);
-    this.completions =
-        Executors.newFixedThreadPool(2, new DefaultThreadFactory("muster-completions", true, true));
+    this.completions = Threads.fixedPool("muster-completions", 2);
     this.events = new EventLog(completions);
     this.live = new LiveState(events, completions);
     this.peers = new ChannelPeers(completions, config.raftId(), Utils::extractRaftId);
@@ -198,12 +198,19 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     raftChannel.connect();
     peers.restrictTo(name -> configuration().contains(name));
     proposals.start();
-    timers.schedule(TIMEOUT_CHECK_INTERVAL, "muster-timeouts", proposals::tick);
-    timers.schedule(RESOLVE_INTERVAL, "muster-member-lookup", raftChannel::resolveMembers);
-    timers.schedule(CHECK_INTERVAL, "muster-watchdog", watchdog::check);
-    timers.schedule(ANNOUNCE_INTERVAL, "muster-capabilities", this::announce);
-    timers.schedule(CHECK_INTERVAL, "muster-clocks", clockCheck::check);
-    timers.schedule(CHECK_INTERVAL, "muster-checkpoints", hashExchange::exchange);
+    repeat(TIMEOUT_CHECK_INTERVAL, "muster-timeouts", proposals::tick);
+    repeat(RESOLVE_INTERVAL, "muster-member-lookup", raftChannel::resolveMembers);
+    repeat(CHECK_INTERVAL, "muster-watchdog", watchdog::check);
+    repeat(ANNOUNCE_INTERVAL, "muster-capabilities", this::announce);
+    repeat(CHECK_INTERVAL, "muster-clocks", clockCheck::check);
+    repeat(CHECK_INTERVAL, "muster-checkpoints", hashExchange::exchange);
+  }
+
+  /** Runs a periodic job on its own thread, so that a blocked job cannot delay another. */
+  private void repeat(Duration delay, String threadName, Runnable job) {
+    Scheduler timer = new Scheduler(threadName);
+    timers.add(timer);
+    timer.repeat(delay, job);
   }
 
   @Override
@@ -414,7 +421,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   /** Hands over leadership, leaves the cluster and fails all pending requests as unavailable. */
   @Override
   public void close() {
-    timers.close();
+    timers.forEach(Scheduler::shutdownNow);
     proposals.close();
     raftChannel.close();
     live.close();

@@ -1,14 +1,13 @@
 package org.jgroups.protocols.raft;
 
+import dev.muster.concurrent.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jgroups.util.DefaultThreadFactory;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,8 +35,8 @@ final class BackgroundExecutors {
 
   /** Returns an executor that discards tasks once the protocol is stopping. */
   private Executor newExecutor(String name) {
-    var threads = new DefaultThreadFactory(name, true);
-    var executor = new ScheduledThreadPoolExecutor(1, threads, new DiscardPolicy());
+    var executor = new Scheduler(name);
+    executor.setRejectedExecutionHandler(new DiscardPolicy());
     executors.add(executor);
     return task -> executor.execute(() -> runNow(task));
   }

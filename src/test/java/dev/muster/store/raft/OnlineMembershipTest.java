@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.cluster.Ports;
+import dev.muster.concurrent.Scheduler;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -50,11 +51,11 @@ class OnlineMembershipTest {
   private final List<String> halts = new CopyOnWriteArrayList<>();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final AtomicInteger keys = new AtomicInteger();
-  private final PeriodicTasks load = new PeriodicTasks();
+  private final Scheduler load = new Scheduler("load");
 
   @AfterEach
   void close() {
-    load.close();
+    load.shutdownNow();
     nodes.values().forEach(RaftStore::close);
     assertEquals(List.of(), halts);
   }
@@ -63,7 +64,7 @@ class OnlineMembershipTest {
   void aSingleNodeGrowsToFiveAndLosesNoWrite() throws Exception {
     RaftConfig single = RaftConfig.single("n1", directory.resolve("n1"));
     start(single);
-    load.schedule(Duration.ofMillis(20), "load", this::write);
+    load.repeat(Duration.ofMillis(20), this::write);
     awaitWrites();
     assertRejected(Reason.NO_CLUSTER_PORT, api().add("n2", address("n2"), Role.LEARNER));
     assertRejected(Reason.LAST_VOTER, api().remove("n1"));

@@ -1,5 +1,6 @@
 package dev.muster.discovery.health.probe;
 
+import dev.muster.concurrent.Threads;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSpec;
@@ -10,11 +11,9 @@ import io.vertx.core.file.FileSystemOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
@@ -29,7 +28,9 @@ public final class VertxProber implements Prober, AutoCloseable {
   private final AddressPolicy policy;
   private final NameResolver resolver;
   private final Vertx vertx;
-  private final ThreadPoolExecutor lookups;
+  private final ExecutorService lookups =
+      Threads.boundedPool(
+          "muster-check-lookup", CONCURRENT_LOOKUPS_MAX, 2 * CheckLimits.PROBES_IN_FLIGHT_MAX);
 
   /** Creates a prober that checks each address against the policy just before it connects. */
   public VertxProber(AddressPolicy policy) {
@@ -49,19 +50,6 @@ public final class VertxProber implements Prober, AutoCloseable {
                     new FileSystemOptions()
                         .setFileCachingEnabled(false)
                         .setClassPathResolvingEnabled(false)));
-    this.lookups =
-        new ThreadPoolExecutor(
-            CONCURRENT_LOOKUPS_MAX,
-            CONCURRENT_LOOKUPS_MAX,
-            30,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(2 * CheckLimits.PROBES_IN_FLIGHT_MAX),
-            task -> {
-              Thread thread = new Thread(task, "muster-check-lookup");
-              thread.setDaemon(true);
-              return thread;
-            });
-    lookups.allowCoreThreadTimeOut(true);
   }
 
   @Override

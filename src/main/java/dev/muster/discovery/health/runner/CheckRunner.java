@@ -1,5 +1,6 @@
 package dev.muster.discovery.health.runner;
 
+import dev.muster.concurrent.Scheduler;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.check.CheckLimits;
@@ -9,6 +10,7 @@ import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ReplicatedStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,8 +21,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.DoubleSupplier;
@@ -56,13 +56,7 @@ public final class CheckRunner implements AutoCloseable {
   /** Tasks that other threads pass to the runner's thread. */
   private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
 
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread created = new Thread(task, "muster-checks");
-            created.setDaemon(true);
-            return created;
-          });
+  private final Scheduler thread = new Scheduler("muster-checks");
 
   // Confined to the runner's thread.
   private final Map<InstanceKey, List<OwnedCheck>> owned = new HashMap<>();
@@ -101,19 +95,9 @@ public final class CheckRunner implements AutoCloseable {
   }
 
   public void start() {
-    var unused =
-        thread.scheduleWithFixedDelay(
-            () -> {
-              try {
-                tick(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-              } catch (Throwable e) {
-                // Catches errors too, because any exception would cancel the schedule.
-                LOG.error("Active checks failed and will be retried", e);
-              }
-            },
-            TICK_MILLIS,
-            TICK_MILLIS,
-            TimeUnit.MILLISECONDS);
+    thread.repeat(
+        Duration.ofMillis(TICK_MILLIS),
+        () -> tick(TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
   }
 
   /** Returns the number of checks assigned to this node. */

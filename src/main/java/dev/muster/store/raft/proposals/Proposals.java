@@ -3,6 +3,7 @@ package dev.muster.store.raft.proposals;
 import static dev.muster.store.replicated.UnavailableException.Outcome.NOT_DONE;
 import static dev.muster.store.replicated.UnavailableException.Outcome.UNKNOWN;
 
+import dev.muster.concurrent.Threads;
 import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
@@ -87,8 +88,7 @@ public final class Proposals implements AutoCloseable {
     this.batcher = new Batcher(proposer, clockMillis);
     this.inFlight = new InFlightEntries(proposer, incarnation);
     this.halt = halt;
-    this.sender = new Thread(this::sendLoop, "muster-proposals");
-    sender.setDaemon(true);
+    this.sender = Threads.create("muster-proposals", this::sendLoop);
   }
 
   public void start() {

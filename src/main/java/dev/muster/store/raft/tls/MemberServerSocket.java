@@ -1,5 +1,6 @@
 package dev.muster.store.raft.tls;
 
+import dev.muster.concurrent.Threads;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -10,12 +11,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
-import org.jgroups.util.DefaultThreadFactory;
 
 /**
  * Returns only connections that have completed the TLS handshake. JGroups accepts and reads each
@@ -40,8 +39,7 @@ final class MemberServerSocket extends ServerSocket {
   /** The connections that have not authenticated yet, oldest first. */
   private final Queue<MemberSocket> handshaking = new ConcurrentLinkedQueue<>();
 
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(new DefaultThreadFactory("muster-handshake", true));
+  private final ExecutorService threads = Threads.cachedPool("muster-handshake");
 
   MemberServerSocket(ReloadingCredentials credentials, HandshakeFailureLog failureLog)
       throws IOException {
