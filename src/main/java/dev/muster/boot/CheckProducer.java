@@ -4,6 +4,7 @@ import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.boot.observe.CheckMetrics;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.health.probe.VertxProber;
 import dev.muster.discovery.health.runner.CheckListener;
 import dev.muster.discovery.health.runner.CheckRunner;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 class CheckProducer {
   private static final Logger LOG = Logger.getLogger("muster");
 
-  /** The components that run this node's probes. Both are null if checks are disabled. */
-  record ActiveChecks(@Nullable VertxProber prober, @Nullable CheckRunner runner) {}
+  /** The components that run this node's probes. The runner is null if checks are disabled. */
+  record ActiveChecks(Prober prober, @Nullable CheckRunner runner) {}
 
   @Produces
   @Singleton
@@ -38,17 +39,23 @@ class CheckProducer {
 
   @Produces
   @Singleton
+  Prober prober(AddressPolicy policy) {
+    return policy.isDisabled() ? Prober.NONE : new VertxProber(policy);
+  }
+
+  @Produces
+  @Singleton
   ActiveChecks checks(
       ReplicatedStore store,
       Peers peers,
       AddressPolicy policy,
+      Prober prober,
       InstanceStatusWriter statusWriter,
       CheckListener listener,
       MeterRegistry registry) {
     if (policy.isDisabled()) {
-      return new ActiveChecks(null, null);
+      return new ActiveChecks(prober, null);
     }
-    VertxProber prober = new VertxProber(policy);
     CheckRunner runner =
         new CheckRunner(
             store,
@@ -73,8 +80,8 @@ class CheckProducer {
     if (checks.runner != null) {
       checks.runner.close();
     }
-    if (checks.prober != null) {
-      checks.prober.close();
+    if (checks.prober instanceof VertxProber vertxProber) {
+      vertxProber.close();
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.muster.boot;
 
 import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.discovery.health.probe.NameResolver;
 import dev.muster.store.raft.RaftConfig;
 import dev.muster.store.raft.tls.MemberTlsFiles;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +26,13 @@ final class Exposure {
    * @throws CannotStartException if plain HTTP is exposed to the network without an explicit opt-in
    */
   static AuthenticationMode authenticationMode(Config config, MusterConfig muster) {
+    return authenticationMode(config, muster, NameResolver.SYSTEM);
+  }
+
+  static AuthenticationMode authenticationMode(
+      Config config, MusterConfig muster, NameResolver resolver) {
     String host = host(config);
-    boolean loopback = isLoopback(host);
+    boolean loopback = isLoopback(host, resolver);
     boolean plain =
         !config
             .getOptionalValue("quarkus.http.insecure-requests", String.class)
@@ -70,7 +75,9 @@ final class Exposure {
   /** Returns whether a cluster port on this address is protected, or allowed to be unprotected. */
   static boolean allowsClusterPort(
       String address, @Nullable MemberTlsFiles tls, MusterConfig muster) {
-    return tls != null || muster.insecure().plainMembers() || isLoopback(address);
+    return tls != null
+        || muster.insecure().plainMembers()
+        || isLoopback(address, NameResolver.SYSTEM);
   }
 
   /**
@@ -79,13 +86,13 @@ final class Exposure {
    */
   static boolean trustsAnonymousClientsAt(String address, AuthenticationMode mode) {
     return mode == AuthenticationMode.EVERYBODY
-        || (mode == AuthenticationMode.THIS_MACHINE && isLoopback(address));
+        || (mode == AuthenticationMode.THIS_MACHINE && isLoopback(address, NameResolver.SYSTEM));
   }
 
   /** Returns false for an unresolvable host, which fails later when the server binds. */
-  private static boolean isLoopback(String host) {
+  private static boolean isLoopback(String host, NameResolver resolver) {
     try {
-      return InetAddress.getByName(host).isLoopbackAddress();
+      return resolver.resolve(host).get(0).isLoopbackAddress();
     } catch (UnknownHostException unknown) {
       return false;
     }

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.store.raft.RaftConfig;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,7 +17,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExposureTest {
   private static AuthenticationMode mode(String settings) {
     TestConfig config = TestConfig.of(settings);
-    return Exposure.authenticationMode(config.all(), config.muster());
+    return Exposure.authenticationMode(config.all(), config.muster(), ExposureTest::resolve);
+  }
+
+  /** Stands in for DNS. It knows one name, and parses IP addresses. */
+  private static List<InetAddress> resolve(String host) throws UnknownHostException {
+    if (host.equals("localhost")) {
+      return List.of(InetAddress.getLoopbackAddress());
+    }
+    byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
+    if (address == null) {
+      throw new UnknownHostException(host);
+    }
+    return List.of(InetAddress.getByAddress(address));
   }
 
   @ParameterizedTest

@@ -1,5 +1,7 @@
 package dev.muster.cluster;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,12 +12,18 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("extended")
 class AdapterSwitchesIT {
+  /** The first bytes from a gRPC client. The server answers with a SETTINGS frame. */
+  private static final byte[] HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
+
+  private static final byte SETTINGS_FRAME = 4;
   private static final Map<String, String> PATHS =
       Map.of(
           "spring", "/spring/cart/prod",
@@ -28,6 +36,15 @@ class AdapterSwitchesIT {
   void nacosCanUseAnyFreePortBesideAFixedHttpPort(@TempDir Path data) throws IOException {
     try (var node = new MusterProcess("n1", data.resolve("n1"), data.resolve("logs"))) {
       node.set("muster.nacos.port", "0").start().awaitReady();
+
+      Matcher logged = Pattern.compile("Nacos clients at \\S+ port (\\d+)").matcher(node.output());
+      assertTrue(logged.find(), node::output);
+      try (var socket =
+          new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(logged.group(1)))) {
+        socket.setSoTimeout(60_000);
+        socket.getOutputStream().write(HTTP2_PREFACE);
+        assertEquals(SETTINGS_FRAME, socket.getInputStream().readNBytes(4)[3], "the frame type");
+      }
 
       var client = new MusterClient(Duration.ofSeconds(60));
       String metrics = client.get(node.uri(), "/q/metrics").expect(200).text();

@@ -160,7 +160,7 @@ class SchemaCheckTest {
         "{\"properties\": []} | /properties",
         "[] | object, true or false",
         "{\"type\": | Line 1",
-        "{\"$schema\": \"https://example.org/other\"} | is not supported",
+        "{\"$schema\": \"urn:example:other\"} | is not supported",
         "{\"pattern\": \"(?=a)b\"} | look-around",
         "{\"patternProperties\": {\"(\": {}}} | is invalid",
         "{\"items\": {\"pattern\": \"((a{99}){99}){99}\"}} | too large",
@@ -218,9 +218,9 @@ class SchemaCheckTest {
     SchemaCheck check =
         SchemaCheck.compile(
             """
-            {"$id": "https://example.org/root.json",
+            {"$id": "example:/root.json",
              "properties": {"a": {"$ref": "port.json"}},
-             "$defs": {"port": {"$id": "https://example.org/port.json", "type": "integer"}}}
+             "$defs": {"port": {"$id": "example:/port.json", "type": "integer"}}}
             """
                 .getBytes(UTF_8));
     assertEquals(1, check.check(document(Format.JSON, "{\"a\":\"x\"}")).size());

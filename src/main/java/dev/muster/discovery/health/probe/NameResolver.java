@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Resolves host names. May block. */
 @FunctionalInterface
-interface NameResolver {
+public interface NameResolver {
   NameResolver SYSTEM = name -> List.of(InetAddress.getAllByName(name));
 
   List<InetAddress> resolve(String name) throws UnknownHostException;

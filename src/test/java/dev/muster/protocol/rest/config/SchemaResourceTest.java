@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.muster.protocol.rest.Http;
 import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -234,7 +235,8 @@ class SchemaResourceTest {
     putSchema(namespace, "x", "{\"type\":17}")
         .statusCode(422)
         .body("code", equalTo("invalid-schema"));
-    putSchema(namespace, "x", "{\"$ref\":\"http://example.org/s\"}").statusCode(422);
+    putSchema(namespace, "x", "{\"$ref\":\"http://127.0.0.1:" + RestAssured.port + "/s\"}")
+        .statusCode(422);
     putSchema(namespace, "x?scope=all", "true").statusCode(400).body("parameter", equalTo("scope"));
     putSchema(namespace, "x?existing=maybe", "true").statusCode(400);
     putSchema(namespace, "x", "{\"description\":\"" + "x".repeat(256 << 10) + "\"}")

@@ -8,53 +8,68 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.oneOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.sun.net.httpserver.HttpServer;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.probe.ProbeResult;
+import dev.muster.discovery.health.probe.Prober;
+import dev.muster.discovery.instance.Health;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import jakarta.enterprise.inject.Alternative;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs active checks end to end, against a real HTTP server whose status changes. */
+/** Runs active checks end to end, with a stub prober that opens no connection. */
 @QuarkusTest
-@TestProfile(ChecksTest.LoopbackAllowed.class)
+@TestProfile(ChecksTest.StubbedProbes.class)
 class ChecksTest {
   private static final String NAMESPACE = "/api/v1/namespaces/checked";
   private static final String INSTANCE = NAMESPACE + "/services/cart/instances/cart-1";
 
-  /** Allows checks of loopback addresses. */
-  public static class LoopbackAllowed implements QuarkusTestProfile {
+  /** Allows checks of one address, and replaces the prober. */
+  public static class StubbedProbes implements QuarkusTestProfile {
     @Override
     public Map<String, String> getConfigOverrides() {
       return Map.of("muster.checks.allow", "127.0.0.1/32");
     }
+
+    @Override
+    public Set<Class<?>> getEnabledAlternatives() {
+      return Set.of(StubProber.class);
+    }
   }
 
-  private HttpServer server;
-  private volatile int status = 503;
+  /** Records the targets, and returns the result that the test has set. */
+  @Alternative
+  @Singleton
+  static class StubProber implements Prober {
+    final Set<Target> targets = ConcurrentHashMap.newKeySet();
+    volatile ProbeResult result = ProbeResult.critical("HTTP 503");
+
+    @Override
+    public CompletableFuture<ProbeResult> probe(Target target, CheckSpec spec) {
+      targets.add(target);
+      return CompletableFuture.completedFuture(result);
+    }
+  }
+
+  @Inject StubProber prober;
 
   @BeforeEach
-  void serve() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/health",
-        exchange -> {
-          exchange.sendResponseHeaders(status, -1);
-          exchange.close();
-        });
-    server.start();
+  void createNamespace() {
     given().put(NAMESPACE);
   }
 
   @AfterEach
-  void stop() {
-    server.stop(0);
+  void deregister() {
     given().delete(INSTANCE);
   }
 
@@ -62,9 +77,7 @@ class ChecksTest {
     given()
         .contentType("application/json")
         .body(
-            "{\"address\":\"127.0.0.1\",\"port\":"
-                + server.getAddress().getPort()
-                + ",\"ephemeral\":false,\"checks\":"
+            "{\"address\":\"127.0.0.1\",\"port\":8080,\"ephemeral\":false,\"checks\":"
                 + checks
                 + "}")
         .put(INSTANCE)
@@ -76,16 +89,12 @@ class ChecksTest {
     return given().get(INSTANCE).path("health");
   }
 
-  private static String checkOutput() {
-    return given().get(INSTANCE).path("components.'check:web'.output");
-  }
-
   private static void awaitHealth(String health) {
     Http.await(health, () -> health.equals(health()));
   }
 
   @Test
-  void healthFollowsServerStatus() {
+  void healthFollowsProbeResults() {
     register(
         "[{\"id\":\"web\",\"type\":\"http\",\"path\":\"/health\",\"intervalSeconds\":1,"
             + "\"timeoutMillis\":900,\"unhealthyThreshold\":1}]");
@@ -101,24 +110,17 @@ class ChecksTest {
         .body("instances", hasSize(1))
         .body("instances[0].checks", nullValue());
 
-    status = 200;
+    prober.result = ProbeResult.passing("HTTP 200");
     awaitHealth("passing");
-    status = 429;
+    prober.result = new ProbeResult.Completed(Health.WARNING, "HTTP 429");
     awaitHealth("warning");
-    status = 500;
+    prober.result = ProbeResult.critical("HTTP 500");
     awaitHealth("critical");
-    for (int i = 0;
-        i < 10 && !checkOutput().contains("500");
-        i++) { // A probe timed out on a busy machine.
-      status = 200;
-      awaitHealth("passing");
-      status = 500;
-      awaitHealth("critical");
-    }
+    assertEquals(Set.of(new Prober.Target("127.0.0.1", 8080)), prober.targets);
     given()
         .get(INSTANCE)
         .then()
-        .body("components.'check:web'.output", containsString("500"))
+        .body("components.'check:web'.output", equalTo("HTTP 500"))
         .body("history[-1].component", equalTo("check:web"));
 
     register("[]");
