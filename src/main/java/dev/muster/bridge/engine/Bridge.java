@@ -2,8 +2,8 @@ package dev.muster.bridge.engine;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.OriginMark;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;

@@ -1,13 +1,13 @@
 package dev.muster.bridge.engine;
 
 import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.OriginMark;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Node;
 import java.util.List;
 import java.util.Objects;
@@ -54,7 +54,7 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
   }
 
   private static Entry of(Bridge bridge, ServiceSettings settings, String id, Node node) {
-    Instance instance = StoredInstance.decode(node.data());
+    Instance instance = StoredInstance.of(node).instance();
     if (bridge.name().equals(Copies.bridgeOf(node))) {
       return new Entry(id, instance, InstanceStatus.health(node), Role.OWN_COPY, "");
     }

@@ -5,10 +5,10 @@ import dev.muster.bridge.migration.Migration.MigratingService;
 import dev.muster.bridge.migration.Migration.MigrationTotals;
 import dev.muster.bridge.migration.Migration.ProviderGroup;
 import dev.muster.discovery.Registrant;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.service.Cursor;
 import dev.muster.store.core.Node;
 import dev.muster.subscription.ClientIdentity;
@@ -75,7 +75,7 @@ final class MigrationScan {
     int copies = 0;
     for (Node instance : InstanceKey.instances(service).values()) {
       copies += Copies.bridgeOf(instance) == null ? 0 : 1;
-      addAddress(StoredInstance.address(instance.data()), name);
+      addAddress(StoredInstance.scanAddress(instance), name);
       Registrant registrant = Registrant.of(instance);
       if (registrant != null && registrant.address() != null) {
         addAddress(registrant.address(), name);

@@ -5,7 +5,6 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Node;
 import java.util.ArrayList;
@@ -78,7 +77,7 @@ public record Selection(
   /** Returns whether an instance passes the filters, ignoring distance and subsetting. */
   public boolean matches(String id, Node node) {
     return matchesHealth(node)
-        && (filtersOnlyByHealth() || matches(id, StoredInstance.decode(node.data())));
+        && (filtersOnlyByHealth() || matches(id, StoredInstance.of(node).instance()));
   }
 
   private boolean matchesHealth(Node node) {
@@ -102,7 +101,7 @@ public record Selection(
       String id = entry.getKey();
       Node node = entry.getValue();
       if (matchesHealth(node)) {
-        Instance instance = StoredInstance.decode(node.data());
+        Instance instance = StoredInstance.of(node).instance();
         if (matches(id, instance)) {
           int distance = near == null ? 0 : near.distance(instance);
           selected.add(

@@ -1,4 +1,4 @@
-/** The settings of services, and the selection of instances for consumers. */
+/** The stored instances and settings of services, and the selection of instances for consumers. */
 @NullMarked
 package dev.muster.discovery.catalog;
 

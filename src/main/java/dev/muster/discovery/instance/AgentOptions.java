@@ -1,6 +1,5 @@
 package dev.muster.discovery.instance;
 
-import dev.muster.discovery.health.CriticalReaper;
 import dev.muster.store.core.Node;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,8 +13,8 @@ import org.pcollections.PSortedMap;
  * @param host the agent's address; that host's maintenance applies even if the instance advertises
  *     another
  * @param reported the self-reported health: initial for a leased instance, fixed for any other
- * @param removeAfterMillis by status component, how long it may stay critical before {@link
- *     CriticalReaper} removes the instance
+ * @param removeAfterMillis by status component, how long it may stay critical before the leader
+ *     removes the instance
  * @param nodeStamp the initial value of {@link #NODE_STAMP}; empty leaves the attribute alone
  */
 public record AgentOptions(

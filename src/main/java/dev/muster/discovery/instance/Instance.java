@@ -1,10 +1,17 @@
 package dev.muster.discovery.instance;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.instance.StoredJson.OptionalText;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.PlainText;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * The data that an instance registers. The constructor throws {@link InvalidInstanceException} or
  * {@link LimitExceededException} if it is invalid.
  *
+ * <p>The components are also the fields that {@link StoredJson} stores and that the REST API lists,
+ * in this order. A new component must be optional, because older data lacks it.
+ *
  * @param address an IPv4 or IPv6 address, or a host name
  * @param port the main port, or 0 if the instance listens on none
  * @param ports named ports in registration order, which may include the main port
@@ -28,11 +38,11 @@ import org.jspecify.annotations.Nullable;
 public record Instance(
     String address,
     int port,
-    List<Port> ports,
-    int weight,
-    @Nullable String zone,
-    @Nullable String region,
-    @Nullable String version,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Port> ports,
+    @JsonDeserialize(using = StoredWeight.class) int weight,
+    @JsonDeserialize(using = OptionalText.class) @Nullable String zone,
+    @JsonDeserialize(using = OptionalText.class) @Nullable String region,
+    @JsonDeserialize(using = OptionalText.class) @Nullable String version,
     SortedSet<String> tags,
     SortedMap<String, String> metadata) {
   // Zones can be queried through DNS, so they have the syntax of a DNS label.
@@ -61,6 +71,22 @@ public record Instance(
     }
     tags = TextRules.checkTags(tags);
     metadata = TextRules.checkInstanceMetadata(metadata);
+  }
+
+  /** Reads a stored weight. A missing value, or one that is not a number, is the default. */
+  static final class StoredWeight extends JsonDeserializer<Integer> {
+    @Override
+    public Integer deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
+      int weight = parser.getValueAsInt(DiscoveryLimits.WEIGHT_DEFAULT);
+      parser.skipChildren();
+      return weight;
+    }
+
+    @Override
+    public Integer getNullValue(DeserializationContext context) {
+      return DiscoveryLimits.WEIGHT_DEFAULT;
+    }
   }
 
   public static boolean isLocality(String text) {

@@ -1,7 +1,10 @@
 package dev.muster.discovery.instance;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.store.core.Node;
+import dev.muster.store.memory.Heap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -56,6 +59,17 @@ public record InstanceStatus(
   private static final InstanceStatus NONE =
       new InstanceStatus(Collections.emptySortedMap(), List.of(), null, null, null);
 
+  /** The key is the identity of a node's attributes. */
+  private static final Cache<Map<String, String>, InstanceStatus> SHARED =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakKeys()
+          .maximumWeight(Heap.STATUS_CACHE_BYTES)
+          .weigher(
+              (Map<String, String> attributes, InstanceStatus status) ->
+                  estimateHeapBytes(attributes))
+          .build();
+
   public InstanceStatus {
     components = Collections.unmodifiableSortedMap(new TreeMap<>(components));
     history = List.copyOf(history);
@@ -83,8 +97,11 @@ public record InstanceStatus(
     return NONE;
   }
 
+  /** Returns a node's status. All readers of the node share one decoding. */
   public static InstanceStatus of(Node node) {
-    return of(node.attributes());
+    return node.attributes().containsKey(STATUS_ATTRIBUTE)
+        ? SHARED.get(node.attributes(), InstanceStatus::of)
+        : of(node.attributes());
   }
 
   public static InstanceStatus of(Map<String, String> attributes) {
@@ -104,6 +121,13 @@ public record InstanceStatus(
         protectedBy(protectedBy));
   }
 
+  /** Estimates the heap of a cache entry: its fixed objects, and three times the decoded JSON. */
+  private static int estimateHeapBytes(Map<String, String> attributes) {
+    String status = attributes.getOrDefault(STATUS_ATTRIBUTE, "");
+    String history = attributes.getOrDefault(HISTORY_ATTRIBUTE, "");
+    return 320 + 3 * (status.length() + history.length());
+  }
+
   /** Returns the overall health without decoding the status. */
   public static Health health(Node node) {
     String health = node.attributes().get(HEALTH_ATTRIBUTE);
@@ -117,11 +141,10 @@ public record InstanceStatus(
    */
   public static @Nullable String reason(Node node) {
     Health overall = health(node);
-    String status = node.attributes().get(STATUS_ATTRIBUTE);
-    if (overall == Health.PASSING || status == null) {
+    if (overall == Health.PASSING) {
       return null;
     }
-    for (var component : StatusJson.readComponents(status).entrySet()) {
+    for (var component : of(node).components.entrySet()) {
       String output = StatusWording.forDisplay(component.getKey(), component.getValue().output());
       if (component.getValue().health() == overall && !output.isEmpty()) {
         return TextRules.utf8Length(output) <= DiscoveryLimits.REASON_BYTES_MAX

@@ -1,5 +1,7 @@
 package dev.muster.discovery.instance;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.store.core.Limits;
@@ -13,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  *     can query it.
  * @param protocol such as {@code http}, {@code grpc} or {@code tcp}, or null if unspecified
  */
-public record Port(String name, int number, @Nullable String protocol) {
+public record Port(
+    String name,
+    @JsonProperty("port") int number,
+    @JsonDeserialize(using = StoredJson.OptionalText.class) @Nullable String protocol) {
   /** Valid both as a Java regular expression and in JSON Schema, like {@link #PROTOCOL_PATTERN}. */
   public static final String NAME_PATTERN = "^(?=.{1,15}$)(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*$";
 

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.muster.store.core.Bytes;
@@ -51,11 +52,18 @@ public final class StoredJson<T> {
     writer = MAPPER.writerFor(type);
   }
 
-  /** Decodes a value. Empty data and JSON null count as an object without fields. */
+  /**
+   * Decodes a value. Empty data and JSON null count as an object without fields. If a constructor
+   * rejects the value, its exception is thrown.
+   */
   public T read(Bytes json) {
     try {
       T value = json.length() == 0 ? null : reader.readValue(json.array());
       return value != null ? value : reader.readValue("{}");
+    } catch (ValueInstantiationException e) {
+      throw e.getCause() instanceof RuntimeException invalid
+          ? invalid
+          : new UncheckedIOException(e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -123,6 +131,17 @@ public final class StoredJson<T> {
           type, config -> config.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)));
     }
     return builder.build();
+  }
+
+  /** Reads an optional string, which is null instead of empty if it is missing or not a string. */
+  static final class OptionalText extends JsonDeserializer<@Nullable String> {
+    @Override
+    public @Nullable String deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
+      String text = parser.hasToken(JsonToken.VALUE_STRING) ? parser.getText() : null;
+      parser.skipChildren();
+      return text;
+    }
   }
 
   /** Converts the text of any scalar. A missing value, an array or an object has no text. */

@@ -1,4 +1,4 @@
-/** The model of an instance and its status, and their stored form. */
+/** The model of an instance and its status. */
 @NullMarked
 package dev.muster.discovery.instance;
 

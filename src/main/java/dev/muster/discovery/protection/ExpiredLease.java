@@ -1,12 +1,12 @@
 package dev.muster.discovery.protection;
 
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Safeguards;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Session;
@@ -104,7 +104,7 @@ final class ExpiredLease {
         graceMillis =
             path.parent().name().equals(AgentOptions.NODES_SERVICE)
                 ? FOREVER_MILLIS
-                : StoredInstance.graceMillis(node.data()).orElse(session.ttlMillis());
+                : StoredInstance.of(node).graceMillis().orElse(session.ttlMillis());
       }
       instances.add(
           new OwnedInstance(
@@ -124,7 +124,7 @@ final class ExpiredLease {
       return List.of();
     }
     FailureDomain serviceDomain = new FailureDomain.ServiceDomain(service);
-    String zone = StoredInstance.zone(instance.data());
+    String zone = StoredInstance.scanZone(instance);
     return zone == null || !ZoneCounter.allowsProtection(state.tree().find(service))
         ? List.of(serviceDomain)
         : List.of(serviceDomain, new FailureDomain.ZoneDomain(zone));

@@ -1,11 +1,11 @@
 package dev.muster.discovery.protection;
 
 import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -80,7 +80,7 @@ final class ZoneCounter {
     boolean allowsProtection = allowsProtection(service);
     Map<String, ZoneCounts> zones = new HashMap<>();
     for (Node instance : InstanceKey.instances(service).values()) {
-      String zone = StoredInstance.zone(instance.data());
+      String zone = StoredInstance.scanZone(instance);
       if (zone != null) {
         int serving = InstanceStatus.receivesTraffic(instance, Health.WARNING) ? 1 : 0;
         int protectedCount = InstanceStatus.isProtected(instance) ? 1 : 0;

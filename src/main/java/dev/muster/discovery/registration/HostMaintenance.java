@@ -3,6 +3,7 @@ package dev.muster.discovery.registration;
 import static dev.muster.discovery.DiscoveryLimits.MAINTENANCE_BYTES_MAX;
 
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.DiscoveryErrors;
@@ -10,7 +11,6 @@ import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceAddresses;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.discovery.instance.TextRules;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -156,7 +156,7 @@ public final class HostMaintenance {
         if (onlyInMaintenance && !InstanceStatus.isInMaintenance(node)) {
           continue;
         }
-        String address = StoredInstance.address(node.data());
+        String address = StoredInstance.scanAddress(node);
         String agent = AgentOptions.agentHost(node);
         boolean advertised = InstanceAddresses.canonical(address).equals(host);
         if (advertised || host.equals(agent)) {

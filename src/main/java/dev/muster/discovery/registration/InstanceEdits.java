@@ -1,11 +1,11 @@
 package dev.muster.discovery.registration;
 
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
@@ -61,13 +61,14 @@ public final class InstanceEdits {
           latest -> Copies.findOriginal(latest, key) != null,
           Copies.unknownOriginal(store.local(), key));
     }
-    Instance changed = change.apply(StoredInstance.decode(node.data()));
+    StoredInstance stored = StoredInstance.of(node);
+    Instance changed = change.apply(stored.instance());
     InstanceLimits.requireReadableByAllMembers(key, changed, store.local());
     return submit(
         store,
         key,
         node,
-        new Change.SetData(key.path(), Registration.replaceInstance(node.data(), changed)));
+        new Change.SetData(key.path(), Registration.replaceInstance(stored, changed)));
   }
 
   private static CompletableFuture<@Nullable Long> tryTakeOver(

@@ -1,13 +1,13 @@
 package dev.muster.discovery.registration;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.discovery.instance.StoredJson;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -88,12 +88,13 @@ public final class InstanceOverrides {
     }
     // If the instance is absent, validate the override against a placeholder.
     Instance current =
-        node == null ? Instance.of("localhost", 1) : StoredInstance.decode(node.data());
+        node == null ? Instance.of("localhost", 1) : StoredInstance.of(node).instance();
     Instance changed = edit.apply(current, previous, override);
     limits.check(key, changed, state);
     if (node != null) {
       changes.add(
-          new Change.SetData(key.path(), Registration.replaceInstance(node.data(), changed)));
+          new Change.SetData(
+              key.path(), Registration.replaceInstance(StoredInstance.of(node), changed)));
     }
     changes.add(new Change.Ensure(ALL, NodeLifetime.persistent()));
     changes.add(new Change.Put(path(key), encode(override), Change.attributes(Map.of())));

@@ -3,7 +3,7 @@ package dev.muster.discovery.registration;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.Registrant;
-import dev.muster.discovery.health.check.CheckJson;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Copies;
@@ -15,7 +15,6 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Port;
 import dev.muster.discovery.instance.Safeguards;
 import dev.muster.discovery.instance.StatusWording;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
@@ -115,19 +114,17 @@ public record Registration(
   /** Encodes the instance with the payload that another protocol's client expects to read back. */
   public Bytes encode(@Nullable String original) {
     Long graceMillis = presence instanceof Presence.Lease lease ? lease.graceMillis() : null;
-    return StoredInstance.encode(
-        instance, graceMillis, checks.stream().map(CheckJson::toDocument).toList(), original);
+    return StoredInstance.encode(instance, graceMillis, checks, original);
   }
 
   /** Replaces the address, weight and labels of a stored instance, and keeps everything else. */
-  static Bytes replaceInstance(Bytes stored, Instance instance) {
+  static Bytes replaceInstance(StoredInstance stored, Instance instance) {
     // The grace period is the only part of the presence that is stored with the instance.
-    OptionalLong grace = StoredInstance.graceMillis(stored);
+    OptionalLong grace = stored.graceMillis();
     var presence =
         new Presence.Lease(
             DiscoveryLimits.TTL_MILLIS_DEFAULT, grace.isPresent() ? grace.getAsLong() : null);
-    return new Registration(instance, CheckJson.readStored(stored), presence)
-        .encode(StoredInstance.originalPayload(stored));
+    return new Registration(instance, stored.checks(), presence).encode(stored.originalPayload());
   }
 
   /** Returns whether registering can change the status even if the stored data stays the same. */
@@ -216,14 +213,13 @@ public record Registration(
     if (host == null) {
       return null;
     }
+    StoredInstance stored = StoredInstance.of(node);
     return new Registration(
-        StoredInstance.decode(node.data()),
-        CheckJson.readStored(node.data()),
+        stored.instance(),
+        stored.checks(),
         lease == null
             ? new Presence.Persistent()
-            : new Presence.Lease(
-                lease.ttlMillis(),
-                StoredInstance.graceMillis(node.data()).orElse(lease.ttlMillis())),
+            : new Presence.Lease(lease.ttlMillis(), stored.graceMillis().orElse(lease.ttlMillis())),
         new AgentOptions(
             host,
             InstanceStatus.of(node).health(InstanceStatus.HEARTBEAT),

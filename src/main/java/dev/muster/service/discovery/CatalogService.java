@@ -191,7 +191,7 @@ public class CatalogService {
                 call.reauthorize(); // Masking must use the permissions as they are after a wait.
                 return new RegisteredInstance(
                     InstanceView.asRegistered(state, key.id(), node),
-                    InstanceMasking.visibleData(call, path, node),
+                    InstanceMasking.visibleJson(call, path, node),
                     InstanceMasking.applies(path, node));
               });
         };

@@ -3,13 +3,12 @@ package dev.muster.service.discovery;
 import dev.muster.discovery.Registrant;
 import dev.muster.discovery.catalog.Selection.SelectedInstance;
 import dev.muster.discovery.catalog.ServiceSettings;
-import dev.muster.discovery.health.check.CheckJson;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.StatusWording;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -25,19 +24,18 @@ public final class InstanceView {
   private final @Nullable State state;
   private final String id;
   private final Node node;
-  private final @Nullable SelectedInstance selected;
+
+  /** The weight that a rule of the service sets, or null if the registered weight applies. */
+  private final @Nullable Integer ruleWeight;
+
   private final String position;
 
   private InstanceView(
-      @Nullable State state,
-      String id,
-      Node node,
-      @Nullable SelectedInstance selected,
-      String position) {
+      @Nullable State state, String id, Node node, @Nullable Integer ruleWeight, String position) {
     this.state = state;
     this.id = id;
     this.node = node;
-    this.selected = selected;
+    this.ruleWeight = ruleWeight;
     this.position = position;
   }
 
@@ -48,16 +46,24 @@ public final class InstanceView {
   static InstanceView selected(State state, SelectedInstance selected, boolean byDistance) {
     // A distance has one digit, so the text sorts like the number.
     String position = byDistance ? selected.distance() + "/" + selected.id() : selected.id();
-    return new InstanceView(state, selected.id(), selected.node(), selected, position);
+    return new InstanceView(
+        state,
+        selected.id(),
+        selected.node(),
+        ifChanged(selected.weight(), selected.instance()),
+        position);
   }
 
   static InstanceView ofEvent(String id, Node node, ServiceSettings settings) {
-    SelectedInstance selected = null;
-    if (!settings.weights().isEmpty()) {
-      Instance instance = StoredInstance.decode(node.data());
-      selected = new SelectedInstance(id, node, instance, settings.weight(id, instance), 0);
+    if (settings.weights().isEmpty()) {
+      return new InstanceView(null, id, node, null, id);
     }
-    return new InstanceView(null, id, node, selected, id);
+    Instance instance = StoredInstance.of(node).instance();
+    return new InstanceView(null, id, node, ifChanged(settings.weight(id, instance), instance), id);
+  }
+
+  private static @Nullable Integer ifChanged(int weight, Instance registered) {
+    return weight == registered.weight() ? null : weight;
   }
 
   public String id() {
@@ -75,24 +81,14 @@ public final class InstanceView {
 
   /** Returns the address, ports and labels, with the effective weight. */
   public Instance instance() {
-    if (selected == null) {
-      return StoredInstance.decode(node.data());
-    }
-    return isReweighted(selected)
-        ? selected.instance().withWeight(selected.weight())
-        : selected.instance();
+    Instance registered = StoredInstance.of(node).instance();
+    return ruleWeight == null ? registered : registered.withWeight(ruleWeight);
   }
 
-  /** Returns {@link #instance} in its stored JSON form, without decoding it. */
+  /** Returns {@link #instance} as the JSON object that lists show. */
   public Bytes json() {
-    Bytes stored = StoredInstance.withoutChecksAndPayload(node.data());
-    return selected != null && isReweighted(selected)
-        ? StoredInstance.withWeight(stored, selected.weight())
-        : stored;
-  }
-
-  private static boolean isReweighted(SelectedInstance selected) {
-    return selected.weight() != selected.instance().weight();
+    StoredInstance stored = StoredInstance.of(node);
+    return ruleWeight == null ? stored.listedJson() : stored.listedJson(ruleWeight);
   }
 
   /** Returns the owning session, or null for a persistent instance. */
@@ -145,7 +141,7 @@ public final class InstanceView {
   /** Returns the type of each active check, such as {@code http}, by its id. */
   public SortedMap<String, String> checkTypes() {
     SortedMap<String, String> types = new TreeMap<>();
-    CheckJson.readStored(node.data()).forEach(check -> types.put(check.id(), check.type()));
+    StoredInstance.of(node).checks().forEach(check -> types.put(check.id(), check.type()));
     return types;
   }
 

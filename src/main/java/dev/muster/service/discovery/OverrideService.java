@@ -1,8 +1,8 @@
 package dev.muster.service.discovery;
 
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.discovery.registration.InstanceOverrides;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Presence;
@@ -97,7 +97,7 @@ public class OverrideService {
     Node stored = state.tree().find(key.path());
     return instance.withOverride(Map.of()).weight() == 0
         || (stored != null
-            && StoredInstance.decode(stored.data()).weight() == 0
+            && StoredInstance.of(stored).instance().weight() == 0
             && instance.withOverride(InstanceOverrides.find(state, key)).weight() > 0);
   }
 

@@ -4,9 +4,9 @@ import dev.muster.access.permission.Address;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.service.Addresses;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
@@ -110,7 +110,7 @@ final class SearchScan {
         if (!advance(entry.getValue(), namespace, SERVICES, name, entry.getKey())) {
           return false;
         }
-        Excerpt address = term.find(hostAndPort(StoredInstance.decode(entry.getValue().data())));
+        Excerpt address = term.find(hostAndPort(StoredInstance.of(entry.getValue()).instance()));
         if (address != null) {
           instances.add(new InstanceMatch(namespace, name, entry.getKey(), address));
         }

@@ -18,6 +18,8 @@ public final class Heap {
   public static final long PARSED_CACHE_BYTES = BYTES / 16;
   public static final long DELIVERY_CACHE_BYTES = BYTES / 32;
   public static final long RESPONSE_CACHE_BYTES = BYTES / 64;
+  public static final long INSTANCE_CACHE_BYTES = BYTES / 32;
+  public static final long STATUS_CACHE_BYTES = BYTES / 128;
   public static final long EUREKA_REGISTRY_BYTES = BYTES / 32;
   public static final long REQUEST_BODY_BYTES = BYTES / 32;
   public static final long UNCOMMITTED_BYTES = BYTES / 8;

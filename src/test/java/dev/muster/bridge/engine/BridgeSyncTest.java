@@ -11,11 +11,11 @@ import dev.muster.bridge.engine.BridgeSettings.Direction;
 import dev.muster.bridge.engine.BridgeStatus.Phase;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.OriginMark;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Change;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.write.Precondition;
@@ -40,7 +40,7 @@ class BridgeSyncTest extends BridgeFixture {
   @Test
   void copiesInstancesHealthAndMetadataBothWays() {
     bridgeOneInstanceEachWay();
-    assertEquals("eureka", OriginMark.of(StoredInstance.decode(node(key("old")).data())).origin());
+    assertEquals("eureka", OriginMark.of(StoredInstance.of(node(key("old"))).instance()).origin());
     assertEquals("muster", OriginMark.of(remote.instances.get("cart/new").instance()).origin());
     assertEquals(
         List.of(1, 1), List.of(bridge().status().imported(), bridge().status().exported()));
@@ -50,7 +50,7 @@ class BridgeSyncTest extends BridgeFixture {
     changeStatus(key("new"), status -> status.withDraining(1L));
     pass();
     assertEquals(CRITICAL, InstanceStatus.health(node(key("old"))));
-    assertEquals("1", StoredInstance.decode(node(key("old")).data()).metadata().get("a"));
+    assertEquals("1", StoredInstance.of(node(key("old"))).instance().metadata().get("a"));
     assertEquals(CRITICAL, remote.instances.get("cart/new").health());
     assertEquals("2", remote.instances.get("cart/new").instance().metadata().get("b"));
   }
@@ -265,7 +265,7 @@ class BridgeSyncTest extends BridgeFixture {
     bridgeOneInstanceEachWay();
     var exported = remote.instances.get("cart/new").instance().metadata();
     remote.register("cart", "clone", Instance.of("10.0.0.3", 1).withMetadata(exported), PASSING);
-    register(key("old"), StoredInstance.decode(node(key("old")).data()));
+    register(key("old"), StoredInstance.of(node(key("old"))).instance());
     remote.deregister("cart", "old");
     pass();
     assertEquals(List.of("cart/clone"), copyNames());

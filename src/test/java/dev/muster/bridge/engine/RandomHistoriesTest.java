@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.bridge.engine.BridgeStatus.Phase;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.OriginMark;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Node;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +94,7 @@ class RandomHistoriesTest extends BridgeFixture {
 
   private static String process(Map.Entry<String, Node> each) {
     String service = each.getKey().substring(0, each.getKey().indexOf('/'));
-    return service + " " + OriginMark.endpoint(StoredInstance.decode(each.getValue().data()));
+    return service + " " + OriginMark.endpoint(StoredInstance.of(each.getValue()).instance());
   }
 
   private static Set<String> serving(Stream<Map.Entry<String, Node>> instances) {

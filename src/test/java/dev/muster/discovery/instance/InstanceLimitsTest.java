@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.protection.LeaseFixture;
 import dev.muster.discovery.registration.Admission;
@@ -64,7 +65,7 @@ class InstanceLimitsTest extends LeaseFixture {
         InvalidInstanceException.class, () -> Admission.admit(key, instance, store.local()));
     commit(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
     register(key, instance);
-    assertEquals(instance, StoredInstance.decode(store.local().tree().find(key.path()).data()));
+    assertEquals(instance, StoredInstance.of(store.local().tree().find(key.path())).instance());
   }
 
   @Test

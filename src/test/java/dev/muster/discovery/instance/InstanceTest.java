@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.health.check.CheckJson;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.TestChecks;
@@ -153,7 +153,6 @@ class InstanceTest {
         "{\"address\":\"host\",\"port\":1,\"weight\":1,\"tags\":[\"a\",\"b\"],"
             + "\"metadata\":{\"a\":\"\\\"\",\"z\":\"1\"}}",
         one.utf8());
-    assertEquals(1, StoredInstance.fieldsOffset(one));
   }
 
   @Test
@@ -169,11 +168,11 @@ class InstanceTest {
             "2.1.0+b7",
             tags("b", "a"),
             new TreeMap<>(Map.of("team", "\"x\"")));
-    assertEquals(full, StoredInstance.decode(encode(full)));
+    assertEquals(full, StoredInstance.of(encode(full)).instance());
     assertEquals(9000, full.port("admin"));
     assertNull(full.port("grpc"));
     Instance plain = Instance.of("host", 1);
-    assertEquals(plain, StoredInstance.decode(encode(plain)));
+    assertEquals(plain, StoredInstance.of(encode(plain)).instance());
   }
 
   @Test
@@ -183,23 +182,22 @@ class InstanceTest {
     Bytes plain = new Registration(instance, new Presence.Lease(9_000, 3_000L)).encode();
     Bytes stored = new Registration(instance, checks, new Presence.Lease(9_000, 3_000L)).encode();
 
-    assertEquals(checks, CheckJson.readStored(stored));
-    assertEquals(instance, StoredInstance.decode(stored));
-    assertEquals(plain, StoredInstance.withoutChecksAndPayload(stored));
-    assertEquals(plain, StoredInstance.withoutChecksAndPayload(plain));
-    Bytes heavier = StoredInstance.withWeight(stored, 7);
-    assertEquals(instance.withWeight(7), StoredInstance.decode(heavier));
-    assertEquals(checks, CheckJson.readStored(heavier));
-    assertEquals(OptionalLong.of(3_000), StoredInstance.graceMillis(heavier));
+    assertEquals(checks, StoredInstance.of(stored).checks());
+    assertEquals(instance, StoredInstance.of(stored).instance());
+    assertEquals(plain, StoredInstance.of(stored).listedJson());
+    assertEquals(plain, StoredInstance.of(plain).listedJson());
+    StoredInstance heavier = StoredInstance.of(StoredInstance.of(stored).listedJson(7));
+    assertEquals(instance.withWeight(7), heavier.instance());
+    assertEquals(OptionalLong.of(3_000), heavier.graceMillis());
   }
 
   @Test
   void storesGracePeriodOnlyIfSet() {
     Instance plain = Instance.of("host", 1);
     Bytes withGrace = new Registration(plain, new Presence.Lease(15_000, 60_000L)).encode();
-    assertEquals(OptionalLong.of(60_000), StoredInstance.graceMillis(withGrace));
-    assertEquals(OptionalLong.empty(), StoredInstance.graceMillis(encode(plain)));
-    assertEquals(plain, StoredInstance.decode(withGrace));
+    assertEquals(OptionalLong.of(60_000), StoredInstance.of(withGrace).graceMillis());
+    assertEquals(OptionalLong.empty(), StoredInstance.of(encode(plain)).graceMillis());
+    assertEquals(plain, StoredInstance.of(withGrace).instance());
   }
 
   @Test
@@ -208,12 +206,12 @@ class InstanceTest {
         Bytes.utf8(
             "{\"health\":\"passing\",\"address\":\"10.0.0.1\",\"port\":8080,\"weight\":3,"
                 + "\"tags\":[\"v2\"],\"metadata\":{\"zone\":\"a\"}}");
-    Instance instance = StoredInstance.decode(old);
+    Instance instance = StoredInstance.of(old).instance();
     assertEquals("10.0.0.1", instance.address());
     assertEquals(3, instance.weight());
     assertEquals(tags("v2"), instance.tags());
     assertEquals(Map.of("zone", "a"), instance.metadata());
-    assertTrue(old.utf8().substring(StoredInstance.fieldsOffset(old)).startsWith("\"address\":"));
+    assertTrue(StoredInstance.of(old).json().utf8().startsWith("{\"address\":"));
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.CriticalReaper;
 import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.health.check.AddressPolicy;
@@ -13,7 +14,6 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.discovery.protection.LeaseFixture;
 import dev.muster.store.core.Node;
 import dev.muster.store.leader.LeaderTerm;
@@ -95,7 +95,7 @@ class AgentOptionsTest extends LeaseFixture {
               return withHigherWeight(stored);
             })
         .join();
-    assertEquals(3, StoredInstance.decode(node(1).data()).weight());
+    assertEquals(3, StoredInstance.of(node(1)).instance().weight());
   }
 
   @Test

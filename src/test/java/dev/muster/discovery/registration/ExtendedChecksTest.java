@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.CheckHeaders;
-import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.StatusRanges;
@@ -50,13 +50,13 @@ class ExtendedChecksTest extends LeaseFixture {
   @Test
   void aRequestBodyIsMaskedLikeAHeader() {
     Bytes stored = Registration.of("127.0.0.1", 80).with(List.of(WITH_BODY)).encode();
-    assertEquals(List.of(WITH_BODY), CheckJson.readStored(stored));
+    assertEquals(List.of(WITH_BODY), StoredInstance.of(stored).checks());
 
     Bytes masked = CheckHeaders.mask(stored);
     assertFalse(masked.utf8().contains("secret"));
     assertThrows(
         InvalidInstanceException.class,
-        () -> CheckHeaders.requireUnmasked(CheckJson.readStored(masked)));
+        () -> CheckHeaders.requireUnmasked(StoredInstance.of(masked).checks()));
   }
 
   @Test

@@ -10,13 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.ServiceSettingsStore;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Presence;
@@ -177,7 +177,7 @@ class CuratorDiscoveryTest {
   private Instance storedInstance() {
     Node node = instanceNode();
     assertNotNull(node);
-    return StoredInstance.decode(node.data());
+    return StoredInstance.of(node).instance();
   }
 
   private static ServiceInstance<Payload> instance(int port) throws Exception {
@@ -231,8 +231,7 @@ class CuratorDiscoveryTest {
     assertEquals(8080, storedInstance().port());
     assertEquals(8443, storedInstance().port("https"));
     assertEquals(Map.of("owner", "pay \"team\"", "cores", "4"), storedInstance().metadata());
-    assertTrue(
-        StoredInstance.withoutChecksAndPayload(instanceNode().data()).utf8().endsWith("\"}}"));
+    assertTrue(StoredInstance.of(instanceNode()).listedJson().utf8().endsWith("\"}}"));
     assertEquals(instance, curatorDiscovery.queryForInstance("payment", "p1"));
     assertEquals(
         instance.getPayload(), curatorDiscovery.queryForInstance("payment", "p1").getPayload());
@@ -454,7 +453,7 @@ class CuratorDiscoveryTest {
     assertEquals(instance, curatorDiscovery.queryForInstance(key.service(), key.id()));
     assertEquals(
         "my_app_1",
-        StoredInstance.decode(server.store.local().tree().find(key.path()).data()).address());
+        StoredInstance.of(server.store.local().tree().find(key.path())).instance().address());
   }
 
   private ServiceSettingsStore setWeightRule(int weight) throws Exception {

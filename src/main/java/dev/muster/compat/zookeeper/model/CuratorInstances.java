@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Port;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
 import dev.muster.store.core.Bytes;
@@ -123,7 +123,7 @@ public final class CuratorInstances {
     }
     Node service = state.tree().find(path.parent());
     Node settings = ServiceSettings.node(service);
-    Instance instance = StoredInstance.decode(node.data());
+    Instance instance = StoredInstance.of(node).instance();
     boolean hasWeight = ServiceSettings.of(service).weight(path.name(), instance) > 0;
     boolean isOverridden = hasWeight != (instance.weight() > 0);
     boolean isEnabled = hasWeight && InstanceStatus.receivesTraffic(node, Health.WARNING);
@@ -169,7 +169,7 @@ public final class CuratorInstances {
   }
 
   private static String write(Path path, Node node, Instance instance, boolean isEnabled) {
-    String original = StoredInstance.originalPayload(node.data());
+    String original = StoredInstance.of(node).originalPayload();
     if (original == null) {
       return translate(path, node, instance).put(ENABLED, isEnabled).toString();
     }

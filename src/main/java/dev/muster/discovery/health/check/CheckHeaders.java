@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.discovery.instance.StoredJson;
 import dev.muster.store.core.Bytes;
 import java.util.List;
@@ -19,7 +18,7 @@ public final class CheckHeaders {
   /** Returns a stored instance with every header value and request body masked. */
   public static Bytes mask(Bytes stored) {
     JsonNode instance = JSON.read(stored);
-    for (JsonNode check : instance.path(StoredInstance.CHECKS)) {
+    for (JsonNode check : instance.path(CheckJson.FIELD)) {
       check.path("headers").properties().forEach(header -> header.setValue(new TextNode(MASK)));
       if (check instanceof ObjectNode fields && fields.has("body")) {
         fields.put("body", MASK);

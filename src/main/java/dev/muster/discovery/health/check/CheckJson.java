@@ -11,8 +11,6 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.instance.Health;
-import dev.muster.discovery.instance.StoredInstance;
-import dev.muster.store.core.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * checks.
  */
 public final class CheckJson {
+  /** The field of an instance that holds the array of checks. */
+  public static final String FIELD = "checks";
+
   private static final JsonMapper STRICT =
       JsonMapper.builder()
           .withCoercionConfigDefaults(
@@ -127,15 +128,6 @@ public final class CheckJson {
       return named.name();
     }
     return port instanceof TargetPort.Main ? null : port.resolve(0, Map.of());
-  }
-
-  /**
-   * Returns the checks of a stored instance.
-   *
-   * @throws InvalidInstanceException if another release stored a check that this one cannot run
-   */
-  public static List<CheckSpec> readStored(Bytes instance) {
-    return read(StoredInstance.checks(instance));
   }
 
   /**

@@ -1,8 +1,8 @@
 package dev.muster.discovery.health.runner;
 
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -98,7 +98,7 @@ final class CheckedInstances implements AutoCloseable {
     for (var service : InstanceKey.allServices(state).entrySet()) {
       for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
         // Validating a key costs more than this test, and most instances have no checks.
-        if (StoredInstance.mayHaveChecks(instance.getValue().data())) {
+        if (StoredInstance.hasChecks(instance.getValue().data())) {
           InstanceKey key = InstanceKey.of(service.getKey().child(instance.getKey()));
           set(key, instance.getValue());
           removed.remove(key);
@@ -129,7 +129,7 @@ final class CheckedInstances implements AutoCloseable {
   }
 
   private static @Nullable CheckedInstance decode(InstanceKey key, Node node) {
-    if (!StoredInstance.mayHaveChecks(node.data())) {
+    if (!StoredInstance.hasChecks(node.data())) {
       return null;
     }
     try {

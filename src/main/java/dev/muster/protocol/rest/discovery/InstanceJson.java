@@ -4,7 +4,6 @@ import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.health.FlapDamping;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.format.json.Json;
 import dev.muster.service.Cursor;
 import dev.muster.service.Seconds;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes instances as {@link InstanceSchemas} describes them. A registration is stored as JSON and
- * copied without parsing. Names and ids never need escaping.
+ * copied as it is. Names and ids never need escaping.
  */
 final class InstanceJson {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream(512);
@@ -56,7 +55,9 @@ final class InstanceJson {
     List<InstanceView> found =
         service.select(selection, cursor.after()).limit(cursor.limit() + 1L).toList();
     for (int i = 0; i < Math.min(found.size(), cursor.limit()); i++) {
-      json.raw(i == 0 ? "" : ",");
+      if (i > 0) {
+        json.out.write(',');
+      }
       json.writeServerFields(found.get(i));
       json.writeRegistration(found.get(i).json());
     }
@@ -107,11 +108,10 @@ final class InstanceJson {
     field("registeredBy", instance.registrant());
   }
 
-  /** Copies the registration's fields and its closing brace. */
-  private void writeRegistration(Bytes stored) {
-    int start = StoredInstance.fieldsOffset(stored);
+  /** Continues the open object with the fields of a registration, and closes it. */
+  private void writeRegistration(Bytes object) {
     out.write(',');
-    out.write(stored.array(), start, stored.length() - start);
+    out.write(object.array(), 1, object.length() - 1);
   }
 
   private void field(String name, @Nullable Object value) {

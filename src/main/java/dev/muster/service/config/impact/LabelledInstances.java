@@ -1,10 +1,10 @@
 package dev.muster.service.config.impact;
 
 import dev.muster.discovery.catalog.InstanceLabels;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.service.config.impact.Impact.AffectedInstance;
 import dev.muster.store.core.Node;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class LabelledInstances {
 
   private void add(
       String id, Node node, Set<String> names, Set<Map.Entry<String, String>> relevant) {
-    Instance instance = StoredInstance.decode(node.data());
+    Instance instance = StoredInstance.of(node).instance();
     InstanceLabels own = new InstanceLabels(id, instance);
     SortedMap<String, String> labels = new TreeMap<>();
     for (String name : names) {

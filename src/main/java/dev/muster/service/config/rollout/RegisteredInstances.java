@@ -2,10 +2,10 @@ package dev.muster.service.config.rollout;
 
 import dev.muster.config.controller.HealthGate;
 import dev.muster.config.controller.HealthGate.InstanceHealth;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.List;
@@ -31,6 +31,6 @@ public final class RegisteredInstances implements HealthGate.Registry {
                 .map(InstanceStatus.Component::sinceMillis)
                 .min(Long::compare)
                 .orElse(null);
-    return new InstanceHealth(id, StoredInstance.address(node.data()), since);
+    return new InstanceHealth(id, StoredInstance.of(node).instance().address(), since);
   }
 }

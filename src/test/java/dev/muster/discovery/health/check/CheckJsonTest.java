@@ -3,11 +3,14 @@ package dev.muster.discovery.health.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
-import dev.muster.discovery.instance.StoredInstance;
+import dev.muster.discovery.instance.StoredJson;
+import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -27,13 +30,8 @@ class CheckJsonTest {
   }
 
   private static String write(List<CheckSpec> checks) {
-    return String.valueOf(
-            StoredInstance.checks(
-                StoredInstance.encode(
-                    Instance.of("host", 1),
-                    null,
-                    checks.stream().map(CheckJson::toDocument).toList(),
-                    null)))
+    Bytes stored = StoredInstance.encode(Instance.of("host", 1), null, checks, null);
+    return String.valueOf(new StoredJson<>(JsonNode.class).read(stored).get("checks"))
         .replace('"', '\'');
   }
 

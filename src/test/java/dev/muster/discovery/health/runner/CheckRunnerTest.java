@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.InstanceStatusWriter;
-import dev.muster.discovery.health.check.CheckJson;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
@@ -16,7 +16,6 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
-import dev.muster.discovery.instance.StoredInstance;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -36,7 +35,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -151,12 +149,7 @@ class CheckRunnerTest {
   }
 
   private void register(String id, String address, CheckSpec... checks) {
-    Bytes stored =
-        StoredInstance.encode(
-            Instance.of(address, 80),
-            null,
-            Stream.of(checks).map(CheckJson::toDocument).toList(),
-            null);
+    Bytes stored = StoredInstance.encode(Instance.of(address, 80), null, List.of(checks), null);
     InstanceKey key = key(id);
     Reply reply =
         sharedStore.submitFromOtherNode(
