@@ -2,6 +2,8 @@ package dev.muster;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -9,24 +11,35 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.lang.ArchRule;
 import dev.muster.access.ratelimit.RateLimiter;
 import dev.muster.access.role.Authorizer;
 import dev.muster.audit.AuditLog;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.config.change.ConfigWrites;
+import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.secret.Secrets;
+import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.service.discovery.PublicCatalog;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.core.Tree;
+import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.RetryLoop;
 import java.util.Arrays;
 import java.util.Date;
@@ -48,10 +61,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Enforces the direction of dependencies. */
+/** Enforces the direction of dependencies, and what each layer may do. */
 class ArchitectureTest {
   /**
    * Each package, followed by the others that it may use. Every package may use {@code error} and
@@ -84,10 +98,10 @@ class ArchitectureTest {
       store.watch
       discovery format.selector outbound store.core store.leader store.namespace store.replicated \
       store.session store.watch
-      backup config store.codec store.core store.hash store.namespace store.raft
+      backup config store.codec store.core store.hash store.namespace store.raft store.replicated
       service access audit backup config coordination discovery format subscription store.codec \
-      store.core store.hash store.leader store.memory store.namespace store.replicated \
-      store.session store.tree store.watch
+      store.core store.hash store.memory store.namespace store.replicated store.session \
+      store.tree store.watch
       compat access audit config coordination discovery service subscription store.core \
       store.leader store.memory store.namespace store.replicated store.session store.tree store.watch
       bridge access audit compat config discovery outbound outbox service subscription store.core \
@@ -107,6 +121,16 @@ class ArchitectureTest {
           .lines()
           .map(line -> List.of(line.split(" ")))
           .collect(Collectors.toMap(names -> names.get(0), Set::copyOf));
+
+  private static final List<String> ADD_ONS = List.of("bridge", "compat", "gitsource", "webhook");
+
+  /** The service layer, and the {@code service} subpackage of each add-on. */
+  private static final DescribedPredicate<JavaClass> SERVICES =
+      resideInAPackage("dev.muster..service..");
+
+  /** What adapters call. The classes in {@code compat} apply policy themselves. */
+  private static final DescribedPredicate<JavaClass> ENTRY_POINTS =
+      SERVICES.or(resideInAPackage(in("compat")));
 
   /** The server's classes, without tests and libraries. */
   private static final JavaClasses MAIN =
@@ -140,6 +164,23 @@ class ArchitectureTest {
         .resideInAPackage("dev.muster.*..")
         .should()
         .resideInAnyPackage(packages().map(ArchitectureTest::in).toArray(String[]::new))
+        .check(MAIN);
+  }
+
+  /** The exception: a bridge reads other products' registries, so it needs their data models. */
+  @ParameterizedTest
+  @FieldSource("ADD_ONS")
+  void onlyTheTopLayerUsesAnAddOn(String addOn) {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(in(addOn), in("boot"), in("cli"), in("migration"), in("protocol"))
+        .and(
+            addOn.equals("compat")
+                ? not(resideInAPackage(in("bridge")))
+                : DescribedPredicate.alwaysTrue())
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(in(addOn))
         .check(MAIN);
   }
 
@@ -193,7 +234,7 @@ class ArchitectureTest {
             DescribedPredicate.<JavaClass>describe(
                 "a domain class with access to the store",
                 type ->
-                    !resideInAPackage(in("service")).test(type)
+                    !ENTRY_POINTS.test(type)
                         && type.getFields().stream()
                             .map(JavaField::getRawType)
                             .anyMatch(
@@ -219,10 +260,56 @@ class ArchitectureTest {
   }
 
   @Test
+  void servicesLeaveWritesAndLeaderTasksToTheDomains() {
+    neitherWriteNorLead(SERVICES).check(MAIN);
+  }
+
+  /** Shows that the rule detects each way to write, and a leader task. */
+  @ParameterizedTest
+  @ValueSource(classes = {BuildsChange.class, Retries.class, Submits.class, Leads.class})
+  void controlViolatesTheServiceRule(Class<?> control) {
+    JavaClasses imported = new ClassFileImporter().importClasses(control);
+    assertTrue(
+        neitherWriteNorLead(DescribedPredicate.alwaysTrue()).evaluate(imported).hasViolation());
+  }
+
+  private record BuildsChange(Change.Delete change) {}
+
+  private record Retries(OptimisticWriter writer) {}
+
+  private record Submits(ReplicatedStore store) {
+    Object submitter() {
+      return Stream.<Command>empty().map(store::submit);
+    }
+  }
+
+  private interface Leads extends LeaderTask {}
+
+  /** A {@link Precondition} is allowed, because it is part of the client's request. */
+  private static ArchRule neitherWriteNorLead(DescribedPredicate<JavaClass> classes) {
+    return noClasses()
+        .that(classes)
+        .should()
+        .dependOnClassesThat(
+            belongToAnyOf(
+                    Command.class,
+                    Change.class,
+                    Guard.class,
+                    ConfigWrites.class,
+                    PlannedWrite.class,
+                    GuardedWrites.class)
+                .or(resideInAnyPackage(in("store.replicated.write"), in("store.leader")))
+                .and(not(belongToAnyOf(Precondition.class))))
+        .orShould()
+        .accessTargetWhere(
+            JavaAccess.Predicates.targetOwner(assignableTo(ReplicatedStore.class))
+                .and(JavaAccess.Predicates.target(nameMatching("submit|propose"))));
+  }
+
+  @Test
   void servicesKnowNoWireProtocol() {
     noClasses()
-        .that()
-        .resideInAPackage(in("service"))
+        .that(ENTRY_POINTS)
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
