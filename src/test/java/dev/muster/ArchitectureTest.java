@@ -11,9 +11,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -102,8 +104,9 @@ class ArchitectureTest {
       service access audit backup config coordination discovery format subscription store.codec \
       store.core store.hash store.memory store.namespace store.replicated store.session \
       store.tree store.watch
-      compat access audit config coordination discovery service subscription store.core \
-      store.leader store.memory store.namespace store.replicated store.session store.tree store.watch
+      compat access audit config coordination discovery format service subscription store.core \
+      store.leader store.memory store.namespace store.replicated store.session store.tree \
+      store.watch
       bridge access audit compat config discovery outbound outbox service subscription store.core \
       store.hash store.leader store.namespace store.replicated
       gitsource access audit config format outbound outbox service store.core store.hash \
@@ -155,6 +158,23 @@ class ArchitectureTest {
         .dependOnClassesThat(resideInAPackage("dev.muster..").and(not(resideInAnyPackage(allowed))))
         .allowEmptyShould(true)
         .check(MAIN);
+  }
+
+  @ParameterizedTest
+  @MethodSource("packages")
+  void usesEveryAllowedPackage(String name) {
+    Set<JavaClass> used =
+        MAIN.that(resideInAPackage(in(name))).stream()
+            .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+            .map(Dependency::getTargetClass)
+            .collect(Collectors.toSet());
+    List<String> unused =
+        DEPENDENCIES.get(name).stream()
+            .filter(
+                other ->
+                    !other.equals(name) && used.stream().noneMatch(resideInAPackage(in(other))))
+            .toList();
+    assertEquals(List.of(), unused, "Remove these from the dependencies of " + name);
   }
 
   @Test
