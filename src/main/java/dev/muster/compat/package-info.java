@@ -1,4 +1,4 @@
-/** Other products' data models on the replicated tree. Nothing here knows a wire format. */
+/** Other products' data models, for the adapters and the bridges. Nothing here uses a network. */
 @NullMarked
 package dev.muster.compat;
 

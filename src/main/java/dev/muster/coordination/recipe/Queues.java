@@ -14,11 +14,14 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.WriteDecision;
+import dev.muster.store.replicated.write.WriteQueues;
 import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Small FIFO work queues. One session at a time holds an item, until it acknowledges or requeues
@@ -31,14 +34,20 @@ public final class Queues {
   public static final String COLLECTION = "queues";
 
   private final OptimisticWriter writer;
+  private final WriteQueues consumers;
 
   public Queues(OptimisticWriter writer) {
+    this(writer, new WriteQueues());
+  }
+
+  private Queues(OptimisticWriter writer, WriteQueues consumers) {
     this.writer = writer;
+    this.consumers = consumers;
   }
 
   /** Returns a copy that writes through another store, such as a fenced one. */
   public Queues withStore(ReplicatedStore store) {
-    return new Queues(writer.withStore(store));
+    return new Queues(writer.withStore(store), consumers);
   }
 
   /** Returns a queue's key, or fails if the name is invalid. */
@@ -71,6 +80,32 @@ public final class Queues {
                   false);
           return Primitives.submit(state, key, List.of(create), Reply.Done::revision);
         });
+  }
+
+  /**
+   * Like {@link #take}, for a waiting consumer, but returns empty if no item is free. A new item
+   * wakes every consumer, so their attempts run one after another, and only one writes to the log.
+   */
+  public CompletableFuture<Optional<ClaimedItem>> takeInTurn(PrimitiveKey key, long session) {
+    CompletableFuture<Optional<ClaimedItem>> none =
+        CompletableFuture.completedFuture(Optional.empty());
+    return consumers.run(
+        key.path(),
+        () ->
+            !canTake(writer.store().local(), key, session)
+                ? none
+                : take(key, session)
+                    .thenApply(Optional::of)
+                    .exceptionallyCompose(
+                        failure ->
+                            isEmptyError(failure.getCause())
+                                ? none
+                                : CompletableFuture.failedFuture(failure)));
+  }
+
+  /** Returns whether {@link #take} failed because no item was free. */
+  public static boolean isEmptyError(@Nullable Throwable failure) {
+    return failure instanceof MusterException error && error.code() == ErrorCode.QUEUE_EMPTY;
   }
 
   /**

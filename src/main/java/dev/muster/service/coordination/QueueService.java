@@ -5,8 +5,6 @@ import static dev.muster.service.coordination.CoordinationCalls.address;
 import dev.muster.coordination.PrimitiveKey;
 import dev.muster.coordination.recipe.ItemQueue;
 import dev.muster.coordination.recipe.Queues;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -22,7 +20,6 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.write.WriteQueues;
 import dev.muster.store.session.SessionId;
 import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
@@ -31,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,7 +39,6 @@ public class QueueService {
   private final Queues queues;
   private final CoordinationCalls calls;
   private final BlockingQueries queries;
-  private final WriteQueues consumers = new WriteQueues();
 
   QueueService(Queues queues, CoordinationCalls calls, BlockingQueries queries) {
     this.queues = queues;
@@ -116,7 +111,7 @@ public class QueueService {
             () ->
                 calls
                     .withSession(participant, () -> queues.take(key, participant.session()))
-                    .onFailure(error -> isQueueEmptyError(error) && !timeout.isZero())
+                    .onFailure(error -> Queues.isEmptyError(error) && !timeout.isZero())
                     .recoverWithUni(
                         () -> new ItemWait(call, key, participant.session()).take(timeout))
                     .invoke(() -> call.markWaited(timeout))
@@ -138,10 +133,7 @@ public class QueueService {
         .run(() -> calls.withSession(participant, write).map(returned));
   }
 
-  /**
-   * Waits for an item. A new item wakes every consumer, so their attempts are serialized, and only
-   * one writes to the log.
-   */
+  /** Waits until the session can claim an item. */
   private final class ItemWait extends Wait<Optional<Queues.ClaimedItem>> {
     private final PrimitiveKey key;
     private final long session;
@@ -167,24 +159,13 @@ public class QueueService {
       endWithSession(session);
       State state = latest();
       if (Queues.canTake(state, key, session)) {
-        var turn = Uni.createFrom().completionStage(consumers.run(key.path(), this::attempt));
+        var turn = Uni.createFrom().completionStage(queues.takeInTurn(key, session));
         then(
             Workers.resumeOnEventLoop(turn),
             item -> item.ifPresentOrElse(taken -> finish(item), this::await));
       } else {
         watch(WatchPoint.subtree(key.path()), state.revision());
       }
-    }
-
-    private CompletableFuture<Optional<Queues.ClaimedItem>> attempt() {
-      if (!Queues.canTake(latest(), key, session)) {
-        return CompletableFuture.completedFuture(Optional.empty());
-      }
-      return claim()
-          .map(Optional::of)
-          .onFailure(QueueService::isQueueEmptyError)
-          .recoverWithItem(Optional.empty())
-          .subscribeAsCompletionStage();
     }
 
     @Override
@@ -196,10 +177,6 @@ public class QueueService {
     protected Optional<Queues.ClaimedItem> timedOut() {
       return Optional.empty();
     }
-  }
-
-  private static boolean isQueueEmptyError(Throwable error) {
-    return error instanceof MusterException rejected && rejected.code() == ErrorCode.QUEUE_EMPTY;
   }
 
   private static Versioned<ItemTaken> taken(Queues.ClaimedItem taken) {
