@@ -114,7 +114,7 @@ class ArchitectureTest {
       webhook config discovery outbound outbox service store.core store.leader store.namespace \
       store.replicated
       protocol access audit backup bridge compat config coordination discovery format gitsource \
-      outbound service subscription webhook store.codec store.core store.memory store.namespace \
+      service subscription webhook store.core store.memory store.namespace \
       store.replicated store.session store.watch
       migration backup compat store.core
       cli backup migration store.core
