@@ -8,7 +8,7 @@ import dev.muster.boot.observe.NotificationMetrics;
 import dev.muster.boot.observe.ProtectionMetrics;
 import dev.muster.bridge.engine.BridgeScheduler;
 import dev.muster.bridge.follow.FollowScheduler;
-import dev.muster.bridge.service.BridgeConnector;
+import dev.muster.bridge.remote.BridgeConnector;
 import dev.muster.compat.consul.agent.NodeCheckPropagation;
 import dev.muster.compat.consul.kv.SessionReaper;
 import dev.muster.compat.zookeeper.EnsembleConfig;
@@ -30,7 +30,6 @@ import dev.muster.discovery.protection.LeaseMonitor;
 import dev.muster.discovery.registration.OverrideReaper;
 import dev.muster.gitsource.SourceScheduler;
 import dev.muster.gitsource.git.GitClient;
-import dev.muster.outbound.OutboundHttp;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Limits;
 import dev.muster.store.leader.HeartbeatRelay;
@@ -93,8 +92,7 @@ class StoreProducer {
         MasterKeys masterKeys,
         Supplier<GitClient> git,
         Sender webhookSender,
-        BridgeScheduler.Connector bridgeConnector,
-        Supplier<OutboundHttp> bridgeHttp,
+        BridgeConnector bridgeConnector,
         InstanceLimits instanceLimits,
         Supplier<AuditLog> auditLog) {
       this.raftStore = raft;
@@ -139,7 +137,7 @@ class StoreProducer {
                       }),
                   new SourceScheduler(taskStore, new Secrets(masterKeys), git),
                   new BridgeScheduler(taskStore, bridgeConnector, instanceLimits),
-                  new FollowScheduler(taskStore, new Secrets(masterKeys), bridgeHttp),
+                  new FollowScheduler(taskStore, new Secrets(masterKeys), bridgeConnector),
                   new MasterKeyRotation(taskStore, masterKeys),
                   new ScheduledRequests(
                       taskStore,
@@ -166,7 +164,6 @@ class StoreProducer {
       Instance<GitClient> git,
       Sender webhookSender,
       BridgeConnector bridgeConnector,
-      Instance<OutboundHttp> bridgeHttp,
       InstanceLimits instanceLimits,
       Instance<AuditLog> auditLog) { // Lazy: it depends on this bean.
     RaftConfig raft;
@@ -213,7 +210,6 @@ class StoreProducer {
               git::get,
               webhookSender,
               bridgeConnector,
-              bridgeHttp::get,
               instanceLimits,
               auditLog::get);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);

@@ -13,9 +13,7 @@ import dev.muster.compat.consul.agent.CheckLabel;
 import dev.muster.compat.consul.agent.ConsulService;
 import dev.muster.compat.consul.agent.InstanceIds;
 import dev.muster.discovery.instance.OriginMark;
-import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.RemoteServer;
-import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -28,35 +26,14 @@ final class ConsulRemote implements RemoteRegistry {
   private static final int META_VALUE_BYTES_MAX = 512;
   private static final int META_ENTRIES_MAX = 64;
 
-  @Singleton
-  static class Clients implements Factory {
-    private final OutboundHttp http;
-
-    Clients(OutboundHttp http) {
-      this.http = http;
-    }
-
-    @Override
-    public BridgeSettings.Type type() {
-      return BridgeSettings.Type.CONSUL;
-    }
-
-    @Override
-    public RemoteRegistry open(BridgeSettings settings, String credential) {
-      var server = RemoteServer.consul(http, settings.url(), credential);
-      return new ConsulRemote(
-          server, settings, new RemoteCatalog(server, settings, credential.isEmpty()));
-    }
-  }
-
   private final RemoteServer server;
   private final BridgeSettings settings;
   private final RemoteCatalog catalog;
 
-  private ConsulRemote(RemoteServer server, BridgeSettings settings, RemoteCatalog catalog) {
+  ConsulRemote(RemoteServer server, BridgeSettings settings, boolean anonymous) {
     this.server = server;
     this.settings = settings;
-    this.catalog = catalog;
+    this.catalog = new RemoteCatalog(server, settings, anonymous);
   }
 
   @Override

@@ -75,7 +75,7 @@ final class BridgeCleanup {
       return forget(retired); // The cluster that made the backup is responsible for them.
     }
     try {
-      RemoteRegistry remote = context.connector().open(state, bridge, retired.target());
+      RemoteRegistry remote = context.connector().registry(state, bridge, retired.target());
       boolean isComplete = context.nowMillis() - lastPutMillis >= remote.staleMillis();
       SyncResult result =
           new ExportWriter(context, remote, cancelled).write(plan(remote, retired), List.of());

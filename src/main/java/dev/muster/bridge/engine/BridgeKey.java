@@ -32,6 +32,12 @@ public record BridgeKey(String namespace, String name) {
     return Bridge.find(state, namespace, name);
   }
 
+  /** Returns the bridge, or null if it does not exist or is being deleted. */
+  public @Nullable Bridge findActive(State state) {
+    Bridge bridge = find(state);
+    return bridge == null || bridge.definition().deleted() ? null : bridge;
+  }
+
   /** Returns the bridge, or fails with {@link ErrorCode#UNKNOWN_BRIDGE}. */
   public Bridge require(State state) {
     NamespaceChecks.requireExists(state, namespace);

@@ -32,7 +32,7 @@ public final class BridgeScheduler implements LeaderTask {
 
   /** Creates the client for one of a bridge's targets. May block, to decrypt the credential. */
   public interface Connector {
-    RemoteRegistry open(State state, Bridge bridge, Bridge.Target target);
+    RemoteRegistry registry(State state, Bridge bridge, Bridge.Target target);
   }
 
   private final Map<Path, Schedule> schedules = new HashMap<>();

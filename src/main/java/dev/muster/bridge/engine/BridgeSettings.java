@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.muster.discovery.instance.AgentOptions;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +30,33 @@ public record BridgeSettings(
     @Nullable ConfigSettings config) {
   public static final int RETAIN_SECONDS_DEFAULT = 300;
 
+  /**
+   * The kind of server at the other end. Each type has a package with its clients, which a {@code
+   * ClientFactory} bean creates. The rest of the bridge code treats all types alike.
+   */
   public enum Type {
-    CONSUL,
-    EUREKA,
-    NACOS;
+    CONSUL("Consul"),
+    EUREKA("Eureka"),
+    NACOS("Nacos");
+
+    private final String product;
+
+    Type(String product) {
+      this.product = product;
+    }
+
+    public String product() {
+      return product;
+    }
+
+    /** Returns the settings that this type accepts in addition to those of every type. */
+    public Set<String> extraSettings() {
+      return switch (this) {
+        case CONSUL -> Set.of("datacenter", "config");
+        case EUREKA -> Set.of();
+        case NACOS -> Set.of("remoteNamespace", "group", "config");
+      };
+    }
 
     @JsonValue
     public String text() {

@@ -90,7 +90,9 @@ final class BridgeSync {
   private Connection connect() {
     if (connection == null) {
       RemoteRegistry remote =
-          context.connector().open(context.store().local(), bridge, bridge.definition().target());
+          context
+              .connector()
+              .registry(context.store().local(), bridge, bridge.definition().target());
       connection = new Connection(remote, new ExportWriter(context, remote, cancelled));
     }
     return connection;

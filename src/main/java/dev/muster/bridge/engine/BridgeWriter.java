@@ -70,7 +70,7 @@ public class BridgeWriter {
           ErrorCode.INAPPLICABLE_CHANGE, "Bridges need all members of the cluster to be upgraded.");
     }
     Bridge before = key.find(state);
-    Bridge active = before == null || before.definition().deleted() ? null : before;
+    Bridge active = key.findActive(state);
     List<Guard> guards = new ArrayList<>();
     guards.add(new Guard.Exists(NamespaceNodes.path(key.namespace())));
     guards.add(unchanged(state, key, before));
@@ -114,8 +114,29 @@ public class BridgeWriter {
         done -> new Written(done.revision(), active == null));
   }
 
+  /**
+   * Returns the plaintext credential that the bridge would use after {@link #put}, and stores
+   * nothing. Fails where {@code put} would, for example without a master key. May block.
+   *
+   * @param credential null for the stored credential, or empty for none
+   */
+  public String previewCredential(
+      State state, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
+    String owner = Bridge.credentialOwner(key.name());
+    if (credential == null) {
+      String kept = keptCredential(key.findActive(state), settings);
+      return credentials.decryptIfSet(state, key.namespace(), owner, kept);
+    }
+    if (!credential.isEmpty()) {
+      // The result is discarded. Encrypting only shows that a master key is available.
+      credentials.encrypt(
+          state, key.namespace(), owner, credential, new ArrayList<>(), new ArrayList<>());
+    }
+    return credential;
+  }
+
   /** Otherwise an administrator could read a credential by pointing the bridge at their server. */
-  public static String keptCredential(@Nullable Bridge before, BridgeSettings settings) {
+  private static String keptCredential(@Nullable Bridge before, BridgeSettings settings) {
     if (before == null || before.definition().target().credential().isEmpty()) {
       return "";
     }

@@ -11,14 +11,6 @@ import java.util.List;
  * RemoteException} if the registry is unusable for now.
  */
 public interface RemoteRegistry {
-  /** Creates the clients of one type, without connecting. */
-  interface Factory {
-    BridgeSettings.Type type();
-
-    /** Returns a client. The credential is empty if there is none. */
-    RemoteRegistry open(BridgeSettings settings, String credential);
-  }
-
   /** The registry does not accept one copy. The bridge reports that and goes on with the others. */
   final class RejectedCopyException extends RuntimeException {
     private static final long serialVersionUID = 1L;

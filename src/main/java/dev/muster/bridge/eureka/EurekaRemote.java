@@ -16,10 +16,8 @@ import dev.muster.compat.eureka.InstanceMapping;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
-import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
-import jakarta.inject.Singleton;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -43,34 +41,13 @@ final class EurekaRemote implements RemoteRegistry {
 
   private static final Pattern MARKED_PORT = Pattern.compile(":([0-9]{1,5})$");
 
-  @Singleton
-  static class Clients implements Factory {
-    private final OutboundHttp http;
-
-    Clients(OutboundHttp http) {
-      this.http = http;
-    }
-
-    @Override
-    public BridgeSettings.Type type() {
-      return BridgeSettings.Type.EUREKA;
-    }
-
-    @Override
-    public RemoteRegistry open(BridgeSettings settings, String credential) {
-      return new EurekaRemote(
-          RemoteServer.eureka(http, settings.url(), credential),
-          Math.max(3 * RENEWAL_SECONDS, settings.retainSeconds()));
-    }
-  }
-
   private final RemoteServer server;
   private final int leaseSeconds;
   private final ListingCache cache = new ListingCache();
 
-  private EurekaRemote(RemoteServer server, int leaseSeconds) {
+  EurekaRemote(RemoteServer server, BridgeSettings settings) {
     this.server = server;
-    this.leaseSeconds = leaseSeconds;
+    this.leaseSeconds = Math.max(3 * RENEWAL_SECONDS, settings.retainSeconds());
   }
 
   @Override

@@ -108,7 +108,7 @@ public record FollowRecord(String id, @Nullable Node node) {
   }
 
   /** Returns the changes that ask the leader to sync. */
-  public List<Change> putTrigger(boolean force) {
+  List<Change> putTrigger(boolean force) {
     return ensured(Stream.of(put(TRIGGER, "", force ? Map.of(FORCE, "") : Map.of())));
   }
 

@@ -2,9 +2,7 @@ package dev.muster.bridge.follow;
 
 import dev.muster.bridge.engine.Bridge;
 import dev.muster.concurrent.Threads;
-import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
-import dev.muster.outbound.OutboundHttp;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -21,7 +19,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -34,9 +31,14 @@ public final class FollowScheduler implements LeaderTask {
 
   private static final Logger LOG = Logger.getLogger(FollowScheduler.class);
 
+  /** Creates the client that reads a bridge's keys. May block while it decrypts the credential. */
+  public interface Connector {
+    RemoteKeys keys(State state, Bridge bridge);
+  }
+
   private final ReplicatedStore store;
   private final Secrets secrets;
-  private final Supplier<OutboundHttp> http;
+  private final Connector connector;
   private final Semaphore slots = new Semaphore(POLLS_MAX);
 
   /** By the id of the record. */
@@ -46,10 +48,10 @@ public final class FollowScheduler implements LeaderTask {
   private LeaderTerm term = new LeaderTerm(0);
   private CompletableFuture<?> cleanup = CompletableFuture.completedFuture(null);
 
-  public FollowScheduler(ReplicatedStore store, Secrets secrets, Supplier<OutboundHttp> http) {
+  public FollowScheduler(ReplicatedStore store, Secrets secrets, Connector connector) {
     this.store = store;
     this.secrets = secrets;
-    this.http = http;
+    this.connector = connector;
   }
 
   @Override
@@ -121,11 +123,7 @@ public final class FollowScheduler implements LeaderTask {
               new GuardedStore(store, term.fence(), bridge.definitionUnchanged()),
               secrets,
               target,
-              () ->
-                  FollowedServers.keys(
-                      http.get(),
-                      bridge.settings(),
-                      FollowedServers.credential(new Credentials(secrets), store.local(), bridge)),
+              () -> connector.keys(store.local(), bridge),
               System::currentTimeMillis);
     }
 

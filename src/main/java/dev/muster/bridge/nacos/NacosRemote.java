@@ -15,10 +15,8 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.discovery.instance.Safeguards;
-import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 
@@ -38,37 +36,15 @@ final class NacosRemote implements RemoteRegistry {
 
   private static final long LEASE_MILLIS_MIN = 30_000;
 
-  @Singleton
-  static class Clients implements Factory {
-    private final OutboundHttp http;
-
-    Clients(OutboundHttp http) {
-      this.http = http;
-    }
-
-    @Override
-    public BridgeSettings.Type type() {
-      return BridgeSettings.Type.NACOS;
-    }
-
-    @Override
-    public RemoteRegistry open(BridgeSettings settings, String credential) {
-      return new NacosRemote(
-          RemoteServer.nacos(http, settings.url(), credential),
-          settings.remoteNamespace().isEmpty() ? "public" : settings.remoteNamespace(),
-          Math.max(LEASE_MILLIS_MIN, settings.retainSeconds() * 1_000L));
-    }
-  }
-
   private final RemoteServer server;
   private final String namespace;
   private final long leaseMillis;
   private final ListingCache cache = new ListingCache();
 
-  private NacosRemote(RemoteServer server, String namespace, long leaseMillis) {
+  NacosRemote(RemoteServer server, BridgeSettings settings) {
     this.server = server;
-    this.namespace = namespace;
-    this.leaseMillis = leaseMillis;
+    this.namespace = settings.remoteNamespace().isEmpty() ? "public" : settings.remoteNamespace();
+    this.leaseMillis = Math.max(LEASE_MILLIS_MIN, settings.retainSeconds() * 1_000L);
   }
 
   @Override

@@ -8,13 +8,12 @@ import dev.muster.bridge.follow.FollowPlan;
 import dev.muster.bridge.follow.FollowStatus;
 import dev.muster.bridge.follow.FollowedServers;
 import dev.muster.bridge.follow.RemoteKeys;
+import dev.muster.bridge.remote.BridgeConnector;
 import dev.muster.concurrent.Threads;
 import dev.muster.config.change.request.ChangePipeline;
-import dev.muster.config.secret.Credentials;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.outbound.RemoteException;
 import dev.muster.service.Action;
@@ -26,7 +25,6 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executor;
@@ -46,24 +44,21 @@ public class BridgePreviewService {
       new ConcurrencyLimit(2, ErrorCode.TOO_MANY_TRANSFERS, "bridge previews");
   private final ReplicatedStore store;
   private final ChangePipeline pipeline;
-  private final Credentials credentials;
+  private final BridgeWriter writer;
   private final BridgeConnector connector;
   private final OutboundPolicy outbound;
-  private final OutboundHttp http;
 
   BridgePreviewService(
       ReplicatedStore store,
       ChangePipeline pipeline,
-      Credentials credentials,
+      BridgeWriter writer,
       BridgeConnector connector,
-      OutboundPolicy outbound,
-      OutboundHttp http) {
+      OutboundPolicy outbound) {
     this.store = store;
     this.pipeline = pipeline;
-    this.credentials = credentials;
+    this.writer = writer;
     this.connector = connector;
     this.outbound = outbound;
-    this.http = http;
   }
 
   public record BridgePreview(
@@ -101,12 +96,11 @@ public class BridgePreviewService {
   private Versioned<BridgePreview> read(
       State state, BridgeKey key, BridgeSettings settings, @Nullable String given, boolean force) {
     BridgeRules.check(settings, given, outbound);
-    Bridge found = key.find(state);
-    Bridge stored = found == null || found.definition().deleted() ? null : found;
-    String credential = credential(state, key, settings, stored, given);
+    Bridge stored = key.findActive(state);
+    String credential = writer.previewCredential(state, key, settings, given);
     try {
       long instances =
-          connector.open(settings, credential).list().instances().stream()
+          connector.registry(settings, credential).list().instances().stream()
               .filter(each -> settings.selects(each.service()))
               .filter(each -> OriginMark.of(each.instance()) == null)
               .count();
@@ -117,7 +111,7 @@ public class BridgePreviewService {
           stored != null && stored.settings().hasSameRemote(settings)
               ? FollowedServers.target(stored)
               : new FollowPlan.Target(key.namespace(), key.name(), "none", 0);
-      RemoteKeys keys = FollowedServers.keys(http, settings, credential);
+      RemoteKeys keys = connector.keys(settings, credential);
       var plan =
           new FollowPlan(
               pipeline,
@@ -137,24 +131,5 @@ public class BridgePreviewService {
       throw MusterException.field(
           "url", "Muster cannot read " + settings.url() + ": " + failure.getMessage() + ".");
     }
-  }
-
-  /** Fails as storing the bridge would, for example without a master key. */
-  private String credential(
-      State state,
-      BridgeKey key,
-      BridgeSettings settings,
-      @Nullable Bridge stored,
-      @Nullable String given) {
-    String owner = Bridge.credentialOwner(key.name());
-    if (given == null) {
-      String kept = BridgeWriter.keptCredential(stored, settings);
-      return credentials.decryptIfSet(state, key.namespace(), owner, kept);
-    }
-    if (!given.isEmpty()) {
-      credentials.encrypt(
-          state, key.namespace(), owner, given, new ArrayList<>(), new ArrayList<>());
-    }
-    return given;
   }
 }

@@ -10,6 +10,8 @@ import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.store.core.Limits;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Validates a bridge's settings. */
@@ -42,9 +44,9 @@ public final class BridgeRules {
         RETAIN_SECONDS_MIN,
         RETAIN_SECONDS_MAX,
         "seconds");
-    checkScope(settings, "datacenter", settings.datacenter(), BridgeSettings.Type.CONSUL);
-    checkScope(settings, "remoteNamespace", settings.remoteNamespace(), BridgeSettings.Type.NACOS);
-    checkScope(settings, "group", settings.group(), BridgeSettings.Type.NACOS);
+    checkScope(settings.type(), "datacenter", settings.datacenter());
+    checkScope(settings.type(), "remoteNamespace", settings.remoteNamespace());
+    checkScope(settings.type(), "group", settings.group());
     if (settings.config() != null) {
       checkConfig(settings.type(), settings.config());
     }
@@ -56,13 +58,17 @@ public final class BridgeRules {
     outbound.checkHost("url", url.host());
   }
 
-  private static void checkScope(
-      BridgeSettings settings, String field, String value, BridgeSettings.Type type) {
+  private static void checkScope(BridgeSettings.Type type, String field, String value) {
     if (value.isEmpty()) {
       return;
     }
-    if (settings.type() != type) {
-      throw invalidField(field, "applies only to the type " + type.text());
+    if (!type.extraSettings().contains(field)) {
+      String accepting =
+          Stream.of(BridgeSettings.Type.values())
+              .filter(other -> other.extraSettings().contains(field))
+              .map(BridgeSettings.Type::text)
+              .collect(Collectors.joining(" or "));
+      throw invalidField(field, "applies only to the type " + accepting);
     }
     if (!SCOPE.matcher(value).matches()) {
       throw invalidField(field, "must be up to 128 characters from A-Z a-z 0-9 . _ : -");
@@ -70,8 +76,9 @@ public final class BridgeRules {
   }
 
   private static void checkConfig(BridgeSettings.Type type, ConfigSettings config) {
-    if (type == BridgeSettings.Type.EUREKA) {
-      throw invalidField("config", "does not apply to Eureka, which stores no configuration");
+    if (!type.extraSettings().contains("config")) {
+      throw invalidField(
+          "config", "does not apply to " + type.product() + ", which stores no configuration");
     }
     Limits.requireAtMost(
         "bridge.config.prefixes",

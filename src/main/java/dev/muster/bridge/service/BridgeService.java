@@ -7,6 +7,7 @@ import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.BridgeWriter;
 import dev.muster.bridge.engine.BridgeWriter.Deletion;
+import dev.muster.bridge.follow.TriggerWriter;
 import dev.muster.bridge.service.BridgeView.BridgeList;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -46,19 +47,24 @@ public class BridgeService implements NamespaceBridges {
 
   private final ReplicatedStore store;
   private final BridgeWriter writer;
+  private final TriggerWriter triggers;
   private final BlockingQueries queries;
   private final OutboundPolicy outbound;
 
   BridgeService(
       ReplicatedStore store,
       BridgeWriter writer,
+      TriggerWriter triggers,
       BlockingQueries queries,
       OutboundPolicy outbound) {
     this.store = store;
     this.writer = writer;
+    this.triggers = triggers;
     this.queries = queries;
     this.outbound = outbound;
   }
+
+  public record BridgeSyncStarted(String name, long revision) {}
 
   public Uni<Versioned<BridgeList>> list(Call call, String namespace, ReadOptions options) {
     return read(
@@ -108,9 +114,10 @@ public class BridgeService implements NamespaceBridges {
   private BridgeSettings validated(
       Call call, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
     BridgeRules.check(settings, credential, outbound);
-    call.recordAuditDetails(
+    audit(
+        call,
         Action.BRIDGE_PUT,
-        String.join("/", address(key).segments()),
+        key,
         Map.of(
             "type", settings.type().text(),
             "url", settings.url(),
@@ -131,15 +138,29 @@ public class BridgeService implements NamespaceBridges {
   }
 
   /**
+   * Asks the leader to sync the bridge's configuration, and does not wait for the sync. Fails if
+   * the bridge follows no configuration.
+   *
+   * @param force whether to overwrite the edits made on Muster so far, and confirm a mass deletion
+   */
+  public Uni<Versioned<BridgeSyncStarted>> sync(Call call, BridgeKey key, boolean force) {
+    return administer(call, Action.BRIDGE_SYNC, key)
+        .requiring(Verb.PUBLISH, Addresses.configs(key.namespace()))
+        .submit(
+            () -> {
+              audit(call, Action.BRIDGE_SYNC, key, Map.of("force", Boolean.toString(force)));
+              return triggers.put(key, force);
+            },
+            at -> Versioned.at(at, new BridgeSyncStarted(key.name(), at)).acceptedIf(true));
+  }
+
+  /**
    * Deletes a bridge and its copies. The result is only accepted while some of them remain.
    *
    * @param force whether to leave the copies in the other registry
    */
   public Uni<Versioned<Deleted>> delete(Call call, BridgeKey key, boolean force) {
-    call.recordAuditDetails(
-        Action.BRIDGE_DELETE,
-        String.join("/", address(key).segments()),
-        Map.of("force", Boolean.toString(force)));
+    audit(call, Action.BRIDGE_DELETE, key, Map.of("force", Boolean.toString(force)));
     return administer(call, Action.BRIDGE_DELETE, key)
         .run(
             () ->
@@ -232,12 +253,16 @@ public class BridgeService implements NamespaceBridges {
     return operation;
   }
 
-  static ServiceOperation administer(Call call, Action action, BridgeKey key) {
+  private static ServiceOperation administer(Call call, Action action, BridgeKey key) {
     return call.withAuditSubject(address(key))
         .perform(action, Addresses.namespace(key.namespace()));
   }
 
-  static Address address(BridgeKey key) {
+  private static void audit(Call call, Action action, BridgeKey key, Map<String, String> details) {
+    call.recordAuditDetails(action, String.join("/", address(key).segments()), details);
+  }
+
+  private static Address address(BridgeKey key) {
     return Addresses.namespace(key.namespace(), "bridges", key.name());
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.bridge.consul.ConsulKeys;
 import dev.muster.bridge.follow.FollowStatus.FollowState;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;

@@ -1,5 +1,6 @@
 package dev.muster.bridge.follow;
 
+import dev.muster.bridge.consul.ConsulKeys;
 import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
@@ -10,6 +11,7 @@ import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
+import dev.muster.outbound.RemoteServer;
 import dev.muster.outbound.StubServer;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -57,7 +59,15 @@ class FollowSchedulerTest {
                   }
                   return "not JSON";
                 })) {
-      var leader = new FollowScheduler(store, secrets, () -> server.http);
+      var leader =
+          new FollowScheduler(
+              store,
+              secrets,
+              (state, bridge) ->
+                  new ConsulKeys(
+                      RemoteServer.consul(server.http, bridge.settings().url(), ""),
+                      "",
+                      List.of()));
       leader.begin(elect());
       for (int i = 0; i < 16; i++) {
         follow("bad" + i, server.url());

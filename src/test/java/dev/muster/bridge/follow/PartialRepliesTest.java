@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.muster.bridge.consul.ConsulKeys;
+import dev.muster.bridge.nacos.NacosKeys;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.outbound.RemoteException;

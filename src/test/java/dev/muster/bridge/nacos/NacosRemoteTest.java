@@ -48,8 +48,8 @@ class NacosRemoteTest {
               return request.contains("/catalog/") ? catalog : ORIGINAL;
             })) {
       RemoteRegistry nacos =
-          new NacosRemote.Clients(server.http)
-              .open(BridgeSettings.of(BridgeSettings.Type.NACOS, server.url()), "");
+          new NacosClients(server.http)
+              .registry(BridgeSettings.of(BridgeSettings.Type.NACOS, server.url()), "");
       RemoteInstance copy = nacos.list().instances().get(0);
       nacos.remove(copy);
     }

@@ -47,7 +47,7 @@ class RemoteRegistriesTest {
           new TreeSet<>(List.of("blue")),
           new TreeMap<>(Map.of("team.name", "a&b=c")));
 
-  @Inject @All List<RemoteRegistry.Factory> factories;
+  @Inject @All List<ClientFactory> factories;
 
   private String namespace;
 
@@ -66,7 +66,7 @@ class RemoteRegistriesTest {
         .filter(factory -> factory.type() == type)
         .findFirst()
         .orElseThrow()
-        .open(BridgeSettings.of(type, "http://127.0.0.1:" + RestAssured.port + path), "");
+        .registry(BridgeSettings.of(type, "http://127.0.0.1:" + RestAssured.port + path), "");
   }
 
   private static RemoteInstance copy(RemoteRegistry registry, String service, Health health) {

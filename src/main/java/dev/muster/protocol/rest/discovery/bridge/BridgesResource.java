@@ -6,8 +6,7 @@ import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.service.BridgePreviewService;
 import dev.muster.bridge.service.BridgePreviewService.BridgePreview;
 import dev.muster.bridge.service.BridgeService;
-import dev.muster.bridge.service.BridgeSyncService;
-import dev.muster.bridge.service.BridgeSyncService.BridgeSyncStarted;
+import dev.muster.bridge.service.BridgeService.BridgeSyncStarted;
 import dev.muster.bridge.service.BridgeView;
 import dev.muster.bridge.service.BridgeView.BridgeList;
 import dev.muster.protocol.rest.binding.Performs;
@@ -34,12 +33,10 @@ import org.jboss.resteasy.reactive.RestQuery;
 public class BridgesResource {
   private final BridgeService bridges;
   private final BridgePreviewService previews;
-  private final BridgeSyncService syncs;
 
-  BridgesResource(BridgeService bridges, BridgePreviewService previews, BridgeSyncService syncs) {
-    this.previews = previews;
-    this.syncs = syncs;
+  BridgesResource(BridgeService bridges, BridgePreviewService previews) {
     this.bridges = bridges;
+    this.previews = previews;
   }
 
   public record BridgePath(@RestPath String namespace, @RestPath String bridge) {
@@ -106,7 +103,7 @@ public class BridgesResource {
       @Parameter(description = "Overwrites the edits made on Muster, and confirms a mass deletion")
           @RestQuery
           boolean force) {
-    return syncs.sync(call(), path.key(), force);
+    return bridges.sync(call(), path.key(), force);
   }
 
   @DELETE

@@ -1,6 +1,7 @@
-package dev.muster.bridge.follow;
+package dev.muster.bridge.consul;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.bridge.follow.RemoteKeys;
 import dev.muster.compat.consul.kv.KeyEdit;
 import dev.muster.compat.consul.kv.KeyNames;
 import dev.muster.compat.consul.kv.KvLocks;
@@ -18,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Reads Consul's KV store. Each prefix is one snapshot, and its index shows later changes. */
-final class ConsulKeys implements RemoteKeys {
+public final class ConsulKeys implements RemoteKeys {
   private static final String INDEX = "X-Consul-Index";
 
   private final RemoteServer server;
@@ -26,7 +27,7 @@ final class ConsulKeys implements RemoteKeys {
   private final List<String> prefixes;
   private final Map<String, String> indexes = new HashMap<>();
 
-  ConsulKeys(RemoteServer server, String datacenter, List<String> prefixes) {
+  public ConsulKeys(RemoteServer server, String datacenter, List<String> prefixes) {
     this.server = server;
     this.datacenter = datacenter;
     this.prefixes = prefixes.isEmpty() ? List.of("") : prefixes;

@@ -1,8 +1,10 @@
-package dev.muster.bridge.follow;
+package dev.muster.bridge.nacos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.bridge.follow.KeyProblem;
+import dev.muster.bridge.follow.RemoteKeys;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.InvalidFiles;
@@ -24,7 +26,7 @@ import java.util.Set;
  * Reads the configurations of a Nacos namespace through the v1 HTTP API, with the rules of an
  * import. Changes show in the number of configurations, or in their hashes as a client polls them.
  */
-final class NacosKeys implements RemoteKeys {
+public final class NacosKeys implements RemoteKeys {
   private static final int PAGE_SIZE = 200;
   private static final int HASHES_PER_POLL_MAX = 1_000;
   private static final int LIST_ATTEMPTS_MAX = 3;
@@ -38,7 +40,7 @@ final class NacosKeys implements RemoteKeys {
 
   private int total;
 
-  NacosKeys(RemoteServer server, String remoteNamespace, List<String> prefixes) {
+  public NacosKeys(RemoteServer server, String remoteNamespace, List<String> prefixes) {
     this.server = server;
     this.tenant = remoteNamespace.equals("public") ? "" : remoteNamespace;
     this.prefixes = prefixes;
