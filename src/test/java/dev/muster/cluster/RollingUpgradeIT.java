@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.store.core.Feature;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,11 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades three nodes of the last release under load, one at a time. The history must be
- * linearizable, watchers must miss nothing, and the replicas must end up identical. Features are
- * enabled only after the last node is upgraded.
+ * linearizable, watchers must miss nothing, and the replicas must end up identical. The release's
+ * features work throughout. Newer features, if any, are enabled only after the last node is
+ * upgraded.
  */
 @Tag("upgrade")
 class RollingUpgradeIT {
+  /** Features are numbered from 1, so the release's newest feature gives their count. */
+  private static final int RELEASED_FEATURES = Feature.BRIDGES.number();
+
+  private static final int ALL_FEATURES = Feature.values().length;
   private static final int WRITES = 100;
   private static final Duration WRITES_WITHIN = Duration.ofSeconds(60);
 
@@ -40,13 +46,17 @@ class RollingUpgradeIT {
           .forEach(
               node -> node.build(Path.of(release)).set("muster.data.snapshot-log-bytes", "50000"));
       cluster.start();
+      URI first = cluster.uris().get(0);
+      Await.until(
+          WRITES_WITHIN,
+          () -> "the release enables its features",
+          () -> featureCount(first) == RELEASED_FEATURES);
       Workload workload = new Workload(cluster.uris(), Soak.SEED);
       workload.start();
       workload.awaitProgress(WRITES, WRITES_WITHIN);
 
       // A membership change, so that the log and the snapshots contain one.
       String learner = "/api/v1/cluster/members/n4";
-      URI first = cluster.uris().get(0);
       client
           .putJson(first, learner, Map.of("address", "127.0.0.1:" + Ports.free()))
           .expect(200, 201);
@@ -73,9 +83,38 @@ class RollingUpgradeIT {
 
         List<String> old =
             order.stream().skip(order.indexOf(node) + 1).map(MusterProcess::name).sorted().toList();
+        List<String> blocking = RELEASED_FEATURES == ALL_FEATURES ? List.of() : old;
         Await.until(
-            WRITES_WITHIN, () -> "the upgrade waits for " + old, () -> waitsFor(node).equals(old));
+            WRITES_WITHIN,
+            () -> "the upgrade waits for " + blocking,
+            () -> waitsFor(node).equals(blocking));
         for (URI each : cluster.uris()) {
+          if (old.isEmpty()) {
+            Await.until(
+                WRITES_WITHIN,
+                () -> each + " has all features",
+                () -> featureCount(each) == ALL_FEATURES);
+          } else {
+            assertEquals(
+                RELEASED_FEATURES,
+                featureCount(each),
+                "the features while " + old + " are not upgraded");
+          }
+          // A long value needs EXTENDED_CATALOG, one of the release's features.
+          var instance =
+              Map.of(
+                  "address",
+                  "10.0.0.2",
+                  "port",
+                  80,
+                  "ephemeral",
+                  false,
+                  "metadata",
+                  Map.of(node.name() + "-" + each.getPort(), "x".repeat(2_000)));
+          Await.until(
+              WRITES_WITHIN,
+              () -> "a registration is accepted by " + each,
+              () -> client.putJson(each, registration + "-extended", instance).status() < 300);
           Await.until(
               WRITES_WITHIN,
               () -> "a heartbeat is acknowledged by " + each,
@@ -88,6 +127,11 @@ class RollingUpgradeIT {
           List.of(), new WorkloadChecker(workload).violations(cluster.uris(), lastRevision));
       assertEquals(1, cluster.digests().size(), "the replicas differ");
     }
+  }
+
+  private int featureCount(URI node) throws IOException {
+    JsonNode settings = client.get(node, "/api/v1/cluster/settings").expect(200).json();
+    return settings.path("features").size();
   }
 
   private List<String> waitsFor(MusterProcess node) throws IOException {

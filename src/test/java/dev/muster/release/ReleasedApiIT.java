@@ -11,7 +11,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,26 +18,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the packaged OpenAPI document with that of the last release. */
 class ReleasedApiIT {
-  /** Changes that look breaking but reject no request that the release accepted. */
-  private static final Set<String> COMPATIBLE_CHANGES =
-      Set.of(
-          // The new patterns accept longer names.
-          "bulkInstances body register[] service: pattern changed",
-          "bulkInstances body register[] id: pattern changed",
-          "bulkInstances body renew[] service: pattern changed",
-          "bulkInstances body renew[] id: pattern changed",
-          "bulkInstances body deregister[] service: pattern changed",
-          "bulkInstances body deregister[] id: pattern changed");
-
   @Test
   void hasNoBreakingChanges() throws IOException {
     JsonNode current =
         ReleasedData.JSON.readTree(Path.of("target", "openapi", "openapi.json").toFile());
-    assertEquals(
-        List.of(),
-        OpenApiChanges.breaking(released(), current).stream()
-            .filter(change -> !COMPATIBLE_CHANGES.contains(change))
-            .toList());
+    assertEquals(List.of(), OpenApiChanges.breaking(released(), current));
   }
 
   @ParameterizedTest

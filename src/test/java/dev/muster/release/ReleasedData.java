@@ -3,10 +3,15 @@ package dev.muster.release;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.MusterProcess;
 import dev.muster.config.secret.TestMasterKeys;
+import dev.muster.gitsource.git.GitHttpServer;
+import dev.muster.gitsource.git.TestRepository;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -19,6 +24,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
@@ -34,19 +42,28 @@ final class ReleasedData {
   static final Path FIXTURES = Path.of("src", "test", "resources", "release");
   static final ObjectMapper JSON = new ObjectMapper();
   private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
-  private static final List<String> RELEASES = List.of("d21ef91", "b0231d67");
+  private static final List<String> RELEASES = List.of("d21ef91", "b0231d67", "95b6642d");
   private static final String ZNODE = "/protected";
+
+  /** Matches the values that change with the time, or once the node cannot connect anywhere. */
+  private static final Pattern UNSTABLE =
+      Pattern.compile(
+          ".*/millisLeft"
+              + "|.*/source /(state|error/.*)"
+              + "|.*/bridges/\\w+ /status/.*"
+              + "|.*/webhooks /.*/(pending|error)"
+              + "|.*/queued/deliveries /.*/(status|attempts|attempted|httpStatus|error)");
 
   private ReleasedData() {}
 
   public static void main(String[] arguments) throws Exception {
     String release = arguments[0];
     try (MusterProcess node = node(Files.createTempDirectory("released-data"))) {
-      // Only this start may run the health check, whose target is the node itself.
-      node.set("muster.checks.allow", "127.0.0.1").start().awaitReady();
-      String token = write(node, release);
+      // Only this start may open connections. They go to the node itself and to the Git server.
+      allowConnections(node, "127.0.0.1").start().awaitReady();
+      String token = writeWithGitServer(node, release);
       node.stop();
-      node.set("muster.checks.allow", "");
+      allowConnections(node, "");
       save(node, token, release, "log.zip");
 
       node.set("muster.data.snapshot-log-bytes", "1").start().awaitReady();
@@ -57,21 +74,61 @@ final class ReleasedData {
     }
   }
 
+  /**
+   * Returns a node that opens no connections, because other processes may now use the stored ports.
+   */
   static MusterProcess node(Path data) {
-    return new MusterProcess("n1", data, Path.of("target", "cluster-logs", "ReleasedDataIT"))
+    var node = new MusterProcess("n1", data, Path.of("target", "cluster-logs", "ReleasedDataIT"));
+    return allowConnections(node, "")
         .set("muster.secrets.keys", TestMasterKeys.text("test"))
         .set("muster.audit.keep-for", "3650d");
   }
 
+  private static MusterProcess allowConnections(MusterProcess node, String addresses) {
+    return node.set("muster.checks.allow", addresses).set("muster.outbound.allow", addresses);
+  }
+
+  private static String writeWithGitServer(MusterProcess node, String release) throws Exception {
+    Path root = Files.createTempDirectory("released-git");
+    String large = "x".repeat(800_000);
+    new TestRepository(root, "config")
+        .commit(
+            "Add items",
+            "cart.yaml",
+            "size: 3",
+            "drifted.yaml",
+            "a: 1",
+            "a.txt",
+            large,
+            "b.txt",
+            large,
+            "c.txt",
+            large);
+    Vertx vertx = Vertx.vertx();
+    try (var git = new GitHttpServer(vertx, root, new HttpServerOptions())) {
+      return write(node, release, git.requiring("fixture", "fixture").url("config"));
+    } finally {
+      vertx.close();
+    }
+  }
+
   /** Sends the writes and returns the token that they create. */
-  private static String write(MusterProcess node, String release) throws Exception {
+  private static String write(MusterProcess node, String release, String gitUrl) throws Exception {
     JsonNode session = JSON.createObjectNode();
     String token = "";
     String consulSession = "";
     long revision = 0;
-    for (String line : requests(release, "PUT|POST|DELETE")) {
+    for (String line : requests(release, "PUT|POST|DELETE|WAIT")) {
+      if (line.startsWith("WAIT")) {
+        awaitText(node, line);
+        continue;
+      }
       String[] request =
-          line.replace("$session", session.path("id").asText())
+          expandRepetitions(line)
+              .replace("$session", session.path("id").asText())
+              .replace("$token", token)
+              .replace("$git", gitUrl)
+              .replace("$newline", "\n")
               .replace("$consul", consulSession)
               .replace("$revision", Long.toString(revision))
               .replace("$port", Integer.toString(node.httpPort()))
@@ -108,9 +165,36 @@ final class ReleasedData {
     return token;
   }
 
+  /**
+   * Replaces {@code $3x} with three letters, and {@code $3items} with three changes of a request.
+   */
+  private static String expandRepetitions(String line) {
+    return Pattern.compile("\\$(\\d+)(x|items)")
+        .matcher(line)
+        .replaceAll(
+            match -> {
+              int count = Integer.parseInt(match.group(1));
+              return match.group(2).equals("x")
+                  ? "x".repeat(count)
+                  : IntStream.range(0, count)
+                      .mapToObj("{\"item\":\"item-%d.yaml\",\"content\":\"a: 1\"}"::formatted)
+                      .collect(Collectors.joining(","));
+            });
+  }
+
+  /** Waits until the response to a GET of the line's path contains the line's text. */
+  private static void awaitText(MusterProcess node, String line) {
+    String[] fields = line.split(" ", 3);
+    Await.until(
+        MusterProcess.READY_WITHIN,
+        () -> line,
+        () -> CLIENT.get(node.uri(), target(fields[1])).text().contains(fields[2]));
+  }
+
   /** Returns every value in the responses to the reads, keyed by request and JSON pointer. */
   static Map<String, String> read(MusterProcess node, String token, String release)
       throws Exception {
+    requests(release, "RESUMED").forEach(line -> awaitText(node, line));
     Map<String, String> values = new TreeMap<>();
     for (String line : requests(release, "GET")) {
       String path = line.split(" ", 2)[1];
@@ -194,7 +278,7 @@ final class ReleasedData {
       node.stop();
       values.entrySet().retainAll(read(node.start().awaitReady(), token, release).entrySet());
       node.stop();
-      values.keySet().removeIf(key -> key.endsWith("/millisLeft"));
+      values.keySet().removeIf(UNSTABLE.asMatchPredicate());
       Files.writeString(zip.getPath("token"), token);
       Files.writeString(zip.getPath("responses.json"), JSON.valueToTree(values).toPrettyString());
     }

@@ -29,7 +29,9 @@ class ReleasedDataIT {
     "d21ef91, log.zip, true",
     "d21ef91, snapshot.zip, false",
     "b0231d67, log.zip, true",
-    "b0231d67, snapshot.zip, false"
+    "b0231d67, snapshot.zip, false",
+    "95b6642d, log.zip, true",
+    "95b6642d, snapshot.zip, false"
   })
   void servesWhatTheReleaseServed(
       String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)
@@ -38,8 +40,7 @@ class ReleasedDataIT {
             FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(release).resolve(fixture));
         MusterProcess node = ReleasedData.node(directory.resolve("data"))) {
       ReleasedData.copy(zip.getPath("data"), node.data());
-      // Disable health checks: the stored one targets a port that another process may now use.
-      node.set("muster.checks.allow", "").start().awaitReady();
+      node.start().awaitReady();
       assertEquals(replaysWholeLog, node.output().contains("snapshot at 0"), node::output);
 
       JsonNode expected =
