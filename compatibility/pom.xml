@@ -34,6 +34,7 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-cloud.version>2025.0.3</spring-cloud.version>
     <junit.version>6.0.3</junit.version>
+    <awaitility.version>4.3.0</awaitility.version>
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 

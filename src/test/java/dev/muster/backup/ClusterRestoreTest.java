@@ -14,8 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.store.core.State;
-import dev.muster.store.raft.Await;
 import dev.muster.store.raft.DataDirectory;
 import dev.muster.store.raft.LoopbackMembers;
 import dev.muster.store.raft.RaftConfig;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.protocol.rest.Http;
+import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,9 +55,9 @@ class CliTest extends CliFixture {
   void watchWaitsForCreationAndChanges() throws IOException {
     var out = new ByteArrayOutputStream();
     var watch = background(out, "config", "watch", "a.txt", "--count", "2", "--json");
-    Http.await("absent", () -> out.size() > 0);
+    Await.until("absent", () -> out.size() > 0);
     ok("config", "put", "a.txt", file("1", "one"));
-    Http.await("created", () -> out.toString(UTF_8).contains("one"));
+    Await.until("created", () -> out.toString(UTF_8).contains("one"));
     ok("config", "put", "a.txt", file("2", "two"));
     assertContains("two", watch.join().out().lines().toList().get(2));
   }
@@ -125,7 +125,7 @@ class CliTest extends CliFixture {
             "-c",
             "echo $$ > \"$0\"; exec sleep 60",
             pid.toString());
-    Http.await("the command runs", () -> pid.toFile().length() > 0);
+    Await.until("the command runs", () -> pid.toFile().length() > 0);
     exits(3, "lock", "job", "--wait", "0", "--", "true");
     JsonNode lock = ApiClient.JSON.readTree(given().get(api("/locks/job")).asString());
     given()

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
+import dev.muster.cluster.Await;
 import dev.muster.cluster.Ports;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
@@ -70,9 +71,9 @@ class CompareTest {
   @BeforeEach
   void start() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the first token exists", () -> Files.exists(file));
+    Await.until("the first token exists", () -> Files.exists(file));
     token = Files.readString(file).strip();
-    Http.await("the admin token is valid", () -> send("GET", "/api/v1/access/me", "") == 200);
+    Await.until("the admin token is valid", () -> send("GET", "/api/v1/access/me", "") == 200);
     namespace = "compare" + NAMESPACES.incrementAndGet();
     assertEquals(201, send("PUT", "/api/v1/namespaces/" + namespace, ""));
     environment.put("MUSTER_URL", "http://127.0.0.1:" + RestAssured.port);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.cli.CliFixture.Run;
-import dev.muster.protocol.rest.Http;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -42,9 +42,9 @@ class MigrateTest {
   @BeforeEach
   void signIn() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the first token exists", () -> Files.exists(file));
+    Await.until("the first token exists", () -> Files.exists(file));
     token = Files.readString(file).strip();
-    Http.await("the token is valid", () -> admin().get("/api/v1/access/me").statusCode() == 200);
+    Await.until("the token is valid", () -> admin().get("/api/v1/access/me").statusCode() == 200);
     namespace = "migrate" + NAMESPACES.incrementAndGet();
     old = namespace + "-old";
     environment.put("MUSTER_URL", CliFixture.url());

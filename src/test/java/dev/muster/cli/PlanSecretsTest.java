@@ -3,7 +3,7 @@ package dev.muster.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.muster.protocol.rest.Http;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -28,7 +28,7 @@ class PlanSecretsTest extends CliFixture {
   Run run(ByteArrayOutputStream out, String... arguments) {
     if (tokenFile == null) {
       tokenFile = data.resolve("admin-token").toString();
-      Http.await(
+      Await.until(
           "the admin token is valid",
           () -> run(new ByteArrayOutputStream(), "role", "list").exit() == 0);
     }

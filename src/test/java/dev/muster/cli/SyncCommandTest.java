@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.protocol.rest.Http;
+import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -52,7 +52,7 @@ class SyncCommandTest extends CliFixture {
   }
 
   private void awaitContent(String name, String expected) {
-    Http.await(name + " is " + expected, () -> Objects.equals(expected, read(name)));
+    Await.until(name + " is " + expected, () -> Objects.equals(expected, read(name)));
   }
 
   @Test
@@ -74,7 +74,7 @@ class SyncCommandTest extends CliFixture {
 
     // After a reload, the command still replaces its manifest through a temporary file.
     Set<String> files = Set.of(".muster-sync", "a.txt", "own.txt");
-    Http.await("only " + files, () -> files.equals(Set.of(Path.of(out()).toFile().list())));
+    Await.until("only " + files, () -> files.equals(Set.of(Path.of(out()).toFile().list())));
   }
 
   @Test
@@ -123,7 +123,7 @@ class SyncCommandTest extends CliFixture {
 
     ok("rollout", "start", "web.properties", file("bad", "pool=bad\n"), "--clients", "web-1");
 
-    Http.await(
+    Await.until(
         "reported", () -> ok("rollout", "status", "web.properties").out().contains("failed: 1"));
     assertEquals("pool=1\n", read(name));
     ok("rollout", "halt", "web.properties");

@@ -1,49 +1,62 @@
 package dev.muster.cluster;
 
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
 
-/** Polls a condition until a deadline, so that tests need no fixed sleeps. */
+/** Configures Awaitility for all tests. */
 public final class Await {
-  private static final long POLL_MILLIS = 20;
+  private static final Duration PROCESS_POLL_INTERVAL = Duration.ofMillis(20);
 
   private Await() {}
 
-  /** A condition to poll. An exception counts as false. */
-  @FunctionalInterface
-  public interface Condition {
-    boolean holds() throws Exception;
+  /**
+   * Starts a wait that polls at once, then every 5 ms, for up to two minutes.
+   *
+   * <p>The condition runs on the caller's thread, so it may use objects that are not thread-safe.
+   * An exception from the condition ends the wait, but one on another thread does not.
+   */
+  public static ConditionFactory that(String description) {
+    return Awaitility.await(description)
+        .atMost(Duration.ofMinutes(2))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(5))
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions();
+  }
+
+  /** Waits for a condition with the defaults of {@link #that}. */
+  public static void until(String description, Callable<Boolean> condition) {
+    that(description).until(condition);
   }
 
   /**
-   * Returns once the condition holds. At the deadline, fails with the last exception as the cause.
+   * Waits for a condition of another process, which may be unreachable for a while. An exception
+   * therefore counts as false, but a failed assertion ends the wait.
+   *
+   * @param description is evaluated at the timeout, so it can quote a log or the last response
    */
-  public static void until(Duration deadline, Supplier<String> description, Condition condition) {
-    long end = System.nanoTime() + deadline.toNanos();
-    Exception last = null;
-    while (true) {
-      try {
-        if (condition.holds()) {
-          return;
-        }
-        last = null;
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new AssertionError("interrupted while waiting: " + description.get(), e);
-      } catch (Exception e) {
-        last = e;
-      }
-      if (System.nanoTime() > end) {
-        throw new AssertionError("not within " + deadline + ": " + description.get(), last);
-      }
-      pause();
+  public static void until(
+      Duration timeout, Supplier<String> description, Callable<Boolean> condition) {
+    try {
+      that("process")
+          .atMost(timeout)
+          .pollInterval(PROCESS_POLL_INTERVAL)
+          .ignoreExceptionsMatching(
+              failure -> failure instanceof Exception && !(failure instanceof InterruptedException))
+          .until(condition);
+    } catch (ConditionTimeoutException timedOut) {
+      throw new AssertionError("not within " + timeout + ": " + description.get(), timedOut);
     }
   }
 
-  /** Sleeps for one polling interval. */
+  /** Sleeps briefly, so that a client of a workload does not retry in a busy loop. */
   static void pause() {
     try {
-      Thread.sleep(POLL_MILLIS);
+      Thread.sleep(PROCESS_POLL_INTERVAL.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

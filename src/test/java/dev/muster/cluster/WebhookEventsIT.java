@@ -67,9 +67,9 @@ class WebhookEventsIT {
   void createNamespace() throws IOException {
     receiver = new Receiver();
     Path file = node.data().resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("the token works", () -> admin().get(Http.API + "/access/me").statusCode() == 200);
+    Await.until("the token works", () -> admin().get(Http.API + "/access/me").statusCode() == 200);
     name = "hooks-" + Long.toString(System.nanoTime(), 36);
     namespace = Http.API + "/namespaces/" + name;
     webhook = namespace + "/webhooks/a";
@@ -123,7 +123,7 @@ class WebhookEventsIT {
     assertEquals("published", data(first).at("/items/0/action").asText());
     assertEquals("deleted", data(requests.get(1)).at("/items/0/action").asText());
 
-    Http.await("the queue is empty", () -> admin().get(webhook).path("pending").equals(0));
+    Await.until("the queue is empty", () -> admin().get(webhook).path("pending").equals(0));
     String next =
         admin()
             .get(webhook + "/deliveries?limit=1")
@@ -237,7 +237,7 @@ class WebhookEventsIT {
     put(Map.of("url", receiver.url("/T0KEN"), "format", "slack", "secret", SECRET)).statusCode(201);
     admin().post(webhook + "/test").then().statusCode(200);
     assertEquals("/T0KEN", receiver.await(1).get(0).target());
-    Http.await("the error is shown", () -> "HTTP 500".equals(admin().get(webhook).path("error")));
+    Await.until("the error is shown", () -> "HTTP 500".equals(admin().get(webhook).path("error")));
     admin()
         .get(webhook)
         .then()

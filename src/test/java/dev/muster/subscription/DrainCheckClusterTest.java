@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
-import dev.muster.store.raft.Await;
 import dev.muster.store.raft.LoopbackMembers;
 import dev.muster.store.raft.RaftConfig;
 import dev.muster.store.raft.RaftStore;

@@ -1,5 +1,6 @@
 package dev.muster.access.token;
 
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -18,6 +19,7 @@ import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.audit.AuditEvents;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.cluster.Await;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
@@ -161,11 +163,8 @@ class TokensTest {
   }
 
   private void awaitUse(long millis) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!Long.valueOf(millis).equals(Tokens.get(store.local(), "ci").lastUsedMillis())) {
-      assertTrue(System.nanoTime() < deadline, "the last use is recorded");
-      Thread.onSpinWait();
-    }
+    Await.that("the last use is recorded")
+        .until(() -> Tokens.get(store.local(), "ci").lastUsedMillis(), equalTo(millis));
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
+import dev.muster.cluster.Await;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.RolloutWriter;
@@ -36,7 +37,6 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
-import dev.muster.store.raft.Await;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;

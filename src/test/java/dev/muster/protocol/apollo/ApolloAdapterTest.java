@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
@@ -138,7 +139,7 @@ class ApolloAdapterTest {
   void waitsAsAListenerAndIgnoresOtherItems() throws Exception {
     put(ITEM, "a=1");
     var poll = poll(poll(-1).get());
-    Http.await(
+    Await.until(
         "the client is listed",
         () -> given().get(api("listeners/" + ITEM)).asString().contains("\"connected\":true"));
     put("cart/other.properties", "a=1");
@@ -158,7 +159,7 @@ class ApolloAdapterTest {
     put("infra/db.properties", "a=1");
     put("ops/db.properties", "a=2");
     var poll = poll("db", poll("db", -1).get());
-    Http.await(
+    Await.until(
         "the client is listed",
         () ->
             given()

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.DenialBudget;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -37,7 +38,7 @@ class ConsulDiscoveryAccessTest {
   @BeforeEach
   void registerServices() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
     send(201, admin, "PUT", Http.API + "/namespaces/" + namespace, "");
     register(200, admin, "web");

@@ -3,6 +3,7 @@ package dev.muster.protocol.consul;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.watch.WaitingCalls;
@@ -98,7 +99,7 @@ class ConsulDiscoveryTest {
     var list = startBlockingQuery("catalog/services");
     String hash = json("agent/service/w").getString("ContentHash");
     var definition = Http.getAsync(path("agent/service/w?hash=" + hash));
-    Http.await("both queries wait", () -> waiting.count() == 2);
+    Await.until("both queries wait", () -> waiting.count() == 2);
     put("agent/check/pass/service:w", "");
     put(REGISTER, "{'ID':'w','Name':'web','Tags':['new']}");
     assertEquals(List.of("new"), JsonPath.from(list.join().body()).getList("web"));
@@ -190,15 +191,15 @@ class ConsulDiscoveryTest {
   }
 
   private void awaitStatuses(String... statuses) {
-    Http.await(
+    Await.until(
         Arrays.toString(statuses),
         () -> json("health/checks/web").getList("Status").equals(List.of(statuses)));
   }
 
   private CompletableFuture<HttpResponse<String>> startBlockingQuery(String query) {
-    Http.await("earlier queries have ended", () -> waiting.count() == 0);
+    Await.until("earlier queries have ended", () -> waiting.count() == 0);
     var response = Http.getAsync(path(query + "?index=" + index(get(query))));
-    Http.await("the query waits", () -> waiting.count() == 1);
+    Await.until("the query waits", () -> waiting.count() == 1);
     return response;
   }
 

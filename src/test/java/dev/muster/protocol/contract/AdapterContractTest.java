@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.DenialBudget;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.contract.ContractProtocol.Capability;
 import dev.muster.protocol.contract.ProtocolClient.Reason;
 import dev.muster.protocol.contract.ProtocolClient.RejectedException;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
-import dev.muster.store.raft.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
@@ -82,9 +82,10 @@ class AdapterContractTest {
   @BeforeEach
   void createNamespace() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     adminToken = Files.readString(file).trim();
-    Http.await("the admin token is valid", () -> send("GET", "/access/me", "").statusCode() == 200);
+    Await.until(
+        "the admin token is valid", () -> send("GET", "/access/me", "").statusCode() == 200);
     namespace = "contract-" + UUID.randomUUID().toString().substring(0, 8);
     base = "/namespaces/" + namespace;
     admin("PUT", base, "");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.DenialBudget;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -47,9 +48,9 @@ class ForeignCredentialsTest {
   @BeforeEach
   void createNamespaceAndRole() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     adminToken = Files.readString(file).trim();
-    Http.await(
+    Await.until(
         "the admin token is valid", () -> admin().get(Http.API + "/access/me").statusCode() == 200);
     admin().put(Http.API + "/namespaces/" + namespace).then().statusCode(201);
     admin()

@@ -1,5 +1,6 @@
 package dev.muster.protocol.contract;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.watch.WaitingCalls;
 import io.quarkus.arc.Arc;
@@ -41,9 +42,9 @@ abstract class HttpProtocolClient implements ProtocolClient {
 
   CompletableFuture<Boolean> poll(String path, String... extraHeaders) {
     WaitingCalls waiting = Arc.container().instance(WaitingCalls.class).get();
-    Http.await("earlier polls have ended", () -> waiting.count() == 0);
+    Await.until("earlier polls have ended", () -> waiting.count() == 0);
     var poll = Http.getAsync(root() + path, headers(extraHeaders));
-    Http.await("the poll waits", () -> waiting.count() == 1);
+    Await.until("the poll waits", () -> waiting.count() == 1);
     return poll.thenApply(
         response -> !isUnauthenticated(response) && checked(response).statusCode() == 200);
   }

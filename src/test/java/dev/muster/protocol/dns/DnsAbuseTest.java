@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -186,19 +186,17 @@ class DnsAbuseTest extends DnsServerTestBase {
     }
   }
 
-  private void awaitFreeSlot(List<Socket> sockets) throws IOException {
-    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (true) {
-      Socket next = new Socket(InetAddress.getLoopbackAddress(), port);
-      sockets.add(next);
-      next.setSoTimeout(30_000);
-      try {
-        assertEquals(Rcode.NXDOMAIN, sendTcp(next).getRcode());
-        return;
-      } catch (IOException notYet) {
-        assertTrue(System.nanoTime() < deadline, "a connection slot is freed");
-      }
-    }
+  private void awaitFreeSlot(List<Socket> sockets) {
+    Await.that("a connection slot is freed")
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(
+            () -> {
+              Socket next = new Socket(InetAddress.getLoopbackAddress(), port);
+              sockets.add(next);
+              next.setSoTimeout(30_000);
+              assertEquals(Rcode.NXDOMAIN, sendTcp(next).getRcode());
+              return true;
+            });
   }
 
   private static Message sendTcp(Socket socket) throws IOException {

@@ -3,6 +3,7 @@ package dev.muster.protocol.dns;
 import static dev.muster.protocol.dns.DnsFixture.at;
 import static dev.muster.protocol.dns.DnsFixture.get;
 import static dev.muster.protocol.dns.DnsFixture.withMetadata;
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -10,10 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.store.replicated.UnavailableException;
 import java.io.IOException;
 import java.net.BindException;
-import java.time.Duration;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
@@ -199,11 +200,9 @@ class DnsServerTest extends DnsServerTestBase {
       fixture.store.failStalled(UnavailableException.Outcome.NOT_DONE);
       assertEquals(Rcode.SERVFAIL, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
       fixture.store.resume();
-      long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-      while (sendUdp(query("cart.shop.muster.", Type.A)).getRcode() != Rcode.NOERROR) {
-        assertTrue(System.nanoTime() < deadline, "the server retries catching up");
-        Thread.sleep(20);
-      }
+      Await.that("the server retries catching up")
+          .until(
+              () -> sendUdp(query("cart.shop.muster.", Type.A)).getRcode(), equalTo(Rcode.NOERROR));
     } finally {
       port = first;
     }

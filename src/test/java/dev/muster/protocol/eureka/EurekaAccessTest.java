@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.DenialBudget;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -34,9 +35,9 @@ class EurekaAccessTest {
   @BeforeEach
   void createNamespace() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     admin = new EurekaApi("eureka-" + UUID.randomUUID(), Files.readString(file).trim());
-    Http.await(
+    Await.until(
         "the admin token is valid",
         () ->
             Http.getAsync(Http.API + "/access/me", "Authorization", "Bearer " + admin.token())

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.cluster.Ports;
 import dev.muster.discovery.health.probe.Certificates;
 import dev.muster.protocol.nacos.NacosTestClient;
-import dev.muster.protocol.rest.Http;
 import dev.muster.service.watch.WaitingCalls;
 import io.grpc.TlsChannelCredentials;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
@@ -117,9 +117,9 @@ class ClientCertificatesTest {
   void connect() throws Exception {
     payment = client(keys(certificates, PAYMENT));
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     admin = "Bearer " + Files.readString(file).trim();
-    Http.await(
+    Await.until(
         "the admin token is valid", () -> asAdmin("GET", "/access/me", "").statusCode() == 200);
   }
 
@@ -247,7 +247,7 @@ class ClientCertificatesTest {
         payment.sendAsync(
             request(path).headers("If-None-Match", revision, "Prefer", "wait=30").build(),
             BodyHandlers.ofString());
-    Http.await("the poll is waiting", () -> watchers.count() > others);
+    Await.until("the poll is waiting", () -> watchers.count() > others);
     assertEquals(200, asAdmin("DELETE", "/access/roles/waiting", "").statusCode());
     asAdmin("PUT", path, "2");
     assertEquals(401, waiting.join().statusCode());

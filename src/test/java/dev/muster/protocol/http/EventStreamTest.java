@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.access.identity.Identity;
+import dev.muster.cluster.Await;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.Http;
@@ -132,7 +133,7 @@ class EventStreamTest {
           socket,
           "id: " + elsewhere + "\nevent: bookmark\ndata: {\"revision\":" + elsewhere + "}\n\n");
     }
-    Http.await("the stream has ended", () -> watchers.count() == 0);
+    Await.until("the stream has ended", () -> watchers.count() == 0);
   }
 
   @Test
@@ -148,7 +149,7 @@ class EventStreamTest {
       String end = Http.readUntil(socket, "it was deleted");
       assertTrue(end.contains("event: problem"), end);
     }
-    Http.await("the stream has ended", () -> watchers.count() == 0);
+    Await.until("the stream has ended", () -> watchers.count() == 0);
   }
 
   @Test
@@ -238,7 +239,7 @@ class EventStreamTest {
       for (int i = 0; i < 4_000; i++) {
         put(PATH, "" + i);
       }
-      Http.await("the stream has ended", () -> watchers.count() == 0);
+      Await.until("the stream has ended", () -> watchers.count() == 0);
     }
   }
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.watch.WaitingCalls;
 import io.quarkus.test.junit.QuarkusTest;
@@ -74,9 +75,10 @@ class SingleSignOnTest {
   @BeforeEach
   void giveRoleToGroup() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("the admin token is valid", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
+    Await.until(
+        "the admin token is valid", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
     bindRole("group:shop-devs");
   }
 
@@ -184,7 +186,7 @@ class SingleSignOnTest {
       waiting = startLongPoll(seconds, "ended");
     }
     long end = System.currentTimeMillis() + seconds * 1_000L;
-    Http.await("the token has expired", () -> System.currentTimeMillis() > end);
+    Await.until("the token has expired", () -> System.currentTimeMillis() > end);
     change("ended");
     assertEquals(401, waiting.get().statusCode());
   }
@@ -195,11 +197,11 @@ class SingleSignOnTest {
     change(namespace);
     String item = Http.itemPath(namespace, "a");
     String etag = as(admin).get(item).getHeader("ETag");
-    Http.await("earlier polls have ended", () -> watchers.count() == 0);
+    Await.until("earlier polls have ended", () -> watchers.count() == 0);
     String token = "Bearer " + token(seconds, GROUPS);
     var waiting =
         Http.getAsync(item, "Authorization", token, "If-None-Match", etag, "Prefer", "wait=30");
-    Http.await("the poll is waiting", () -> watchers.count() > 0 || waiting.isDone());
+    Await.until("the poll is waiting", () -> watchers.count() > 0 || waiting.isDone());
     return waiting;
   }
 

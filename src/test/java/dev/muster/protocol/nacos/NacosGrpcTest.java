@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.config.ContentHashService;
@@ -44,7 +45,7 @@ class NacosGrpcTest {
   @AfterEach
   void disconnect() {
     client.close();
-    Http.await("all connections are closed", () -> server.connections() == 0);
+    Await.until("all connections are closed", () -> server.connections() == 0);
   }
 
   @Test
@@ -59,7 +60,7 @@ class NacosGrpcTest {
       register(old, 80, 81, 82);
       register(client, 80, 81);
     }
-    Http.await("the old connection's own instance is gone", () -> !ids().contains("127.0.0.1:82"));
+    Await.until("the old connection's own instance is gone", () -> !ids().contains("127.0.0.1:82"));
     assertEquals(List.of(ID, "127.0.0.1:81"), ids());
   }
 
@@ -78,7 +79,7 @@ class NacosGrpcTest {
     register(client, 80);
     advanceTime(NacosConnection.IDLE_MILLIS_MAX, true);
     assertEquals(Optional.empty(), client.nextPush());
-    Http.await("the instance is gone", () -> ids().isEmpty());
+    Await.until("the instance is gone", () -> ids().isEmpty());
   }
 
   @Test
@@ -91,7 +92,7 @@ class NacosGrpcTest {
       register(moved, 80);
       assertTrue(drainStatus().getBoolean("draining"));
     }
-    Http.await("the instance ends with the new connection", () -> ids().isEmpty());
+    Await.until("the instance ends with the new connection", () -> ids().isEmpty());
   }
 
   @Test
@@ -116,7 +117,7 @@ class NacosGrpcTest {
     assertEquals("[]", push.at("/serviceInfo/hosts").toString());
     assertFalse(drainStatus().getBoolean("drained"));
     client.acknowledge(push);
-    Http.await("the drain is confirmed", () -> drainStatus().getBoolean("drained"));
+    Await.until("the drain is confirmed", () -> drainStatus().getBoolean("drained"));
   }
 
   @Test
@@ -130,7 +131,7 @@ class NacosGrpcTest {
         .statusCode(200);
     assertEquals(7, given().get(instancesUrl()).jsonPath().getInt("instances[0].weight"));
     client.close();
-    Http.await("the instance is gone", () -> ids().isEmpty());
+    Await.until("the instance is gone", () -> ids().isEmpty());
   }
 
   @Test
@@ -143,7 +144,7 @@ class NacosGrpcTest {
         .then()
         .statusCode(200);
     client.close();
-    Http.await("the instance is gone", () -> ids().isEmpty());
+    Await.until("the instance is gone", () -> ids().isEmpty());
     client = newClient();
     register(client, 80);
     assertEquals(0, given().get(instancesUrl()).jsonPath().getInt("instances[0].weight"));
@@ -185,7 +186,7 @@ class NacosGrpcTest {
         content, client.request("ConfigQuery", Map.of("dataId", "big")).get("content").asText());
     var tooLarge = assertThrows(StatusRuntimeException.class, () -> client.send(new byte[3 << 20]));
     assertEquals(Status.Code.RESOURCE_EXHAUSTED, tooLarge.getStatus().getCode());
-    Http.await("the memory is released", () -> server.reservedBytes() == 0);
+    Await.until("the memory is released", () -> server.reservedBytes() == 0);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.config.ContentHashService;
 import dev.muster.service.watch.WaitingCalls;
@@ -89,7 +90,7 @@ class NacosHttpTest {
 
   @Test
   void aLongPollEndsWhenAnItemIsCreated() {
-    Http.await("earlier polls have ended", () -> waiting.count() == 0);
+    Await.until("earlier polls have ended", () -> waiting.count() == 0);
     var poll =
         Http.sendAsync(
             "POST",
@@ -97,7 +98,7 @@ class NacosHttpTest {
             "Listening-Configs=a%02DEFAULT_GROUP%02%01b%02G%02%01",
             "Long-Pulling-Timeout",
             "30000");
-    Http.await("the poll waits", () -> waiting.count() == 1);
+    Await.until("the poll waits", () -> waiting.count() == 1);
     Http.put(namespace, "G/b", "1");
     assertEquals("b%02G%01", poll.join().body());
   }

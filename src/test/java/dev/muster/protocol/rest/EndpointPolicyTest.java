@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.ResourceAddresses;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.rest.binding.Endpoints;
 import dev.muster.protocol.rest.binding.Performs;
@@ -129,9 +130,9 @@ class EndpointPolicyTest {
       return;
     }
     Path file = data.resolve("admin-token");
-    Http.await("the first token exists", () -> Files.exists(file));
+    Await.until("the first token exists", () -> Files.exists(file));
     String admin = Files.readString(file).strip();
-    Http.await(
+    Await.until(
         "the admin token is valid", () -> send(admin, "GET", "/access/me", "").statusCode() == 200);
     send(
             admin,

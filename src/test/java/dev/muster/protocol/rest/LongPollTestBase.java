@@ -1,11 +1,13 @@
 package dev.muster.protocol.rest;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.replicated.LocalStore;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,18 +25,18 @@ public abstract class LongPollTestBase {
   void awaitNoWaiters() {
     store.catchUp();
     awaitWaitingCalls(0);
-    Http.await("no watcher is parked", () -> store.waitingWatches() == 0);
+    Await.until("no watcher is parked", () -> store.waitingWatches() == 0);
   }
 
   /** Deliveries are written asynchronously, and would disturb a later test that counts writes. */
   @AfterAll
   public static void awaitDeliveriesRecorded() {
     DeliveryRecorder recorder = CDI.current().select(DeliveryRecorder.class).get();
-    Http.await("all deliveries are recorded", () -> recorder.pendingCount() == 0);
+    Await.until("all deliveries are recorded", () -> recorder.pendingCount() == 0);
   }
 
   public final void awaitWaitingCalls(int count) {
-    Http.await(count + " parked", () -> watchers.count() == count);
+    Await.until(count + " parked", () -> watchers.count() == count);
   }
 
   public interface RetriableScenario {
@@ -51,7 +53,7 @@ public abstract class LongPollTestBase {
       try {
         scenario.run();
         return;
-      } catch (AssertionError failure) {
+      } catch (AssertionError | ConditionTimeoutException failure) {
         long millis = (System.nanoTime() - startNanos) / 1_000_000;
         if (retriesLeft == 0 || millis < RequestLimits.MIN_REVISION_WAIT_MILLIS) {
           throw failure;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.item.Configs;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -135,7 +136,7 @@ class LongPollsTest extends LongPollTestBase {
     CompletableFuture<HttpResponse<String>> read =
         Http.getAsync(Http.itemPath(namespace, "x"), "Muster-Min-Revision", "" + Long.MAX_VALUE);
     // After a long pause of the machine, the read may already have timed out.
-    Http.await("both requests are waiting", () -> watchers.count() == (read.isDone() ? 1 : 2));
+    Await.until("both requests are waiting", () -> watchers.count() == (read.isDone() ? 1 : 2));
     try {
       watchers.drain(true);
       assertEquals(304, await(poll).statusCode());
@@ -206,7 +207,7 @@ class LongPollsTest extends LongPollTestBase {
         Http.getAsync(Http.itemPath(namespace, "x"), "Muster-Min-Revision", "" + done.revision());
     CompletableFuture<HttpResponse<String>> poll =
         poll(Http.itemPath(namespace, "x"), done.revision(), 2);
-    Http.await(
+    Await.until(
         "both requests are waiting", () -> watchers.count() == 2 || read.isDone() || poll.isDone());
     assertFalse(read.isDone());
     store.catchUp();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException.Outcome;
 import io.quarkus.test.junit.QuarkusTest;
@@ -33,7 +34,7 @@ class UnavailableTest {
   /** Fails stalled commands until the request completes, since some may be from earlier tests. */
   private HttpResponse<String> failStalled(
       CompletableFuture<HttpResponse<String>> request, Outcome outcome) {
-    Http.await(
+    Await.until(
         "the request has failed",
         () -> {
           store.failStalled(outcome);
@@ -79,7 +80,7 @@ class UnavailableTest {
   @Test
   void withoutQuorumLocalReadsWorkButReadinessFails() {
     String namespace = Http.createNamespace();
-    Http.await("the node is ready", () -> given().get("/q/health/ready").statusCode() == 200);
+    Await.until("the node is ready", () -> given().get("/q/health/ready").statusCode() == 200);
     given()
         .get("/q/health/ready")
         .then()
@@ -93,7 +94,7 @@ class UnavailableTest {
 
   @Test
   void exportsMetrics() {
-    Http.await(
+    Await.until(
         "a request was counted",
         () -> given().get("/q/metrics").asString().contains("\nhttp_server_requests"));
     String metrics = given().get("/q/metrics").asString();

@@ -2,6 +2,7 @@ package dev.muster.protocol.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.compat.zookeeper.ZnodeService;
 import dev.muster.compat.zookeeper.model.ZnodeCaller;
 import dev.muster.compat.zookeeper.read.ClientWatches;
@@ -35,9 +36,9 @@ class ConsistentViewTest {
     public void onEvent(long revision, WatchEvent event) {
       Thread reader = new Thread(() -> read.complete(znodes.view().snapshot().revision()));
       reader.start();
-      while (!read.isDone() && reader.getState() != Thread.State.BLOCKED) {
-        Thread.onSpinWait();
-      }
+      Await.until(
+          "the reader ends or blocks",
+          () -> read.isDone() || reader.getState() == Thread.State.BLOCKED);
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.ServiceSettingsStore;
 import dev.muster.discovery.catalog.StoredInstance;
@@ -30,7 +31,6 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.store.raft.Await;
 import dev.muster.store.session.Sessions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.store.raft.Await;
+import dev.muster.cluster.Await;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -3,13 +3,13 @@ package dev.muster.protocol.zookeeper;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.compat.zookeeper.EnsembleConfig;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
-import dev.muster.store.raft.Await;
 import dev.muster.store.replicated.ClusterMembership.Role;
 import dev.muster.store.replicated.ClusterStatus.Member;
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
 import static dev.muster.protocol.zookeeper.WireClient.frame;
+import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.muster.cluster.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -228,14 +230,8 @@ class HostileClientsTest {
 
   private void awaitMetric(String name, int value) {
     String line = "zk_" + name + "\t" + value + "\n";
-    assertTimeoutPreemptively(
-        TIMEOUT,
-        () -> {
-          while (!WireClient.fourLetterCommand(server.address(), "mntr").contains(line)) {
-            Thread.sleep(20);
-          }
-        },
-        line);
+    Await.that(line)
+        .until(() -> WireClient.fourLetterCommand(server.address(), "mntr"), containsString(line));
   }
 
   private Socket connect() throws IOException {

@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import dev.muster.cluster.Await;
 import dev.muster.cluster.Ports;
 import java.io.File;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /** Apache ZooKeeper in a separate process, as the reference for Muster's behavior. */
 public final class RealZooKeeper implements ProtocolServer {
@@ -130,19 +133,15 @@ public final class RealZooKeeper implements ProtocolServer {
   }
 
   private void awaitReady(Path folder) throws IOException {
-    long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (!isReady()) {
-      if (!process.isAlive() || System.nanoTime() > deadlineNanos) {
-        close();
-        throw new IllegalStateException(
-            "ZooKeeper did not start: " + Files.readString(folder.resolve("zookeeper.log")));
-      }
-      try {
-        Thread.sleep(20);
-      } catch (InterruptedException e) {
-        close();
-        throw new IllegalStateException(e);
-      }
+    try {
+      Await.that("ZooKeeper is ready")
+          .atMost(START_TIMEOUT)
+          .failFast(() -> !process.isAlive())
+          .until(this::isReady);
+    } catch (ConditionTimeoutException | TerminalFailureException failure) {
+      close();
+      throw new IllegalStateException(
+          "ZooKeeper did not start: " + Files.readString(folder.resolve("zookeeper.log")), failure);
     }
   }
 

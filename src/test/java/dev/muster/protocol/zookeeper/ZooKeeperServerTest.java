@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.compat.zookeeper.model.KeeperCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -211,11 +213,7 @@ class ZooKeeperServerTest {
       client.exists("/a", true);
       assertEquals(1, server.store.waitingWatches());
       client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-      long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-      while (server.store.waitingWatches() > 0 && System.nanoTime() < deadlineNanos) {
-        Thread.onSpinWait();
-      }
-      assertEquals(0, server.store.waitingWatches());
+      Await.that("no watch waits").until(server.store::waitingWatches, equalTo(0));
     }
   }
 

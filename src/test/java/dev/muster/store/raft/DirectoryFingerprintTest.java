@@ -3,6 +3,7 @@ package dev.muster.store.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.muster.cluster.Await;
 import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.log.LogOptions;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package dev.muster.store.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.cluster.Await;
 import dev.muster.cluster.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;

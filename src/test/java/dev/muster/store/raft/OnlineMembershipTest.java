@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.muster.cluster.Await;
 import dev.muster.cluster.Ports;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.store.core.Bytes;

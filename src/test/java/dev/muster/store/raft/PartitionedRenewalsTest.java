@@ -2,6 +2,7 @@ package dev.muster.store.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.cluster.history.RenewalChecker;
 import dev.muster.store.leader.HeartbeatRelay;
 import dev.muster.store.leader.LeaderTasks;

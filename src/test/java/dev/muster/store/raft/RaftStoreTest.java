@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.store.codec.SnapshotCodec;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -36,7 +37,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jgroups.Message;
 import org.jgroups.protocols.raft.GuardedRaft;
@@ -152,7 +152,7 @@ class RaftStoreTest {
     }
     RaftStore one = nodes.get("n1");
     long revision = get(one.linearizable()).revision();
-    await(
+    Await.until(
         "equal states",
         () ->
             nodes.values().stream().map(RaftStore::local).map(State::applied).distinct().count()
@@ -180,7 +180,7 @@ class RaftStoreTest {
     startThree();
     for (RaftStore node : nodes.values()) {
       // On a busy machine, a round may time out and fall back on a barrier.
-      await("reads without a log entry", () -> readsAddNoLogEntry(node));
+      Await.until("reads without a log entry", () -> readsAddNoLogEntry(node));
     }
   }
 
@@ -188,7 +188,7 @@ class RaftStoreTest {
   void singleVoterReadsWithoutARound() throws Exception {
     RaftStore node = start(RaftConfig.single("n1", directory.resolve("n1")));
     get(node.barrier());
-    await("read that completes at once", () -> node.linearizable().isDone());
+    Await.until("read that completes at once", () -> node.linearizable().isDone());
     assertTrue(readsAddNoLogEntry(node));
   }
 
@@ -203,7 +203,7 @@ class RaftStoreTest {
   void deposedLeaderWithStalledRaftThreadServesNoRead() throws Exception {
     timeout = Duration.ofSeconds(1);
     startThree();
-    await("write", () -> trySubmit(nodes.get("n1"), put("/k", "old")));
+    Await.until("write", () -> trySubmit(nodes.get("n1"), put("/k", "old")));
     RaftStore leader = nodes.get(nodes.get("n1").status().leader());
     RaftStore other = nodes.values().stream().filter(node -> node != leader).findFirst().get();
     CountDownLatch resume = new CountDownLatch(1);
@@ -220,8 +220,8 @@ class RaftStoreTest {
     ProtocolStack stack = leader.raftChannel().channel().getProtocolStack();
     stack.insertProtocol(stall, ProtocolStack.Position.BELOW, GuardedRaft.class);
     try {
-      await("new term", () -> other.raftStatus().term() > leader.raftStatus().term());
-      await("write", () -> trySubmit(other, put("/k", "new")));
+      Await.until("new term", () -> other.raftStatus().term() > leader.raftStatus().term());
+      Await.until("write", () -> trySubmit(other, put("/k", "new")));
       assertTrue(leader.raftStatus().leader());
       var failure = assertThrows(ExecutionException.class, () -> get(leader.linearizable()));
       assertInstanceOf(UnavailableException.class, failure.getCause());
@@ -235,7 +235,7 @@ class RaftStoreTest {
     startThree();
     get(nodes.get("n1").submit(put("/k", "before")));
     AtomicReference<String> leader = new AtomicReference<>();
-    await(
+    Await.until(
         "a leader",
         () -> {
           leader.set(nodes.get("n1").status().leader());
@@ -271,7 +271,7 @@ class RaftStoreTest {
                 correct.proposers(),
                 correct.settings(),
                 ~correct.chain()));
-    await(
+    Await.until(
         "a halt",
         () -> {
           var unused = trySubmit(nodes.get("n1"), put("/k", "more"));
@@ -301,7 +301,7 @@ class RaftStoreTest {
                   (peers.self() + " received" + request.length).getBytes(UTF_8)));
     }
     Peers caller = nodes.get("n1").peers();
-    await("view with all nodes", () -> caller.reachable().equals(Set.of("n1", "n2", "n3")));
+    Await.until("view with all nodes", () -> caller.reachable().equals(Set.of("n1", "n2", "n3")));
     byte[] large = new byte[Peers.REQUEST_BYTES_MAX];
     for (String node : caller.reachable()) {
       byte[] response =
@@ -309,7 +309,7 @@ class RaftStoreTest {
       assertEquals(node + " received65536", new String(response, UTF_8));
     }
     nodes.remove("n3").close();
-    await("view without n3", () -> caller.reachable().equals(Set.of("n1", "n2")));
+    Await.until("view without n3", () -> caller.reachable().equals(Set.of("n1", "n2")));
   }
 
   @Test
@@ -324,14 +324,14 @@ class RaftStoreTest {
             .map(node -> node.status().node())
             .toList();
     ClusterNodes caller = clusterNodes.get(followers.get(0));
-    await(
+    Await.until(
         "response from every node",
         () -> caller.collect(false).join().byNode().keySet().equals(nodes.keySet()));
 
     String stopped = followers.get(1);
     nodes.remove(stopped).close();
     AtomicReference<ClusterNodes.ClusterReport> last = new AtomicReference<>();
-    await(
+    Await.until(
         "response from the remaining nodes",
         () -> {
           last.set(caller.collect(false).join());
@@ -363,7 +363,7 @@ class RaftStoreTest {
   private Map<String, RaftConfig> startThree() throws Exception {
     Map<String, RaftConfig> configs = LoopbackMembers.three(directory);
     LoopbackMembers.bootstrap(configs.values(), this::start);
-    await(
+    Await.until(
         "a leader known to all",
         () -> nodes.values().stream().allMatch(node -> node.status().leader() != null));
     return configs;
@@ -375,7 +375,7 @@ class RaftStoreTest {
     startThree();
     RaftStore follower =
         nodes.values().stream().filter(node -> !node.status().isLeader()).findFirst().orElseThrow();
-    await("write", () -> trySubmit(follower, put("/k", "value")));
+    Await.until("write", () -> trySubmit(follower, put("/k", "value")));
     // Raft's own messages are sent from below this protocol, and are not blocked.
     BlockingSends blocking = new BlockingSends();
     follower.raftChannel().channel().getProtocolStack().insertProtocolAtTop(blocking);
@@ -443,14 +443,5 @@ class RaftStoreTest {
 
   private static <T> T get(CompletableFuture<T> future) throws Exception {
     return future.get(60, TimeUnit.SECONDS);
-  }
-
-  private static void await(String description, BooleanSupplier condition)
-      throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadline, "no " + description + " in 60 s");
-      Thread.sleep(10);
-    }
   }
 }

@@ -2,6 +2,7 @@ package dev.muster.store.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.store.raft.log.LogOptions;
 import dev.muster.store.raft.tls.MemberTlsFiles;
 import dev.muster.store.raft.tls.TestAuthority;

@@ -1,11 +1,13 @@
 package dev.muster.store.watch;
 
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Event;
@@ -232,11 +234,8 @@ class EventLogTest {
     CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
         .handle((done, failure) -> failure)
         .get(20, TimeUnit.SECONDS);
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (log.waitingCount() > 0 && System.nanoTime() < deadline) {
-      Thread.onSpinWait(); // The timeout thread removes the waiter after completing it.
-    }
-    assertEquals(0, log.waitingCount());
+    // The timeout thread removes the waiter after completing it.
+    Await.that("the waiter is removed").until(log::waitingCount, equalTo(0));
     assertEquals(0, log.watchedPaths());
   }
 

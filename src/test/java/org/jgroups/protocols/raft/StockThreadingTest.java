@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.store.raft.Await;
+import dev.muster.cluster.Await;
 import dev.muster.store.raft.log.DurableLog;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditEvents;
 import dev.muster.audit.AuditOutbox;
+import dev.muster.cluster.Await;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.request.ChangeRequests.Actor;
@@ -28,7 +29,6 @@ import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.write.Precondition;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,13 +124,14 @@ class ScheduledRequestsTest {
 
   /** Ticks until the condition holds, because contents are validated on worker threads. */
   private void tickUntil(ScheduledRequests leader, java.util.function.BooleanSupplier condition) {
-    org.junit.jupiter.api.Assertions.assertTimeoutPreemptively(
-        Duration.ofSeconds(30),
+    Await.until(
+        "the leader's ticks take effect",
         () -> {
-          while (!condition.getAsBoolean()) {
-            leader.tick(elapsedMillis);
-            Thread.sleep(1);
+          if (condition.getAsBoolean()) {
+            return true;
           }
+          leader.tick(elapsedMillis);
+          return false;
         });
   }
 

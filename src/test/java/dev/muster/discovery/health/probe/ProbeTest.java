@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSettings;
@@ -13,7 +14,6 @@ import dev.muster.discovery.health.check.StatusRanges;
 import dev.muster.discovery.health.check.TestChecks;
 import dev.muster.discovery.health.probe.Prober.Target;
 import dev.muster.discovery.instance.Health;
-import dev.muster.store.raft.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,6 +2,7 @@ package dev.muster.protocol.consul.kv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.watch.WaitingCalls;
 import io.quarkus.arc.Arc;
@@ -68,10 +69,10 @@ record ConsulApi(String namespace, String token) {
   /** Starts a query for the next change, and returns once the server is waiting. */
   CompletableFuture<HttpResponse<String>> startBlockingQuery(String endpoint) {
     WaitingCalls waiting = Arc.container().instance(WaitingCalls.class).get();
-    Http.await("earlier queries have ended", () -> waiting.count() == 0);
+    Await.until("earlier queries have ended", () -> waiting.count() == 0);
     String query = endpoint + (endpoint.contains("?") ? "&" : "?") + "index=" + index(endpoint);
     var response = sendAsync("GET", "/ns/" + namespace + "/v1/" + query, "");
-    Http.await("the query waits", () -> waiting.count() == 1);
+    Await.until("the query waits", () -> waiting.count() == 1);
     return response;
   }
 

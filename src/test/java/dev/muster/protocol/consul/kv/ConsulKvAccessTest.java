@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.DenialBudget;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -38,7 +39,7 @@ class ConsulKvAccessTest {
   @BeforeEach
   void putKeys() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     admin = new ConsulApi(namespace, Files.readString(file).trim());
     admin.rest("PUT", "", "");
     admin.put("kv/web/a", "1");

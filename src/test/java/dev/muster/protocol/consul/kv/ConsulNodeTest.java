@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.sun.net.httpserver.HttpServer;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Verb;
+import dev.muster.cluster.Await;
 import dev.muster.compat.consul.agent.NodeCheckPropagation;
 import dev.muster.compat.consul.agent.NodeView;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
-import dev.muster.protocol.rest.Http;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Policy;
@@ -140,7 +140,7 @@ class ConsulNodeTest {
         "agent/check/register",
         "{'Name':'up','HTTP':'http://localhost:%d/missing','Interval':'1s','Status':'passing'}"
             .formatted(RestAssured.port));
-    Http.await("the probe fails", () -> api.get(PASSING).strip().equals("[]"));
+    Await.until("the probe fails", () -> api.get(PASSING).strip().equals("[]"));
     runLeaderTaskUntil(
         "other protocols see the failure", () -> healthInRestApi().equals("critical"));
   }
@@ -197,7 +197,7 @@ class ConsulNodeTest {
                 .join();
     try {
       leader.begin(new LeaderTerm(elected.revision()));
-      Http.await(
+      Await.until(
           description,
           () -> {
             leader.tick(termMillis.getAndAdd(250));
@@ -362,7 +362,7 @@ class ConsulNodeTest {
           REGISTER,
           "{'Name':'web','Port':%d,'Check':{'HTTP':'/','Method':'PUT','Body':'ping','Interval':'1s','Timeout':'30s'}}"
               .formatted(server.getAddress().getPort()));
-      Http.await("the check passes", () -> !api.json(PASSING).getList("").isEmpty());
+      Await.until("the check passes", () -> !api.json(PASSING).getList("").isEmpty());
       assertEquals("PUT ping", received.join());
       assertEquals(
           30_000,

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
+import dev.muster.cluster.Await;
 import dev.muster.compat.consul.kv.SessionReaper;
 import dev.muster.coordination.PrimitiveKey;
-import dev.muster.protocol.rest.Http;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -158,7 +158,7 @@ class ConsulSessionTest {
 
     reaper.tick(Duration.ofMinutes(1).toMillis());
     Path locks = PrimitiveKey.parentPath(api.namespace(), "consul-locks");
-    Http.await(
+    Await.until(
         "the orphaned lock is removed",
         () -> store.local().tree().find(locks).children().keySet().equals(Set.of("recreated")));
   }
@@ -175,7 +175,7 @@ class ConsulSessionTest {
     api.put("session/destroy/" + destroyed, "");
     api.put("agent/service/deregister/web", "");
     reaper.tick(0);
-    Http.await("both sessions have ended", () -> api.get("session/list").equals("[]"));
+    Await.until("both sessions have ended", () -> api.get("session/list").equals("[]"));
 
     String configs = "namespaces/" + api.namespace() + "/configs/";
     assertEquals(
@@ -209,7 +209,7 @@ class ConsulSessionTest {
             });
     outbox.begin(
         new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().createdRevision()));
-    Http.await(
+    Await.until(
         "the outbox is empty",
         () -> {
           outbox.tick(0);

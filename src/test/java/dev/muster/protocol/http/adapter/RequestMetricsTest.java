@@ -4,7 +4,7 @@ import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.protocol.rest.Http;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.binding.Endpoints;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.All;
@@ -61,7 +61,7 @@ class RequestMetricsTest {
     }
     given().get("/eureka/apps/delta").then().statusCode(200);
     // Requests are counted after the response is sent.
-    Http.await("the last is counted", () -> tags().contains("/eureka/apps/delta"));
+    Await.until("the last is counted", () -> tags().contains("/eureka/apps/delta"));
     assertTrue(tags().contains("/api/v1/namespaces/{namespace}/export"), tags()::toString);
     assertEquals(List.of(), tags().stream().filter(tag -> tag.contains("chosen")).toList());
   }

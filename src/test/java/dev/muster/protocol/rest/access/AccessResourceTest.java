@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
@@ -55,10 +56,10 @@ class AccessResourceTest {
   @BeforeEach
   void readAdminToken() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the initial token file exists", () -> Files.exists(file));
+    Await.until("the initial token file exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
-    Http.await(
+    Await.until(
         "the initial token is accepted", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
   }
 
@@ -260,7 +261,7 @@ class AccessResourceTest {
         .statusCode(401)
         .body("code", equalTo("invalid-token"));
     // Health endpoints reveal no stored data and need no token.
-    Http.await("the node is ready", () -> given().get("/q/health/ready").statusCode() == 200);
+    Await.until("the node is ready", () -> given().get("/q/health/ready").statusCode() == 200);
   }
 
   @Test
@@ -367,7 +368,7 @@ class AccessResourceTest {
     String poll =
         "{\"items\":[{\"namespace\":\"%s\",\"name\":\"a\",\"revision\":%s}],\"content\":true}"
             .formatted(namespace, revision);
-    Http.await("earlier long polls have ended", () -> waitingCalls.count() == 0);
+    Await.until("earlier long polls have ended", () -> waitingCalls.count() == 0);
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
@@ -379,7 +380,7 @@ class AccessResourceTest {
                   + poll.length()
                   + "\r\n\r\n"
                   + poll);
-      Http.await("the long poll is waiting", () -> waitingCalls.count() == 1);
+      Await.until("the long poll is waiting", () -> waitingCalls.count() == 1);
       putRole(role, grants.formatted("another")).then().statusCode(200);
       as(admin).contentType("text/plain").body("new").put(item).then().statusCode(200);
       String response = Http.readUntil(socket, "not-allowed");

@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
@@ -55,9 +56,9 @@ class UsersResourceTest {
   @BeforeEach
   void readAdminToken() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the initial token file exists", () -> Files.exists(file));
+    Await.until("the initial token file exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await(
+    Await.until(
         "the initial token is accepted", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
   }
 

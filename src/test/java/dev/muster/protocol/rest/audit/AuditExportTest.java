@@ -9,6 +9,7 @@ import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditFilter;
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.ClusterAuditLog;
+import dev.muster.cluster.Await;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.Http;
@@ -158,7 +159,7 @@ class AuditExportTest {
     AuditFilter matchesNothing = new AuditFilter(0, 0, Map.of());
     Socket socket = export(matchesNothing, () -> {});
     try {
-      Http.await("the first node is queried", () -> requestCount.get() == 1);
+      Await.until("the first node is queried", () -> requestCount.get() == 1);
     } finally {
       socket.close();
     }

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.AuditorsScript;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -52,9 +53,9 @@ class AuditResourceTest {
   @BeforeEach
   void createNamespace() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token file exists", () -> Files.exists(file));
+    Await.until("the admin token file exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await(
+    Await.until(
         "the admin token is accepted", () -> as(admin).get(API + "/access/me").statusCode() == 200);
     namespace = "audited-" + NAMES.incrementAndGet() + "-" + System.nanoTime();
     as(admin).put(API + "/namespaces/" + namespace).then().statusCode(201);
@@ -340,7 +341,7 @@ class AuditResourceTest {
               + admin
               + "\r\nContent-Length: 1\r\n\r\na");
     }
-    Http.await(
+    Await.until(
         "the write is audited",
         () -> records("action", "config").extract().<List<Object>>path("records").size() == 1);
   }

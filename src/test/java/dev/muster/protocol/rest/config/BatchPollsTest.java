@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.item.Configs;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.LongPollTestBase;
@@ -50,7 +51,7 @@ class BatchPollsTest extends LongPollTestBase {
                 polledItem(other, "a/y", 0),
                 polledItem("none", "z", 0)));
     awaitWaitingCalls(1);
-    Http.await("three items, each with its rollout", () -> store.waitingWatches() == 6);
+    Await.until("three items, each with its rollout", () -> store.waitingWatches() == 6);
     Http.put(namespace, "y", "1");
     Http.put(other, "a/z", "1");
     assertEquals(x, Http.put(namespace, "x", "1"));
@@ -75,7 +76,7 @@ class BatchPollsTest extends LongPollTestBase {
     String body = body(items.toArray(new String[0]));
     var poll = pollAsync(50, body);
     awaitWaitingCalls(1);
-    Http.await("one watch for items and one for rollouts", () -> store.waitingWatches() == 2);
+    Await.until("one watch for items and one for rollouts", () -> store.waitingWatches() == 2);
     Http.put(namespace, "folder-1/other", "1");
     Http.put(namespace, "folder-1", "1");
     assertFalse(poll.isDone());
@@ -96,7 +97,7 @@ class BatchPollsTest extends LongPollTestBase {
     items.add(polledItem(namespace, "x", 0));
     var poll = pollAsync(50, body(items.toArray(new String[0])));
     awaitWaitingCalls(1);
-    Http.await("one watch for items and one for rollouts", () -> store.waitingWatches() == 2);
+    Await.until("one watch for items and one for rollouts", () -> store.waitingWatches() == 2);
     Http.put(namespace, "y", "1");
     Http.put(namespace, "x", "1");
     assertEquals(List.of("x"), awaitResponse(poll).getList("changed.name"));
@@ -209,7 +210,7 @@ class BatchPollsTest extends LongPollTestBase {
     }
     var poll = pollAsync(50, body(items));
     awaitWaitingCalls(8);
-    Http.await("a watch for each item and its rollout", () -> store.waitingWatches() == 32);
+    Await.until("a watch for each item and its rollout", () -> store.waitingWatches() == 32);
     Http.put(namespace, "x-15", "1");
     awaitResponse(poll);
   }
@@ -236,7 +237,7 @@ class BatchPollsTest extends LongPollTestBase {
       }
     }
     for (Client client : clients) {
-      Http.await(
+      Await.until(
           client.items + "-item client has the revisions " + last, () -> client.hasRevisions(last));
       client.stopping = true;
     }
@@ -244,7 +245,7 @@ class BatchPollsTest extends LongPollTestBase {
       Http.put(namespace, "x-" + i, "the end");
     }
     for (Client client : clients) {
-      Http.await(client.items + "-item client has stopped", () -> client.ended);
+      Await.until(client.items + "-item client has stopped", () -> client.ended);
       assertEquals(List.of(), client.violations);
     }
   }

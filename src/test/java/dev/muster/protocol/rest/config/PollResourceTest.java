@@ -14,6 +14,7 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.item.Configs;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.LongPollTestBase;
@@ -155,7 +156,7 @@ class PollResourceTest extends LongPollTestBase {
     // A client without a newer revision is served from the local state.
     poll(body(polledItem(namespace, "x", 0))).body("changed[0].content", equalTo("old"));
     poll(body(polledItem(namespace, "x", old))).body("changed", hasSize(0));
-    Http.await("both wait", () -> watchers.count() == 2 || byItem.isDone() || byState.isDone());
+    Await.until("both wait", () -> watchers.count() == 2 || byItem.isDone() || byState.isDone());
     assertFalse(byState.isDone());
     store.catchUp();
     assertEquals("new", awaitResponse(byState).getString("changed[0].content"));

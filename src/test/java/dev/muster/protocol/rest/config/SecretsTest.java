@@ -10,6 +10,7 @@ import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.transfer.Zips;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.rest.Http;
@@ -57,9 +58,9 @@ class SecretsTest {
   @BeforeEach
   void publish() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("the token works", () -> as(admin).get(API + "/access/me").statusCode() == 200);
+    Await.until("the token works", () -> as(admin).get(API + "/access/me").statusCode() == 200);
     String name = "secrets-" + NAMES.incrementAndGet();
     shop = API + "/namespaces/" + name;
     item = shop + "/configs/db.yaml";
@@ -226,7 +227,7 @@ class SecretsTest {
         .get(shop + "/effective/cart")
         .then()
         .statusCode(status);
-    Http.await(
+    Await.until(
         "the failure is recorded",
         () ->
             as(admin)

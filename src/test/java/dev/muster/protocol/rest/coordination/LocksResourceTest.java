@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.coordination.sync.Claims;
 import dev.muster.coordination.sync.ReleasedKeys;
 import dev.muster.coordination.sync.SyncKey;
@@ -186,10 +187,10 @@ class LocksResourceTest {
                   SessionId.parse(one.id()).orElseThrow(),
                   null);
     }
-    Http.await("no request is waiting", () -> waitingCalls.count() == 0);
+    Await.until("no request is waiting", () -> waitingCalls.count() == 0);
     store.catchUp();
     assertEquals(1, released.join().keys().size());
-    Http.await(
+    Await.until(
         "the lock is free",
         () -> !given().get(requests.lock("orders")).jsonPath().getBoolean("held"));
   }
@@ -201,9 +202,9 @@ class LocksResourceTest {
     Socket leaving = claimOnSocket("orders", two);
     try (leaving) {
       again = claimAsync("orders", two, 50, "");
-      Http.await("both requests are waiting", () -> waitingCalls.count() == 2);
+      Await.until("both requests are waiting", () -> waitingCalls.count() == 2);
     }
-    Http.await("one request is waiting", () -> waitingCalls.count() == 1);
+    Await.until("one request is waiting", () -> waitingCalls.count() == 1);
     one.request().delete(requests.claim("orders", one)).then().statusCode(200);
     assertEquals(200, again.get().statusCode(), again.get().body());
   }
@@ -480,7 +481,7 @@ class LocksResourceTest {
   }
 
   private void awaitWaiters(String lock, int waiters) {
-    Http.await(
+    Await.until(
         waiters + " waiters",
         () -> given().get(requests.lock(lock)).jsonPath().getInt("waitersTotal") == waiters);
   }

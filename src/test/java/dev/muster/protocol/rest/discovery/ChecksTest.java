@@ -8,11 +8,11 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.oneOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.probe.ProbeResult;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.instance.Health;
-import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
@@ -90,7 +90,7 @@ class ChecksTest {
   }
 
   private static void awaitHealth(String health) {
-    Http.await(health, () -> health.equals(health()));
+    Await.until(health, () -> health.equals(health()));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.LongPollTestBase;
 import dev.muster.store.leader.MemoryHeartbeats;
@@ -75,7 +76,7 @@ class LeaseStreamsTest extends LongPollTestBase {
       Http.readUntil(socket, "event: kept\ndata: {");
       for (int i = 0; i < 3; i++) {
         long before = heartbeatCount(session);
-        Http.await("another heartbeat", () -> heartbeatCount(session) > before);
+        Await.until("another heartbeat", () -> heartbeatCount(session) > before);
       }
       Http.readUntil(socket, ":\n\n");
     }
@@ -89,7 +90,7 @@ class LeaseStreamsTest extends LongPollTestBase {
     try (Socket socket = stream(session, "?onClose=end")) {
       Http.readUntil(socket, "event: kept");
     }
-    Http.await("the session has ended", () -> !isOpen(session));
+    Await.until("the session has ended", () -> !isOpen(session));
   }
 
   @Test
@@ -99,7 +100,7 @@ class LeaseStreamsTest extends LongPollTestBase {
       Http.readUntil(socket, "event: kept");
       socket.setSoLinger(true, 0);
     }
-    Http.await("the session has ended", () -> !isOpen(session));
+    Await.until("the session has ended", () -> !isOpen(session));
   }
 
   @Test
@@ -155,14 +156,14 @@ class LeaseStreamsTest extends LongPollTestBase {
     long session = SessionId.parse(registered.path("session")).getAsLong();
     try (Socket socket = get(instance + "/lease", "")) {
       Http.readUntil(socket, "event: kept");
-      Http.await("a heartbeat", () -> heartbeats.renewed().contains(session));
+      Await.until("a heartbeat", () -> heartbeats.renewed().contains(session));
     }
     awaitWaitingCalls(0);
     given().get(instance).then().statusCode(200);
     try (Socket socket = get(instance + "/lease?onClose=end", "")) {
       Http.readUntil(socket, "event: kept");
     }
-    Http.await("the session has ended", () -> !isOpen(session));
+    Await.until("the session has ended", () -> !isOpen(session));
     given().get(instance).then().statusCode(404);
   }
 

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.transfer.Zips;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
@@ -293,8 +294,8 @@ class NamespacesResourceTest {
         .statusCode(400);
     given().request("INVENTED", "/api/v1/ping").then().statusCode(405);
     // Requests are counted after the response is sent.
-    Http.await("the first is counted", () -> metrics().contains("uri=\"/refused\""));
-    Http.await("the second is counted", () -> metrics().contains("method=\"OTHER\""));
+    Await.until("the first is counted", () -> metrics().contains("uri=\"/refused\""));
+    Await.until("the second is counted", () -> metrics().contains("method=\"OTHER\""));
     String metrics = metrics();
     assertFalse(metrics.contains("only-here"), metrics);
     assertFalse(metrics.contains("INVENTED"), metrics);

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import dev.muster.webhook.WebhookWriter;
@@ -42,9 +43,9 @@ class WebhooksResourceTest {
   @BeforeEach
   void createNamespace() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("the token works", () -> admin().get(Http.API + "/access/me").statusCode() == 200);
+    Await.until("the token works", () -> admin().get(Http.API + "/access/me").statusCode() == 200);
     name = "hooks-" + Long.toString(System.nanoTime(), 36);
     namespace = Http.API + "/namespaces/" + name;
     webhook = namespace + "/webhooks/a";

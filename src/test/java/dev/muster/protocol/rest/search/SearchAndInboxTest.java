@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import dev.muster.service.RequestLimits;
@@ -40,9 +41,9 @@ class SearchAndInboxTest {
   @BeforeEach
   void signIn() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("the token works", () -> as(admin).get("/access/me").statusCode() == 200);
+    Await.until("the token works", () -> as(admin).get("/access/me").statusCode() == 200);
   }
 
   private static RequestSpecification as(String token) {

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.protocol.rest.Http;
+import dev.muster.cluster.Await;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
@@ -163,7 +163,7 @@ class SessionsResourceTest {
     try {
       CompletableFuture<Response> response =
           CompletableFuture.supplyAsync(() -> json("{}").post(SESSIONS));
-      Http.await(
+      Await.until(
           "the pending write fails",
           () -> {
             store.failStalled(outcome);

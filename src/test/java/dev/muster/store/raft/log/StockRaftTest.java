@@ -3,6 +3,7 @@ package dev.muster.store.raft.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -75,11 +76,7 @@ class StockRaftTest {
     try (JChannel channel = new JChannel(stack).name("a")) {
       RaftHandle handle = new RaftHandle(channel, words);
       channel.connect("stock-raft-test");
-      long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX);
-      while (!handle.isLeader()) {
-        assertTrue(System.nanoTime() < deadline, "no leader");
-        Thread.sleep(5);
-      }
+      Await.until("the node leads", handle::isLeader);
       scenario.run(handle);
     }
   }

@@ -1,5 +1,7 @@
 package dev.muster.store.raft.peer;
 
+import static org.hamcrest.Matchers.greaterThanOrEqualTo;
+import static org.hamcrest.Matchers.hasSize;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.store.raft.divergence.DivergenceDetector;
 import dev.muster.store.raft.divergence.HashExchange;
 import dev.muster.store.raft.spi.Halt;
@@ -217,13 +220,10 @@ class ChannelPeersTest {
   }
 
   /** Waits until all nodes see each other. */
-  private void awaitReachable(ChannelPeers... peers) throws Exception {
+  private void awaitReachable(ChannelPeers... peers) {
     for (ChannelPeers each : peers) {
-      for (long end = System.nanoTime() + TIMEOUT.toNanos();
-          each.reachable().size() < peers.length; ) {
-        assertTrue(System.nanoTime() < end, "not all nodes are reachable: " + each.reachable());
-        Thread.sleep(5);
-      }
+      Await.that("all nodes are reachable")
+          .until(each::reachable, hasSize(greaterThanOrEqualTo(peers.length)));
     }
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.store.codec.EntryCodec;
 import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Bytes;
@@ -130,9 +131,7 @@ class ProposalsTest {
     log.awaitSent();
     assertEquals(UnavailableException.Outcome.UNKNOWN, outcomeOf(first));
     log.unpause();
-    while (log.state().tree().root().children().isEmpty()) {
-      Thread.onSpinWait();
-    }
+    Await.until("the command is applied", () -> !log.state().tree().root().children().isEmpty());
   }
 
   @Test
@@ -184,9 +183,7 @@ class ProposalsTest {
     proposals.start();
     long begin = System.nanoTime();
     CompletableFuture<Reply> reply = submit(create(1));
-    while (log.sentCount() < 5) {
-      Thread.onSpinWait();
-    }
+    Await.until("five attempts are sent", () -> log.sentCount() >= 5);
     assertTrue(
         System.nanoTime() - begin >= TimeUnit.MILLISECONDS.toNanos(4 * 20),
         "an entry was resent without a pause");

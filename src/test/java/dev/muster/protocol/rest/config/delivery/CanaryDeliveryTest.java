@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.protocol.rest.Http;
@@ -61,12 +62,12 @@ class CanaryDeliveryTest extends EffectiveConfigTestBase {
             etag,
             "Prefer",
             "wait=50");
-    Http.await("the poll waits", () -> watchers.count() > waiting);
+    Await.until("the poll waits", () -> watchers.count() > waiting);
     return poll;
   }
 
   private void awaitDelivery(String client, long revision) {
-    Http.await(
+    Await.until(
         "the delivery is recorded",
         () ->
             Deliveries.of(store.local(), namespace, ITEM, revision).stream()

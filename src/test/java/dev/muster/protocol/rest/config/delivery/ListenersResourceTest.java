@@ -14,6 +14,7 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.LongPollTestBase;
 import io.quarkus.test.junit.QuarkusTest;
@@ -107,7 +108,7 @@ class ListenersResourceTest extends LongPollTestBase {
       Http.readUntil(item, "event: bookmark");
       Http.readUntil(all, "event: bookmark");
       awaitWaitingCalls(5);
-      Http.await("the streams are up to date", () -> listenersOf("x/a").getInt("behind") == 0);
+      Await.until("the streams are up to date", () -> listenersOf("x/a").getInt("behind") == 0);
       listeners("/x/a")
           .statusCode(200)
           .body("item", equalTo("x/a"))
@@ -131,7 +132,7 @@ class ListenersResourceTest extends LongPollTestBase {
           .body("items.listeners", contains(1, 1, 3, 1))
           .body("next", nullValue());
     }
-    Http.await("the streams are gone", () -> listenersOf("x/a").getInt("total") == 3);
+    Await.until("the streams are gone", () -> listenersOf("x/a").getInt("total") == 3);
     long written = Http.put(namespace, "x/a", "2");
     for (CompletableFuture<HttpResponse<String>> each : polls) {
       assertEquals(200, each.get(40, TimeUnit.SECONDS).statusCode());

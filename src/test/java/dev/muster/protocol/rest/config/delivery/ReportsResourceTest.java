@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.LongPollTestBase;
 import io.quarkus.test.junit.QuarkusTest;
@@ -61,14 +62,14 @@ class ReportsResourceTest extends LongPollTestBase {
     given().get(reports).then().body("reports", empty()).body("behind", equalTo(0));
     int first = read("cart");
     poll("web", 0);
-    Http.await("both clients are listed", () -> clients("").equals(List.of("cart", "web")));
+    Await.until("both clients are listed", () -> clients("").equals(List.of("cart", "web")));
     given().header("Muster-Client", "cart").put(reports + "?revision=" + first);
 
     Http.put(namespace, ITEM, "max: 2");
     poll("web", first);
-    Http.await("one client is behind", () -> clients("?behind=true").equals(List.of("cart")));
+    Await.until("one client is behind", () -> clients("?behind=true").equals(List.of("cart")));
     int second = read("nobody-else");
-    Http.await("the third client is listed", () -> clients("").size() == 3);
+    Await.until("the third client is listed", () -> clients("").size() == 3);
     given().header("Muster-Client", "web").put(reports + "?failed=overload&revision=" + second);
     given()
         .get(reports)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import java.net.http.HttpResponse;
@@ -50,7 +51,7 @@ class EffectivePollsTest extends EffectiveConfigTestBase {
     put("shared/other.yaml", "db: 2");
     given().delete(Http.itemPath(namespace, "shared/other.yaml")).then().statusCode(200);
     // Each poll watches the items and the namespace settings.
-    Http.await("parked again", () -> store.waitingWatches() == 2 * 20);
+    Await.until("parked again", () -> store.waitingWatches() == 2 * 20);
     assertEquals(20, watchers.count());
     assertEquals(etag, get("checkout", "?profile=prod").statusCode(200).extract().header("ETag"));
     put("shared/db.yaml", "db: 2");

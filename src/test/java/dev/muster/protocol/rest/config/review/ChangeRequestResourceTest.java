@@ -10,6 +10,7 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import dev.muster.store.core.Change;
@@ -57,9 +58,10 @@ class ChangeRequestResourceTest {
   @BeforeEach
   void requireReview() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the admin token exists", () -> Files.exists(file));
+    Await.until("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("the token works", () -> as(admin).get(Http.API + "/access/me").statusCode() == 200);
+    Await.until(
+        "the token works", () -> as(admin).get(Http.API + "/access/me").statusCode() == 200);
     String namespaceName = "reviewed-" + Long.toString(System.nanoTime(), 36);
     namespace = Http.API + "/namespaces/" + namespaceName;
     requests = namespace + "/change-requests";

@@ -11,6 +11,7 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.LongPollTestBase;
 import io.quarkus.test.junit.QuarkusTest;
@@ -229,7 +230,7 @@ class RolloutResourceTest extends LongPollTestBase {
         .body("detail", containsString("only 3 named client(s)"));
     startRollout("?count=2", "max: 2").statusCode(201);
     given().get(rollout).then().body("rollout.clients", hasSize(2));
-    Http.await(
+    Await.until(
         "two polls have returned",
         () -> waiting.stream().filter(each -> each.isDone()).count() == 2);
     given().post(rollout + "?promote=true").then().statusCode(200);

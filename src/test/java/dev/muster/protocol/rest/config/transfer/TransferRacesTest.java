@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.transfer.Zips;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.RequestLimits;
@@ -58,7 +59,7 @@ class TransferRacesTest {
             });
     Response[] rejected = new Response[1];
     try {
-      Http.await(
+      Await.until(
           "an import conflicts with the writer",
           () -> {
             rejected[0] = importArchive(namespace, archive);
@@ -94,7 +95,7 @@ class TransferRacesTest {
       for (int i = 0; i < RequestLimits.CONCURRENT_TRANSFERS_MAX; i++) {
         stalled.add(startStalledImport(namespace));
       }
-      Http.await(
+      Await.until(
           "all transfer slots are in use",
           () -> {
             restartRejectedImports(namespace, stalled);
@@ -112,7 +113,7 @@ class TransferRacesTest {
         socket.close();
       }
     }
-    Http.await(
+    Await.until(
         "closed connections release their slots", () -> export(namespace).statusCode() == 200);
     assertEquals(200, importArchive(namespace, Zips.of("a", "b")).statusCode());
   }
