@@ -11,8 +11,6 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.RolloutWriter;
-import dev.muster.config.delivery.Deliveries.Recipient;
-import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
@@ -22,107 +20,21 @@ import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.NodeLifetime;
-import dev.muster.store.core.Path;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.LeaderTerm;
-import dev.muster.store.leader.NodeReaper;
-import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
-import dev.muster.store.replicated.write.Precondition;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.pcollections.TreePMap;
 
-class DeliveryRecorderTest {
-  private static final Precondition NONE = new Precondition.None();
-
-  private long clockMillis = 1_000_000;
-  private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
-  private final Queue<Runnable> scheduled = new ArrayDeque<>();
-  private final DeliveryRecorder one = recorder("one");
+/** Tests how deliveries and reports are validated, batched and stored. */
+class DeliveryRecorderTest extends DeliveryFixture {
   private final DeliveryRecorder two = recorder("two");
-
-  private DeliveryRecorder recorder(String node) {
-    return new DeliveryRecorder(
-        store, node, () -> clockMillis, (task, delayMillis) -> scheduled.add(task), () -> {});
-  }
-
-  /**
-   * Creates an item with a pruned history, so that reports about any older revision are accepted.
-   */
-  @BeforeEach
-  void publish() {
-    Namespaces namespaces = new Namespaces(store);
-    namespaces.put("n", "", NONE).join();
-    while (store.local().revision() < 200) {
-      namespaces.put("n", "after " + store.local().revision(), NONE).join();
-    }
-    put("a/x", "0");
-    put("a/x", "1");
-    Path history = Releases.path("n", "a/x");
-    String first = store.local().tree().find(history).children().firstKey();
-    store
-        .submit(new Command.Transact(List.of(), List.of(new Change.Delete(history.child(first)))))
-        .join();
-  }
-
-  /** Publishes an item and returns its revision. */
-  private long put(String item, String content) {
-    new ItemWriter(store)
-        .put("n", item, "text/plain", Bytes.utf8(content), Publication.ANONYMOUS, NONE)
-        .join();
-    return store.local().revision();
-  }
-
-  @AfterEach
-  void close() {
-    store.close();
-  }
-
-  /** Runs all scheduled tasks. */
-  private void runScheduled() {
-    for (Runnable task = scheduled.poll(); task != null; task = scheduled.poll()) {
-      task.run();
-    }
-  }
-
-  private List<String> statusLines() {
-    List<String> lines = new ArrayList<>();
-    for (Recipient recipient : Deliveries.recipients(store.local(), "n", "a/x")) {
-      lines.add(
-          recipient.records().stream()
-              .map(
-                  record ->
-                      record.revision() + " " + record.result().text() + " " + record.failure())
-              .map(String::strip)
-              .collect(Collectors.joining(", ", recipient.client() + ": ", "")));
-    }
-    return lines;
-  }
-
-  private CompletableFuture<WriteResult> reportApplied(
-      DeliveryRecorder recorder, String client, long revision) {
-    clockMillis++;
-    return recorder.recordReport("n", "a/x", client, revision, null);
-  }
 
   @Test
   void recordsRevisionsAndResultsPerClient() {
@@ -208,30 +120,6 @@ class DeliveryRecorderTest {
   }
 
   @Test
-  void dropsOlderRevisionsFirstAtSizeLimit() {
-    String reason = "x".repeat(ConfigLimits.REPORT_REASON_CHARS_MAX);
-    one.recordReport("n", "a/x", "stuck", 1, reason);
-    runScheduled();
-    Node pages = null;
-    for (int revision = 2; revision <= 40; revision++) {
-      clockMillis++;
-      for (int i = 0; i < 2_000; i++) {
-        one.recordSent("n", "a/x", "a-rather-long-name-of-a-client-" + i, 0, revision);
-      }
-      runScheduled();
-      pages = store.local().tree().find(Deliveries.of("n", "a/x").child("one"));
-      assertTrue(pages.subtreeBytes() < 1.2 * ConfigLimits.DELIVERIES_BYTES_MAX);
-    }
-    assertTrue(
-        pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX / 2,
-        "the records approached the limit");
-    List<Recipient> statuses = Deliveries.recipients(store.local(), "n", "a/x");
-    assertEquals(2_001, statuses.size());
-    statuses.forEach(
-        each -> assertEquals(each.client().equals("stuck") ? 1 : 40, each.last().revision()));
-  }
-
-  @Test
   void lookupsByClientAgreeWithAFullScan() {
     Random random = new Random(1);
     for (int i = 0; i < 2_000; i++) {
@@ -259,141 +147,6 @@ class DeliveryRecorderTest {
         each ->
             assertEquals(Optional.of(each), Deliveries.find(state, "n", "a/x", 8, each.client())));
     assertEquals(Optional.empty(), Deliveries.find(state, "n", "a/x", 8, "c-"));
-  }
-
-  @Test
-  void dropsOldestRecordsWhenClientsExceedSizeLimit() {
-    String prefix = "c".repeat(100);
-    for (int client = 0; client < 25_000; client++) {
-      one.recordSent("n", "a/x", prefix + client, 0, 7);
-      if (client % 500 == 499) {
-        runScheduled();
-        assertTrue(deliveriesBytes() < 1.1 * ConfigLimits.DELIVERIES_BYTES_MAX);
-      }
-    }
-    assertTrue(deliveriesBytes() > 0.9 * ConfigLimits.DELIVERIES_BYTES_MAX);
-    assertTrue(Deliveries.find(store.local(), "n", "a/x", 7, prefix + 0).isEmpty());
-    assertTrue(Deliveries.find(store.local(), "n", "a/x", 7, prefix + 24_999).isPresent());
-  }
-
-  /** Otherwise a client with read permission could fill the cluster. */
-  @Test
-  void limitsRecordsToFractionOfDataBudget() {
-    long quota = Limits.DATA_BUDGET_BYTES_MIN / ConfigLimits.DELIVERY_BUDGET_DIVISOR;
-    store.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN)).join();
-    long revision = 1;
-    while (deliveriesBytes() < quota / 2) {
-      for (int i = 0; i < 500; i++) {
-        one.recordSent("n", "a/x", "c-" + i, 0, revision);
-      }
-      revision++;
-      runScheduled();
-    }
-    long before = store.local().revision();
-    one.recordSent("n", "a/x", "c-0", 0, revision);
-    runScheduled();
-    assertEquals(before, store.local().revision());
-    CompletableFuture<WriteResult> report = reportApplied(one, "web", 7);
-    runScheduled();
-    assertInstanceOf(WriteResult.Written.class, report.join(), "reports have a higher quota");
-    for (int client = 0; deliveriesBytes() < quota * 3 / 4; client++) {
-      one.recordReport("n", "a/x", "another-" + client, 7, null);
-      if (client % 500 == 0) {
-        runScheduled();
-      }
-    }
-    CompletableFuture<WriteResult> applied = reportApplied(one, "web", 7);
-    runScheduled();
-    assertInstanceOf(WriteResult.Rejected.class, applied.join());
-    CompletableFuture<WriteResult> failed = one.recordReport("n", "a/x", "web", 7, "no pool");
-    runScheduled();
-    assertInstanceOf(WriteResult.Written.class, failed.join(), "failures have the highest quota");
-  }
-
-  private long deliveriesBytes() {
-    Node all = store.local().tree().find(Deliveries.ALL);
-    return all == null ? 0 : all.subtreeBytes();
-  }
-
-  /** Runs the leader task that deletes expired nodes. */
-  private void reap() {
-    Command claim =
-        new Command.Transact(
-            List.of(),
-            List.of(
-                new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
-                new Change.Put(LeaderTerm.PATH, Bytes.utf8("one"), TreePMap.empty())));
-    Reply.Done claimed = (Reply.Done) store.submit(claim).join();
-    NodeReaper reaper = new NodeReaper(store, path -> false, 0, () -> clockMillis);
-    reaper.begin(new LeaderTerm(claimed.revision()));
-    reaper.tick(0);
-  }
-
-  @Test
-  void recordsExpireAfterADay() {
-    reportApplied(one, "web", 7);
-    runScheduled();
-    clockMillis += ConfigLimits.DELIVERY_RETENTION_MILLIS;
-    reportApplied(one, "cart", 7);
-    runScheduled();
-    reap();
-    assertEquals(List.of("cart: 7 applied"), statusLines());
-  }
-
-  /** ETags and long polls depend on revisions, so records must not expire without one. */
-  @Test
-  void expiryAlwaysCreatesARevision() {
-    long stepMillis = TimeUnit.MINUTES.toMillis(15);
-    long retentionSteps = ConfigLimits.DELIVERY_RETENTION_MILLIS / stepMillis;
-    long retentionStepsMax =
-        retentionSteps + ConfigLimits.DELIVERY_MERGE_WINDOW_MILLIS / stepMillis;
-    long reportingSteps = 2 * retentionSteps;
-    for (long step = 1; step <= reportingSteps + retentionStepsMax + 1; step++) {
-      if (step <= reportingSteps) {
-        reportApplied(one, "c-" + step, 7);
-        runScheduled();
-      }
-      List<String> statuses = statusLines();
-      clockMillis += stepMillis;
-      store
-          .submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT))
-          .join(); // Advances the state's time.
-      assertEquals(statuses, statusLines());
-      reap();
-      if (step >= retentionSteps && step <= reportingSteps) {
-        int all = statusLines().size();
-        assertTrue(
-            all >= retentionSteps - 1 && all <= retentionStepsMax + 1,
-            all + " records are retained");
-      }
-    }
-    assertEquals(List.of(), statusLines());
-  }
-
-  @Test
-  void renewsRecordsOfPollingClients() {
-    one.recordSent("n", "a/x", "cart", 0, 7);
-    reportApplied(one, "web", 7);
-    one.recordReport("n", "a/x", "zoo", 7, "no pool");
-    runScheduled();
-    int written = 0;
-    for (int minute = 0; minute < 3 * 24 * 60; minute++) {
-      clockMillis += 60_000;
-      long before = store.local().revision();
-      for (String client : List.of("cart", "web", "zoo")) {
-        if (one.isRenewalDue(client)) { // Each poll makes this check.
-          one.confirmRevision("n", "a/x", client, 7);
-          runScheduled();
-        }
-      }
-      written += store.local().revision() > before ? 1 : 0;
-      store
-          .submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT))
-          .join(); // Advances the state's time.
-      assertEquals(
-          List.of("cart: 7 received", "web: 7 applied", "zoo: 7 failed no pool"), statusLines());
-    }
-    assertTrue(written <= 18, written + " times");
   }
 
   @Test

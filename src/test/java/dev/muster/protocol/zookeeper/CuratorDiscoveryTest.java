@@ -15,7 +15,6 @@ import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
-import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.HostMaintenance;
@@ -25,30 +24,15 @@ import dev.muster.discovery.registration.Registration;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
-import dev.muster.store.core.Reply;
 import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.session.Sessions;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.framework.listen.StandardListenerManager;
-import org.apache.curator.framework.listen.UnaryListenerManager;
-import org.apache.curator.framework.state.ConnectionStateListener;
-import org.apache.curator.retry.RetryOneTime;
 import org.apache.curator.x.discovery.ServiceCache;
-import org.apache.curator.x.discovery.ServiceDiscovery;
-import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
 import org.apache.curator.x.discovery.ServiceInstance;
 import org.apache.curator.x.discovery.ServiceProvider;
 import org.apache.curator.x.discovery.ServiceType;
@@ -58,138 +42,12 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that Curator's service discovery shares one catalog with Muster's. */
-class CuratorDiscoveryTest {
-  private static final InstanceKey KEY = new InstanceKey("shop", "payment", "p1");
-
-  private static final byte[] JSON =
-      "{\"address\":\"10.0.0.1\",\"port\":8080}".getBytes(StandardCharsets.UTF_8);
-
-  /** An application's custom instance data. */
-  record Payload(String owner, int cores) {}
-
-  private LocalZooKeeperAdapter server;
-  private CuratorFramework client;
-  private ServiceDiscovery<Payload> curatorDiscovery;
-
-  @BeforeEach
-  void start() throws Exception {
-    server = new LocalZooKeeperAdapter();
-    submit(
-        new Change.Ensure(NamespaceNodes.path("shop"), NodeLifetime.persistent()),
-        new Change.Ensure(NamespaceNodes.services("shop"), NodeLifetime.persistent()));
-    client = client();
-    curatorDiscovery = discovery(client, "/services/shop");
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    curatorDiscovery.close();
-    client.close();
-    server.close();
-  }
-
-  /**
-   * Returns a client that has connected and notified all its listeners. On that notification
-   * Curator's discovery deletes and recreates its registrations, so an earlier registration would
-   * briefly disappear.
-   */
-  private CuratorFramework client() throws InterruptedException {
-    CountDownLatch notified = new CountDownLatch(1);
-    CuratorFramework started =
-        CuratorFrameworkFactory.builder()
-            .connectString("127.0.0.1:" + server.port())
-            .retryPolicy(new RetryOneTime(100))
-            .connectionStateListenerManagerFactory(client -> new LatchedListeners(notified))
-            .build();
-    started.start();
-    assertTrue(notified.await(20, TimeUnit.SECONDS), "connected");
-    return started;
-  }
-
-  /** Counts down once all listeners have been called. */
-  private record LatchedListeners(
-      StandardListenerManager<ConnectionStateListener> listeners, CountDownLatch called)
-      implements UnaryListenerManager<ConnectionStateListener> {
-    LatchedListeners(CountDownLatch called) {
-      this(StandardListenerManager.standard(), called);
-    }
-
-    @Override
-    public void forEach(Consumer<ConnectionStateListener> call) {
-      listeners.forEach(call);
-      called.countDown();
-    }
-
-    @Override
-    public void addListener(ConnectionStateListener listener) {
-      listeners.addListener(listener);
-    }
-
-    @Override
-    public void addListener(ConnectionStateListener listener, Executor executor) {
-      listeners.addListener(listener, executor);
-    }
-
-    @Override
-    public void removeListener(ConnectionStateListener listener) {
-      listeners.removeListener(listener);
-    }
-
-    @Override
-    public void clear() {
-      listeners.clear();
-    }
-
-    @Override
-    public int size() {
-      return listeners.size();
-    }
-  }
-
-  private static ServiceDiscovery<Payload> discovery(CuratorFramework client, String basePath)
-      throws Exception {
-    ServiceDiscovery<Payload> discovery =
-        ServiceDiscoveryBuilder.builder(Payload.class).client(client).basePath(basePath).build();
-    discovery.start();
-    return discovery;
-  }
-
-  private void submit(Change... changes) throws Exception {
-    Reply reply =
-        server
-            .store
-            .submit(new Command.Transact(List.of(), List.of(changes)))
-            .get(60, TimeUnit.SECONDS);
-    assertTrue(reply instanceof Reply.Done, reply::toString);
-  }
-
-  private Node instanceNode() {
-    return server.store.local().tree().find(KEY.path());
-  }
-
-  private Instance storedInstance() {
-    Node node = instanceNode();
-    assertNotNull(node);
-    return StoredInstance.of(node).instance();
-  }
-
-  private static ServiceInstance<Payload> instance(int port) throws Exception {
-    return ServiceInstance.<Payload>builder()
-        .name("payment")
-        .id("p1")
-        .address("10.0.0.1")
-        .port(port)
-        .sslPort(8443)
-        .payload(new Payload("pay \"team\"", 4))
-        .build();
-  }
+class CuratorDiscoveryTest extends CuratorFixture {
 
   private void importCopy() throws Exception {
     Registration copy = Registration.of("10.0.0.1", 8080);
@@ -308,135 +166,6 @@ class CuratorDiscoveryTest {
     assertThrows(
         KeeperException.BadVersionException.class,
         () -> raw.setData(path, movedJson, moved.getVersion()));
-  }
-
-  /** Dubbo, for example, registers its applications directly under {@code /services}. */
-  @Test
-  void allowsWritesOutsideNamespaces() throws Exception {
-    ServiceInstance<Payload> instance = instance(8080);
-    try (ServiceDiscovery<Payload> rootDiscovery = discovery(client, "/services")) {
-      rootDiscovery.registerService(instance);
-      assertEquals(Set.of("payment", "shop"), Set.copyOf(rootDiscovery.queryForNames()));
-      // Curator deletes and recreates its registrations when it is notified of the connection.
-      Await.until(
-          "the instance is registered",
-          () -> instance.equals(rootDiscovery.queryForInstance("payment", "p1")));
-      rootDiscovery.unregisterService(instance);
-      assertNull(rootDiscovery.queryForInstance("payment", "p1"));
-      assertThrows(
-          KeeperException.NoAuthException.class,
-          () -> client.create().forPath("/services/shop/10.0.0.1:80", JSON));
-    }
-  }
-
-  @Test
-  void clientCanCreateServicesRootUnlessEphemeral() throws Exception {
-    try (LocalZooKeeperAdapter empty = new LocalZooKeeperAdapter()) {
-      ZooKeeper raw = empty.connect();
-      assertThrows(
-          KeeperException.NoAuthException.class,
-          () -> raw.create("/services", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL));
-      raw.create("/services", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
-      raw.create("/services/web", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
-    }
-  }
-
-  @Test
-  void registrationsOutsideNamespacesStayOutOfTheCatalog() throws Exception {
-    try (ServiceDiscovery<Payload> customDiscovery = discovery(client, "/services/own")) {
-      ServiceInstance<Payload> instance = instance(8080);
-      customDiscovery.registerService(instance);
-      assertEquals(List.of(instance), List.copyOf(customDiscovery.queryForInstances("payment")));
-      client.create().forPath("/services/own/payment/.service", new byte[1]);
-      Node service = server.store.local().tree().find(InstanceKey.servicePath("own", "payment"));
-      assertEquals(0, InstanceKey.count(service));
-      assertEquals(ServiceSettings.DEFAULT, ServiceSettings.of(service));
-    }
-  }
-
-  @Test
-  void namespacesStayUsableUnderAProtectedRoot() throws Exception {
-    ZooKeeper owner = server.connect();
-    owner.addAuthInfo("digest", "owner:secret".getBytes(UTF_8));
-    owner.setACL("/services", Ids.CREATOR_ALL_ACL, -1);
-    assertNotNull(client.checkExists().forPath("/services"));
-    assertThrows(
-        KeeperException.NoAuthException.class, () -> client.getData().forPath("/services"));
-    assertThrows(KeeperException.NoAuthException.class, () -> owner.delete("/services/shop", -1));
-    assertThrows(KeeperException.NotEmptyException.class, () -> owner.delete("/services", -1));
-    curatorDiscovery.registerService(instance(8080));
-    assertEquals(8080, storedInstance().port());
-    assertEquals(1, curatorDiscovery.queryForInstances("payment").size());
-  }
-
-  @Test
-  void enforcesNamespaceInstanceQuota() throws Exception {
-    submit(
-        new Change.SetAttributes(
-            NamespaceNodes.path("shop"), Change.attributes(Map.of("instances-max", "0"))));
-    assertThrows(
-        KeeperException.QuotaExceededException.class,
-        () -> curatorDiscovery.registerService(instance(8080)));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "",
-        "{",
-        "[]",
-        "{\"address\":\"10.0.0.1\"}",
-        "{\"address\":\"no host\",\"port\":1}",
-        "{\"address\":\"10.0.0.1\",\"port\":70000}"
-      })
-  void rejectsInvalidInstanceJson(String data) throws Exception {
-    ZooKeeper raw = server.connect();
-    raw.create("/services/shop/payment", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
-    assertThrows(
-        KeeperException.BadArgumentsException.class,
-        () ->
-            raw.create(
-                KEY.path().toString(),
-                data.getBytes(StandardCharsets.UTF_8),
-                Ids.OPEN_ACL_UNSAFE,
-                CreateMode.EPHEMERAL));
-  }
-
-  @Test
-  void rejectsOtherWritesInNamespace() throws Exception {
-    curatorDiscovery.registerService(instance(8080));
-    ZooKeeper raw = server.connect();
-    for (String path :
-        List.of(
-            "/services/shop/payment/.service",
-            "/services/shop/payment/p1/x",
-            "/services/shop/other",
-            "/services/shop/payment/.zk-p2")) {
-      assertThrows(
-          KeeperException.NoAuthException.class,
-          () -> raw.create(path, new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
-          path);
-    }
-    for (String path : List.of("/services/shop/payment", "/services/shop")) {
-      assertThrows(KeeperException.NoAuthException.class, () -> raw.delete(path, -1), path);
-      assertThrows(KeeperException.NoAuthException.class, () -> raw.setData(path, null, -1), path);
-    }
-    submit(Change.Create.persistent(KEY.servicePath().child(".service"), Bytes.EMPTY));
-    assertEquals(List.of("p1"), raw.getChildren("/services/shop/payment", false));
-  }
-
-  @Test
-  void anonymousClientCannotRegister() throws Exception {
-    ZooKeeperSettings settings = new ZooKeeperSettingsBuilder().build();
-    try (LocalZooKeeperAdapter other = new LocalZooKeeperAdapter(settings, false)) {
-      ZooKeeper raw = other.connect();
-      for (CreateMode mode : List.of(CreateMode.CONTAINER, CreateMode.EPHEMERAL)) {
-        String path = mode.isEphemeral() ? KEY.path().toString() : KEY.servicePath().toString();
-        assertThrows(
-            KeeperException.NoAuthException.class,
-            () -> raw.create(path, null, Ids.OPEN_ACL_UNSAFE, mode));
-      }
-    }
   }
 
   @Test

@@ -1,0 +1,124 @@
+package dev.muster.discovery.health.runner;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.discovery.health.check.CheckLimits;
+import dev.muster.discovery.health.check.CheckSettings;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.TargetPort;
+import dev.muster.discovery.health.probe.ProbeResult;
+import dev.muster.discovery.instance.Health;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Tests how several nodes share checks and confirm failures. */
+class ClusterChecksTest extends CheckRunnerFixture {
+
+  private void startThreeNodes() {
+    members.clear();
+    members.addAll(List.of("n1", "n2", "n3"));
+    reachable.addAll(members);
+    members.forEach(NodeUnderTest::new);
+  }
+
+  private NodeUnderTest owner(String id, String check) {
+    String name = CheckPlacement.owner(reachable, CheckPlacement.hash(key(id), check));
+    return nodes.stream().filter(node -> node.name.equals(name)).findFirst().orElseThrow();
+  }
+
+  @Test
+  void runsEachCheckOnOneNodeAndFailsOver() {
+    startThreeNodes();
+    for (int i = 0; i < 60; i++) {
+      register("i" + i, "10.0.0." + i, tcp("port"));
+    }
+    advance(INTERVAL);
+    for (int i = 0; i < 60; i++) {
+      String probe = "10.0.0." + i + ":80";
+      assertEquals(1, nodes.stream().filter(node -> node.probed.contains(probe)).count(), probe);
+      assertTrue(owner("i" + i, "port").probed.contains(probe));
+    }
+    assertEquals(60, nodes.stream().mapToInt(node -> node.runner.owned()).sum());
+    long revision = revision();
+    reachable.remove("n2");
+    NodeUnderTest removedNode = nodes.remove(1);
+    assertTrue(removedNode.runner.owned() > 0);
+    advance(200);
+    assertEquals(60, nodes.stream().mapToInt(node -> node.runner.owned()).sum());
+    advance(2 * INTERVAL);
+    assertEquals(revision, revision(), "the new owner starts from the stored health");
+    reachable.add("n2");
+    nodes.add(removedNode);
+    advance(200);
+    assertEquals(60, nodes.stream().mapToInt(node -> node.runner.owned()).sum());
+  }
+
+  @Test
+  void partitionedNodeStopsProbingAndDiscardsResults() {
+    startThreeNodes();
+    register("a", "10.0.0.1", tcp("port"));
+    advance(INTERVAL);
+    NodeUnderTest owner = owner("a", "port");
+    nodes.retainAll(List.of(owner)); // Only the owner runs from now on.
+    results.put("10.0.0.1", ProbeResult.critical("no route"));
+    advance(2 * INTERVAL);
+    owner.reachableNodes = new TreeSet<>(Set.of(owner.name));
+    owner.probed.clear();
+    advance(10 * INTERVAL);
+    assertEquals(List.of(), owner.probed);
+    assertEquals(Health.PASSING, health("a", "port"));
+    owner.reachableNodes = reachable;
+    advance(2 * INTERVAL);
+    assertFalse(owner.probed.isEmpty());
+    assertEquals(Health.PASSING, health("a", "port"), "two failures before, two after");
+    advance(2 * INTERVAL);
+    assertEquals(Health.CRITICAL, health("a", "port"));
+  }
+
+  // Confirmation by another node
+
+  @Test
+  void confirmsFailureWithAnotherNode() {
+    startThreeNodes();
+    CheckSettings settings =
+        new CheckSettings(
+            "port",
+            new TargetPort.Main(),
+            CheckLimits.INTERVAL_MILLIS_DEFAULT,
+            CheckLimits.TIMEOUT_MILLIS_DEFAULT,
+            CheckLimits.HEALTHY_THRESHOLD_DEFAULT,
+            CheckLimits.UNHEALTHY_THRESHOLD_DEFAULT,
+            Health.CRITICAL,
+            /* secondOpinion= */ true);
+    CheckSpec spec = new CheckSpec.Tcp(settings);
+    register("a", "10.0.0.1", spec);
+    advance(INTERVAL);
+    assertEquals(Health.PASSING, health("a", "port"));
+    NodeUnderTest owner = owner("a", "port");
+    String second = CheckPlacement.backup(reachable, CheckPlacement.hash(key("a"), "port"));
+    assertEquals(List.of(), owner.peerRequests, "the initial health needs no confirmation");
+
+    results.put("10.0.0.1", ProbeResult.critical("no route"));
+    owner.peerResult = ProbeResult.passing("fine here");
+    advance(3 * INTERVAL);
+    assertEquals(List.of(second + " a port"), owner.peerRequests);
+    assertEquals(Health.PASSING, health("a", "port"));
+    assertEquals(1, owner.disputed);
+
+    owner.peerResult = ProbeResult.critical("not here either");
+    advance(3 * INTERVAL);
+    assertEquals(2, owner.peerRequests.size());
+    assertEquals(Health.CRITICAL, health("a", "port"));
+
+    results.clear();
+    advance(INTERVAL);
+    results.put("10.0.0.1", ProbeResult.critical("no route"));
+    owner.peerResult = new ProbeResult.Skipped("busy");
+    advance(3 * INTERVAL);
+    assertEquals(Health.CRITICAL, health("a", "port"), "a skipped probe does not dispute");
+  }
+}
