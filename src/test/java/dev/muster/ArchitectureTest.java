@@ -98,8 +98,8 @@ class ArchitectureTest {
       store.replicated store.watch
       coordination store.core store.leader store.namespace store.replicated store.session \
       store.watch
-      discovery format.selector outbound store.core store.leader store.namespace store.replicated \
-      store.session store.watch
+      discovery format.selector outbound store.core store.leader store.memory store.namespace \
+      store.replicated store.session store.watch
       backup config store.codec store.core store.hash store.namespace store.raft store.replicated
       service access audit backup config coordination discovery format subscription store.codec \
       store.core store.hash store.memory store.namespace store.replicated store.session \
