@@ -1,43 +1,63 @@
 package dev.muster.outbound;
 
+import dev.muster.concurrent.EventLoops;
 import dev.muster.error.MusterException;
-import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.SocketAddress;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.vertx.core.tracing.TracingPolicy;
+import java.io.IOException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP client that connects only to addresses that the outbound policy allows, and follows no
- * redirect. It has its own Vert.x instance, because the server's would put URLs into metrics.
+ * The server's HTTP client for Git sources, webhooks and bridges. It connects only to addresses
+ * that the outbound policy allows, and follows no redirect. Thread-safe.
  */
 public final class OutboundHttp implements AutoCloseable {
+  public record Response(int status, MultiMap headers, Buffer body) {}
+
+  /** Counts the bytes of a response's body as they arrive, and throws if there are too many. */
+  @FunctionalInterface
+  public interface BodyLimit {
+    void charge(int bytes) throws IOException;
+  }
+
   private final OutboundPolicy policy;
   private final HttpClientOptions options;
   private final Duration timeout;
 
-  /** Both are created by the first request. Guarded by this. */
-  private @Nullable Vertx vertx;
+  /** Unless the constructor is given an instance, the first request sets both. Guarded by this. */
+  private @Nullable Vertx ownVertx;
 
   private @Nullable HttpClient client;
 
+  /** Creates a client with its own Vert.x instance, so that its URLs stay out of the metrics. */
   public OutboundHttp(OutboundPolicy policy, HttpClientOptions options, Duration timeout) {
     this.policy = policy;
-    this.options = options.setConnectTimeout((int) timeout.toMillis());
+    this.options =
+        options.setConnectTimeout((int) timeout.toMillis()).setTracingPolicy(TracingPolicy.IGNORE);
     this.timeout = timeout;
+  }
+
+  /** Creates a short-lived client, which uses the threads of an existing Vert.x instance. */
+  public OutboundHttp(
+      Vertx vertx, OutboundPolicy policy, HttpClientOptions options, Duration timeout) {
+    this(policy, options, timeout);
+    this.client = vertx.createHttpClient(this.options);
   }
 
   /** Returns a client for {@link RemoteServer}s, which reuses connections. */
@@ -58,35 +78,102 @@ public final class OutboundHttp implements AutoCloseable {
   /** Addresses a request to an allowed address of the URL's host. May block on DNS. */
   public RequestOptions options(HttpMethod method, HttpUrl url)
       throws UnknownHostException, AddressRejectedException {
-    // The name stays attached to the checked address, for TLS.
-    InetAddress address =
-        InetAddress.getByAddress(url.host(), policy.resolve(url.host()).getAddress());
-    return new RequestOptions()
-        .setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(address, url.port())))
-        .setHost(url.host())
-        .setPort(url.port())
-        .setSsl(url.isHttps())
-        .setMethod(method)
-        .setFollowRedirects(false)
+    return options(method, url.host(), url.port(), url.isHttps())
         .putHeader("host", url.uri().getRawAuthority());
   }
 
-  /** Starts a request with the result of {@link #options}. */
-  public synchronized Future<HttpClientRequest> request(RequestOptions request) {
-    if (client == null) {
-      vertx =
-          Vertx.vertx(
-              new VertxOptions()
-                  .setEventLoopPoolSize(1)
-                  .setWorkerPoolSize(1)
-                  .setInternalBlockingPoolSize(1)
-                  .setFileSystemOptions(
-                      new FileSystemOptions()
-                          .setFileCachingEnabled(false)
-                          .setClassPathResolvingEnabled(false)));
-      client = vertx.createHttpClient(options);
+  /** Addresses a request to an allowed address of a host. May block on DNS. */
+  public RequestOptions options(HttpMethod method, String host, int port, boolean isHttps)
+      throws UnknownHostException, AddressRejectedException {
+    return new PinnedAddress(policy.resolve(host), host, port).request(method).setSsl(isHttps);
+  }
+
+  /**
+   * Sends a request that {@link #options} addressed, and waits for the whole response. Any failure
+   * closes the connection.
+   *
+   * @throws ExecutionException if the request fails or the body exceeds the limit
+   */
+  public Response exchange(
+      RequestOptions request, @Nullable Buffer body, BodyLimit limit, Duration wait)
+      throws ExecutionException, TimeoutException, InterruptedException {
+    var result = new CompletableFuture<Response>();
+    send(request, body, result, head -> receive(head, limit, result));
+    try {
+      return result.get(wait.toNanos(), TimeUnit.NANOSECONDS);
+    } finally {
+      result.cancel(false);
     }
-    return client.request(request);
+  }
+
+  /**
+   * Sends a request without waiting, completes the future with the response's status and closes the
+   * connection. The caller abandons the request by failing the future.
+   */
+  public void sendForStatus(
+      RequestOptions request, Buffer body, CompletableFuture<Integer> status) {
+    send(
+        request,
+        body,
+        status,
+        head -> {
+          status.complete(head.statusCode());
+          head.request().connection().close();
+        });
+  }
+
+  private void send(
+      RequestOptions target,
+      @Nullable Buffer body,
+      CompletableFuture<?> result,
+      Handler<HttpClientResponse> onResponse) {
+    Handler<Throwable> fail = result::completeExceptionally;
+    client()
+        .request(target)
+        .onFailure(fail)
+        .onSuccess(
+            request -> {
+              request.exceptionHandler(fail);
+              // The handlers must be in place before the response can arrive.
+              request
+                  .response()
+                  .onFailure(fail)
+                  .onSuccess(head -> onResponse.handle(head.exceptionHandler(fail)));
+              if (!result
+                  .isDone()) { // An abandoned request could arrive after the caller's next one.
+                var unused = body == null ? request.end() : request.end(body);
+              }
+              var unused =
+                  result.whenComplete(
+                      (value, failure) -> {
+                        if (failure != null) {
+                          request.connection().close();
+                        }
+                      });
+            });
+  }
+
+  private static void receive(
+      HttpClientResponse head, BodyLimit limit, CompletableFuture<Response> result) {
+    Buffer body = Buffer.buffer();
+    head.endHandler(end -> result.complete(new Response(head.statusCode(), head.headers(), body)));
+    head.handler(
+        chunk -> {
+          try {
+            limit.charge(chunk.length());
+            body.appendBuffer(chunk);
+          } catch (IOException | RuntimeException exceeded) {
+            result.completeExceptionally(exceeded);
+          }
+        });
+  }
+
+  private synchronized HttpClient client() {
+    if (client == null) {
+      ownVertx = EventLoops.create(1);
+      client = ownVertx.createHttpClient(options);
+    }
+    return client;
   }
 
   /** Describes a failure. Quotes only messages that cannot contain the path or the response. */
@@ -107,8 +194,10 @@ public final class OutboundHttp implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    if (vertx != null) {
-      vertx.close();
+    if (ownVertx != null) {
+      ownVertx.close();
+    } else if (client != null) {
+      client.close();
     }
   }
 }

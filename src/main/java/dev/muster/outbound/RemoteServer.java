@@ -3,18 +3,15 @@ package dev.muster.outbound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.util.Base64;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -127,7 +124,6 @@ public final class RemoteServer {
   private RemoteResponse exchange(
       String method, String path, String type, String body, Map<String, String> headers) {
     String name = method + " " + basePath + path.split("\\?", 2)[0];
-    var result = new CompletableFuture<RemoteResponse>();
     try {
       RequestOptions options =
           http.options(HttpMethod.valueOf(method), url)
@@ -141,10 +137,9 @@ public final class RemoteServer {
         throw new RemoteException("The credential must be one line of ASCII");
       }
       headers.forEach(options::putHeader);
-      http.request(options)
-          .onFailure(result::completeExceptionally)
-          .onSuccess(request -> transmit(name, request, body, result));
-      return result.get(http.timeout().toMillis(), TimeUnit.MILLISECONDS);
+      var response = http.exchange(options, Buffer.buffer(body), limit(name), http.timeout());
+      return new RemoteResponse(
+          name, response.status(), response.headers(), response.body().getBytes());
     } catch (ExecutionException failed) {
       Throwable cause = failed.getCause() == null ? failed : failed.getCause();
       throw cause instanceof RemoteException known
@@ -155,50 +150,16 @@ public final class RemoteServer {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new RemoteException("Interrupted");
-    } finally {
-      result.cancel(false);
     }
   }
 
-  private static void transmit(
-      String name,
-      HttpClientRequest request,
-      String body,
-      CompletableFuture<RemoteResponse> result) {
-    request.exceptionHandler(result::completeExceptionally);
-    var unused =
-        result.exceptionally(
-            failure -> {
-              request.connection().close();
-              return null;
-            });
-    if (!result.isDone()) { // A late write could overtake the next one.
-      request
-          .send(body)
-          .onFailure(result::completeExceptionally)
-          .onSuccess(response -> receive(name, response, result));
-    }
-  }
-
-  private static void receive(
-      String name, HttpClientResponse response, CompletableFuture<RemoteResponse> result) {
-    Buffer body = Buffer.buffer();
-    response
-        .exceptionHandler(result::completeExceptionally)
-        .handler(
-            chunk -> {
-              if (body.length() + chunk.length() <= RESPONSE_BYTES_MAX) {
-                body.appendBuffer(chunk);
-              } else {
-                result.completeExceptionally(
-                    new RemoteException(
-                        name + " returned more than " + (RESPONSE_BYTES_MAX >> 20) + " MiB"));
-              }
-            })
-        .endHandler(
-            end ->
-                result.complete(
-                    new RemoteResponse(
-                        name, response.statusCode(), response.headers(), body.getBytes())));
+  private static OutboundHttp.BodyLimit limit(String name) {
+    AtomicLong received = new AtomicLong();
+    return bytes -> {
+      if (received.addAndGet(bytes) > RESPONSE_BYTES_MAX) {
+        throw new RemoteException(
+            name + " returned more than " + (RESPONSE_BYTES_MAX >> 20) + " MiB");
+      }
+    };
   }
 }

@@ -1,4 +1,4 @@
-/** The addresses that a node may connect to on a client's behalf, and HTTP clients for them. */
+/** The addresses that a node may connect to on a client's behalf, and the HTTP client for them. */
 @NullMarked
 package dev.muster.outbound;
 

@@ -10,6 +10,7 @@ import dev.muster.outbox.Delivery.Attempt;
 import dev.muster.outbox.Outbox;
 import dev.muster.outbox.Webhook;
 import dev.muster.store.core.State;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
@@ -61,7 +62,8 @@ public final class HttpSender implements Sender, AutoCloseable {
         () -> {
           try {
             String body = Payloads.render(webhook, delivery);
-            post(request(state, webhook, delivery.id(), startMillis / 1_000, body), body, status);
+            var request = request(state, webhook, delivery.id(), startMillis / 1_000, body);
+            http.sendForStatus(request, Buffer.buffer(body), status);
           } catch (IOException | AddressRejectedException | RuntimeException failure) {
             status.completeExceptionally(failure);
           }
@@ -103,26 +105,6 @@ public final class HttpSender implements Sender, AutoCloseable {
   private String decrypt(State state, Webhook webhook, String field, String encrypted) {
     return credentials.decrypt(
         state, webhook.namespace(), Webhook.credentialOwner(webhook.name(), field), encrypted);
-  }
-
-  private void post(RequestOptions options, String body, CompletableFuture<Integer> status) {
-    http.request(options)
-        .onFailure(status::completeExceptionally)
-        .onSuccess(
-            request -> {
-              request.exceptionHandler(status::completeExceptionally);
-              if (!status.isDone()) { // A late request could arrive after the next event's.
-                request
-                    .send(body)
-                    .onFailure(status::completeExceptionally)
-                    .onSuccess(
-                        response -> {
-                          response.exceptionHandler(closedEarly -> {});
-                          status.complete(response.statusCode());
-                        });
-              }
-              var unused = status.whenComplete((code, failure) -> request.connection().close());
-            });
   }
 
   private static String describe(int status) {

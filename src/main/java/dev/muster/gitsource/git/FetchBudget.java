@@ -42,11 +42,18 @@ final class FetchBudget implements AutoCloseable {
       // Without its name, no library can resolve the address a second time.
       byte[] address = policy.resolve(url.host()).getAddress();
       return new InetSocketAddress(InetAddress.getByAddress(address), url.port());
-    } catch (AddressRejectedException rejected) {
-      throw new IOException(rejected.getMessage(), rejected);
-    } catch (UnknownHostException unknown) {
-      throw new IOException("The host name " + url.host() + " does not resolve.", unknown);
+    } catch (AddressRejectedException | UnknownHostException failure) {
+      throw unusableHost(url, failure);
     }
+  }
+
+  /** Describes why the outbound policy returned no address for a URL. */
+  static IOException unusableHost(GitUrl url, Exception failure) {
+    return new IOException(
+        failure instanceof UnknownHostException
+            ? "The host name " + url.host() + " does not resolve."
+            : failure.getMessage(),
+        failure);
   }
 
   Duration idle() {

@@ -118,7 +118,7 @@ public final class GitClient {
 
   private Channel channel(Remote remote, FetchBudget budget) {
     if (remote.url().isHttp()) {
-      return new HttpChannel(vertx, remote, budget);
+      return new HttpChannel(vertx, policy, remote, budget);
     }
     return remote.url().isSsh()
         ? new SshChannel(remote, budget)

@@ -2,28 +2,25 @@ package dev.muster.gitsource.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.outbound.AddressRejectedException;
+import dev.muster.outbound.OutboundHttp;
+import dev.muster.outbound.OutboundHttp.Response;
+import dev.muster.outbound.OutboundPolicy;
 import io.netty.handler.ssl.NotSslRecordException;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.PemTrustOptions;
-import io.vertx.core.net.SocketAddress;
-import io.vertx.core.tracing.TracingPolicy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -42,43 +39,41 @@ final class HttpChannel implements Channel {
 
   private final Remote remote;
   private final FetchBudget budget;
-  private final HttpClient client;
+  private final OutboundHttp http;
   private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
   private InputStream unread = InputStream.nullInputStream();
   private GitUrl url;
 
-  private record Response(int status, String type, @Nullable String location, Buffer body) {}
-
-  HttpChannel(Vertx vertx, Remote remote, FetchBudget budget) {
+  HttpChannel(Vertx vertx, OutboundPolicy policy, Remote remote, FetchBudget budget) {
     this.remote = remote;
     this.budget = budget;
     this.url = remote.url();
     HttpClientOptions options =
         new HttpClientOptions()
-            .setConnectTimeout((int) budget.idle().toMillis())
             .setReadIdleTimeout((int) budget.idle().toMillis())
-            .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-            .setTracingPolicy(TracingPolicy.IGNORE);
+            .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
     if (!remote.caCertificate().isEmpty()) {
       options.setTrustOptions(
           new PemTrustOptions().addCertValue(Buffer.buffer(remote.caCertificate())));
     }
-    this.client = vertx.createHttpClient(options);
+    this.http = new OutboundHttp(vertx, policy, options, budget.idle());
   }
 
   @Override
   public void open() throws IOException {
     Response response = send(ADVERTISEMENT, null);
-    for (int redirects = 1; response.status / 100 == 3 && response.location != null; redirects++) {
+    for (int redirects = 1;
+        response.status() / 100 == 3 && response.headers().contains("Location");
+        redirects++) {
       if (redirects > GitLimits.REDIRECTS_MAX) {
         throw new IOException("The server redirected too often.");
       }
-      url = redirect(response.location);
+      url = redirect(response.headers().get("Location"));
       response = send(ADVERTISEMENT, null);
     }
     unread = body(response, "advertisement");
     // Before protocol version 2, and on some servers since, a section names the service.
-    if (response.body.length() > 4 && response.body.getByte(4) == '#') {
+    if (response.body().length() > 4 && response.body().getByte(4) == '#') {
       PacketLineIn lines = new PacketLineIn(unread);
       lines.readString();
       lines.readString();
@@ -105,36 +100,31 @@ final class HttpChannel implements Channel {
   }
 
   private InputStream body(Response response, String type) throws IOException {
-    if (response.status != 200) {
+    if (response.status() != 200) {
       String hint =
-          switch (response.status) {
+          switch (response.status()) {
             case 401, 403 -> " Check 'username' and 'token'.";
             case 404 -> " Check the URL, and that the token may read the repository.";
             default -> "";
           };
-      throw new IOException("The server responded with status " + response.status + "." + hint);
+      throw new IOException("The server responded with status " + response.status() + "." + hint);
     }
-    if (!response.type.startsWith(MEDIA_TYPE + type)) {
+    String contentType = Objects.requireNonNullElse(response.headers().get("Content-Type"), "");
+    if (!contentType.startsWith(MEDIA_TYPE + type)) {
       throw new IOException("The URL is not a repository that supports Git's smart HTTP protocol.");
     }
-    return new ByteArrayInputStream(response.body.getBytes());
+    return new ByteArrayInputStream(response.body().getBytes());
   }
 
-  private Response send(String suffix, @Nullable Buffer body) throws IOException {
-    InetSocketAddress address = budget.address(url);
+  private RequestOptions request(String suffix, HttpMethod method)
+      throws UnknownHostException, AddressRejectedException {
     RequestOptions options =
-        new RequestOptions()
-            .setServer(
-                SocketAddress.inetSocketAddress(url.port(), address.getAddress().getHostAddress()))
-            .setSsl(url.scheme().equals("https"))
-            .setHost(url.bracketedHost())
-            .setPort(url.port())
+        http.options(method, url.host(), url.port(), url.scheme().equals("https"))
             .setURI(path(suffix))
-            .setFollowRedirects(false)
             .putHeader("User-Agent", "git/muster") // Some hosts serve Git only to this prefix.
             .putHeader("Git-Protocol", "version=2");
-    if (body != null) {
-      options.setMethod(HttpMethod.POST).putHeader("Content-Type", MEDIA_TYPE + "request");
+    if (method.equals(HttpMethod.POST)) {
+      options.putHeader("Content-Type", MEDIA_TYPE + "request");
       options.putHeader("Accept", MEDIA_TYPE + "result");
     }
     if (!remote.credential().isEmpty() && url.origin().equals(remote.url().origin())) {
@@ -142,45 +132,15 @@ final class HttpChannel implements Channel {
       byte[] pair = (user + ":" + remote.credential()).getBytes(UTF_8);
       options.putHeader("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair));
     }
-    return await(client.request(options).compose(request -> exchange(request, body)));
+    return options;
   }
 
-  private Future<Response> exchange(HttpClientRequest request, @Nullable Buffer body) {
-    // The handlers must be in place before the response can arrive.
-    Future<Response> response = request.response().compose(this::receive);
-    var unused = body == null ? request.end() : request.end(body);
-    return response;
-  }
-
-  private Future<Response> receive(HttpClientResponse head) {
-    Promise<Response> done = Promise.promise();
-    var response =
-        new Response(
-            head.statusCode(),
-            Objects.requireNonNullElse(head.getHeader("Content-Type"), ""),
-            head.getHeader("Location"),
-            Buffer.buffer());
-    head.exceptionHandler(done::tryFail);
-    head.endHandler(end -> done.tryComplete(response));
-    head.handler(
-        chunk -> {
-          try {
-            budget.charge(chunk.length());
-            response.body.appendBuffer(chunk);
-          } catch (IOException exceeded) {
-            done.tryFail(exceeded);
-            head.request().reset();
-          }
-        });
-    return done.future();
-  }
-
-  private Response await(Future<Response> response) throws IOException {
+  private Response send(String suffix, @Nullable Buffer body) throws IOException {
     try {
-      return response
-          .toCompletionStage()
-          .toCompletableFuture()
-          .get(budget.remaining().toNanos(), TimeUnit.NANOSECONDS);
+      RequestOptions request = request(suffix, body == null ? HttpMethod.GET : HttpMethod.POST);
+      return http.exchange(request, body, budget::charge, budget.remaining());
+    } catch (AddressRejectedException | UnknownHostException failure) {
+      throw FetchBudget.unusableHost(url, failure);
     } catch (ExecutionException failed) {
       Throwable cause = Objects.requireNonNull(failed.getCause());
       // A failed TLS handshake has its reason, such as an unknown CA, only in the cause.
@@ -229,6 +189,6 @@ final class HttpChannel implements Channel {
 
   @Override
   public void close() {
-    var unused = client.close();
+    http.close();
   }
 }

@@ -54,7 +54,7 @@ final class GrpcProbe {
                 .setTransportOptions(transport()));
     probe.onFinish(() -> client.close());
     client
-        .request(probe.socketAddress(allowedAddress, probe.serverName()))
+        .request(probe.pin(allowedAddress).socketAddress())
         .onSuccess(this::send)
         .onFailure(probe::fail);
   }

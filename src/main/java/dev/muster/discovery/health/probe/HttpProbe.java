@@ -64,13 +64,7 @@ final class HttpProbe {
     HttpClient client = probe.vertx().createHttpClient(options());
     probe.onFinish(() -> client.close());
     RequestOptions request =
-        new RequestOptions()
-            .setServer(probe.socketAddress(allowedAddress, probe.serverName()))
-            .setHost(probe.serverName())
-            .setPort(probe.target().port())
-            .setMethod(HttpMethod.valueOf(method))
-            .setURI(path)
-            .setFollowRedirects(false);
+        probe.pin(allowedAddress).request(HttpMethod.valueOf(method)).setURI(path);
     client.request(request).onSuccess(this::send).onFailure(probe::fail);
   }
 
@@ -94,10 +88,6 @@ final class HttpProbe {
   private void send(HttpClientRequest request) {
     probe.setStage("waiting for the response");
     request.putHeader("user-agent", "muster-check");
-    String address = probe.serverName();
-    if (address.indexOf(':') >= 0) {
-      request.putHeader("host", "[" + address + "]:" + probe.target().port()); // RFC 3986, 3.2.2
-    }
     spec.headers().forEach(request::putHeader);
     request.exceptionHandler(probe::fail);
     String body = method.equals(spec.method()) ? spec.body() : null;

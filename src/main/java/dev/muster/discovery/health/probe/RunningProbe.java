@@ -2,11 +2,9 @@ package dev.muster.discovery.health.probe;
 
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.CheckTlsSettings;
+import dev.muster.outbound.PinnedAddress;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -115,18 +113,9 @@ final class RunningProbe {
     finish(Objects.requireNonNullElse(fallback, ProbeResult.critical(output)));
   }
 
-  /**
-   * Returns a socket address for an IP address that the policy allowed, avoiding a second lookup.
-   *
-   * @param name the server name for the request and for TLS
-   */
-  SocketAddress socketAddress(InetAddress allowedAddress, String name) {
-    try {
-      InetAddress named = InetAddress.getByAddress(name, allowedAddress.getAddress());
-      return SocketAddress.inetSocketAddress(new InetSocketAddress(named, target.port()));
-    } catch (UnknownHostException impossible) {
-      throw new IllegalStateException("The IP address has an invalid length.", impossible);
-    }
+  /** Returns an IP address that the policy allowed, under the server name for HTTP and TLS. */
+  PinnedAddress pin(InetAddress allowedAddress) {
+    return new PinnedAddress(allowedAddress, serverName(), target.port());
   }
 
   String serverName() {

@@ -15,7 +15,7 @@ final class TcpProbe {
             .createNetClient(new NetClientOptions().setConnectTimeout(probe.timeoutMillis()));
     probe.onFinish(() -> client.close());
     client
-        .connect(probe.socketAddress(allowedAddress, probe.target().address()))
+        .connect(probe.pin(allowedAddress).socketAddress())
         .onSuccess(socket -> probe.finish(ProbeResult.passing("connected")))
         .onFailure(probe::fail);
   }

@@ -1,13 +1,12 @@
 package dev.muster.discovery.health.probe;
 
+import dev.muster.concurrent.EventLoops;
 import dev.muster.concurrent.Threads;
 import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.health.check.CheckLimits;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.outbound.AddressRejectedException;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -40,16 +39,7 @@ public final class VertxProber implements Prober, AutoCloseable {
   VertxProber(AddressPolicy policy, NameResolver resolver) {
     this.policy = policy;
     this.resolver = resolver;
-    this.vertx =
-        Vertx.vertx(
-            new VertxOptions()
-                .setEventLoopPoolSize(EVENT_LOOPS)
-                .setWorkerPoolSize(2)
-                .setInternalBlockingPoolSize(2)
-                .setFileSystemOptions(
-                    new FileSystemOptions()
-                        .setFileCachingEnabled(false)
-                        .setClassPathResolvingEnabled(false)));
+    this.vertx = EventLoops.create(EVENT_LOOPS);
   }
 
   @Override
