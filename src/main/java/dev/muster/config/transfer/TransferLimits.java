@@ -11,6 +11,12 @@ public final class TransferLimits {
   /** The maximum number of files, including skipped ones. */
   public static final int FILES_MAX = 10_000;
 
+  /** The maximum size of one file's extra fields and comment in a zip's directory. */
+  public static final int ZIP_EXTRA_BYTES_MAX = 4 << 10;
+
+  /** The maximum size of all files' extra fields and comments, which grow when they are parsed. */
+  public static final int ZIP_EXTRAS_BYTES_MAX = 2 << 20;
+
   /** The maximum size of {@code muster.json} and of a Nacos metadata file. */
   public static final int MANIFEST_BYTES_MAX = 8 << 20;
 

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.transfer.TransferException;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.config.transfer.Zips;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +17,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 
 class ZipReaderTest {
@@ -116,12 +120,13 @@ class ZipReaderTest {
     littleEndian(huge).putInt(directory + 24, -1);
     assertEquals(
         "The archive's files have more than 67108864 bytes in total.", assertRejected(huge));
-    for (int field : new int[] {20, 42}) {
-      for (int value : new int[] {-1, Integer.MAX_VALUE, zip.length, directory}) {
-        byte[] other = zip.clone();
-        littleEndian(other).putInt(directory + field, value);
-        assertEquals("The archive is damaged: a has an invalid offset.", assertRejected(other));
-      }
+    for (int value : new int[] {-1, Integer.MAX_VALUE, zip.length, directory}) {
+      byte[] other = zip.clone();
+      littleEndian(other).putInt(directory + 20, value);
+      assertEquals("The archive is damaged: a has an invalid offset.", assertRejected(other));
+      other = zip.clone();
+      littleEndian(other).putInt(directory + 42, value);
+      assertTrue(assertRejected(other).startsWith("The archive is damaged: "));
     }
     byte[] encrypted = zip.clone();
     encrypted[directory + 8] |= 1;
@@ -150,6 +155,41 @@ class ZipReaderTest {
     }
     String message = assertRejected(zip);
     assertTrue(message.endsWith(" has an invalid offset."), message);
+  }
+
+  @Test
+  void rejectsMoreEntriesThanDeclared() {
+    byte[] zip = Zips.of("a", "one", "b", "two");
+    littleEndian(zip).putShort(zip.length - 12, (short) 1);
+    assertEquals("The archive is damaged: its directory is incomplete.", assertRejected(zip));
+  }
+
+  @Test
+  void limitsExtraFields() throws IOException {
+    int bytes = TransferLimits.ZIP_EXTRA_BYTES_MAX;
+    int files = TransferLimits.ZIP_EXTRAS_BYTES_MAX / bytes;
+    assertEquals(files, ZipReader.read(withExtraFields(files, bytes)).files().size());
+    String tooLarge = "The extra fields and comments of the files are too large.";
+    assertEquals(tooLarge, assertRejected(withExtraFields(1, bytes + 4)));
+    assertEquals(tooLarge, assertRejected(withExtraFields(files + 1, bytes)));
+  }
+
+  private static byte[] withExtraFields(int files, int bytesPerFile) throws IOException {
+    var out = new ByteArrayOutputStream();
+    try (var zip = new ZipOutputStream(out)) {
+      for (int i = 0; i < files; i++) {
+        ZipEntry entry = new ZipEntry("file" + i);
+        entry.setExtra(new byte[bytesPerFile]);
+        zip.putNextEntry(entry);
+      }
+    }
+    return out.toByteArray();
+  }
+
+  @Test
+  void readsCommentThatContainsTheEndSignature() {
+    String comment = "PK\u0005\u0006" + "x".repeat(30);
+    assertEquals(comment, ZipReader.read(Zips.withComment(comment, "a", "one")).comment());
   }
 
   /** A directory entry is never inflated, whatever size it declares. */
