@@ -17,7 +17,6 @@ import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.config.history.HistoryReaper;
-import dev.muster.config.history.PruningStore;
 import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
@@ -50,7 +49,6 @@ import dev.muster.store.replicated.peer.Peers;
 import dev.muster.webhook.Dispatcher;
 import dev.muster.webhook.Sender;
 import dev.muster.webhook.ServiceMonitor;
-import dev.muster.webhook.service.NotifyingStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Quarkus;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -78,8 +76,7 @@ class StoreProducer {
   /** This node's store and leader tasks, which start and stop together. */
   static final class ClusterNode {
     final RaftStore raftStore;
-    final EvictingStore evictingStore;
-    final ReplicatedStore store;
+    final EvictingStore store;
     final ReportingStore taskStore;
     final HeartbeatRelay heartbeats;
     final LeaseMonitor leaseMonitor;
@@ -96,8 +93,8 @@ class StoreProducer {
         InstanceLimits instanceLimits,
         Supplier<AuditLog> auditLog) {
       this.raftStore = raft;
-      this.evictingStore = new EvictingStore(new NotifyingStore(raft), ForkJoinPool.commonPool());
-      this.store = new PruningStore(evictingStore);
+      this.store = new EvictingStore(raft, ForkJoinPool.commonPool());
+
       this.taskStore = new ReportingStore(store, System::nanoTime);
       this.leaseMonitor =
           new LeaseMonitor(
@@ -213,7 +210,7 @@ class StoreProducer {
               instanceLimits,
               auditLog::get);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
-      CapacityMetrics.register(registry, node.evictingStore, node.taskStore);
+      CapacityMetrics.register(registry, node.store, node.taskStore);
       BridgeMetrics.register(registry, node.store);
       NotificationMetrics.register(registry, node.store, node.webhooks);
       var unused = node.raftStore.removed().thenRun(StoreProducer::exitAfterRemoval);

@@ -20,7 +20,8 @@ public final class ConfigLimits {
   public static final int INLINE_PARSE_BYTES_MAX = 16 << 10;
 
   /**
-   * The attempts for a partial edit. Each failed attempt means that a concurrent write succeeded.
+   * The attempts for a schema or a conditional write. Each failed attempt means that a concurrent
+   * write succeeded.
    */
   public static final int EDIT_ATTEMPTS_MAX = 32;
 

@@ -243,7 +243,8 @@ final class SourceSync {
             plan.publishesOwnRequest() ? progress.status().handledTrigger() : atStart.trigger());
     List<Change> changes = new ArrayList<>();
     if (superseded != null && request == 0) {
-      changes.addAll(superseded.close(namespace, ChangeRequest.Resolution.WITHDRAWN));
+      changes.addAll(
+          ChangeRequests.withdrawal(plan.submission().plan().state(), namespace, superseded));
     }
     if (plan.submission().hasChanges()) {
       Map<String, String> facts = new HashMap<>(Map.of("commit", commit.id()));

@@ -22,6 +22,7 @@ import dev.muster.store.raft.RaftConfig;
 import dev.muster.store.raft.RaftStore;
 import dev.muster.store.raft.log.LogOptions;
 import dev.muster.store.replicated.StoreListener;
+import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.watch.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -241,7 +242,7 @@ class ClusterRestoreTest {
   }
 
   private long write(String name, String value) throws Exception {
-    return nodes.get(name).propose(put(ITEM, value)).get().state().revision();
+    return nodes.get(name).propose(put(ITEM, value), WhenFull.REJECT).get().state().revision();
   }
 
   private String value(String name) {

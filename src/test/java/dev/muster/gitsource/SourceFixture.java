@@ -190,7 +190,8 @@ abstract class SourceFixture {
 
   void addWebhook() {
     var settings =
-        new Webhook.Settings("http://127.0.0.1/", Webhook.Format.STANDARD, List.of(), "", "");
+        new Webhook.Settings(
+            "http://127.0.0.1/", Webhook.Format.STANDARD, List.of("source.*"), "", "");
     write(
         new Change.Ensure(NamespaceNodes.webhooks(NS), NodeLifetime.persistent()),
         new Change.Put(Webhook.path(NS, "chat"), Bytes.EMPTY, settings.attributes()));

@@ -89,7 +89,9 @@ class SourceReviewTest extends SourceFixture {
     follow("a.txt", "1");
     setRule(1);
     push("a.txt", "2");
-    write(request(1).close(NS, ChangeRequest.Resolution.REJECTED).toArray(Change[]::new));
+    write(
+        new Change.SetAttributes(
+            ChangeRequest.path(NS, 1), request(1).closed(ChangeRequest.Resolution.REJECTED)));
     sources.trigger(NS, false).join();
     push();
     assertEquals(Phase.REJECTED, progress().phase());

@@ -103,7 +103,7 @@ public final class ConfigWrites {
     return new Decision(
         true,
         () ->
-            LargeTransactions.submit(store, state, command)
+            LargeTransactions.submit(store, state, command, write.whenFull())
                 .thenApply(
                     reply ->
                         reply instanceof Reply.Rejected rejected

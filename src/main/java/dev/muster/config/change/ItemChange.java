@@ -34,6 +34,11 @@ public record ItemChange(
     return new ItemChange(item, edit, precondition, canary, true);
   }
 
+  /** Returns whether the change replaces or deletes the item whatever its content is. */
+  boolean overwrites() {
+    return precondition instanceof Precondition.None && canary == null && !edit.dependsOnContent();
+  }
+
   boolean promotesRollout() {
     return replacesRollout && canary == null;
   }

@@ -1,5 +1,7 @@
 package dev.muster.config.change;
 
+import dev.muster.store.core.Change;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,5 +26,13 @@ public interface ItemEdit {
   /** Returns whether the result depends on the current content, so that other writes conflict. */
   default boolean dependsOnContent() {
     return true;
+  }
+
+  /**
+   * Returns the attributes that the edit sets or removes, as {@link Change.Merge.Base} names them.
+   * The item keeps its other attributes. Only needed if the edit does not depend on the content.
+   */
+  default List<String> replacedAttributes() {
+    return List.of();
   }
 }

@@ -4,6 +4,7 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
@@ -17,8 +18,11 @@ import dev.muster.format.edit.SingleProperty;
 import dev.muster.format.parse.Document;
 import dev.muster.format.parse.Documents;
 import dev.muster.store.core.Node;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +36,21 @@ public final class ItemEdits {
 
   /** Replaces the content and the given metadata fields, and leaves the other fields alone. */
   public static ItemEdit put(Content content, MetadataChange metadata, Validation validation) {
-    return new Replacement(content, metadata, validation);
+    return new Replacement(content, metadata, metadata.attributeNames(), validation);
+  }
+
+  /**
+   * Replaces the content and one label, and leaves the other labels alone.
+   *
+   * @param labels the item's labels with the new value of this one, or without it
+   */
+  public static ItemEdit put(
+      Content content, String label, SortedMap<String, String> labels, Validation validation) {
+    return new Replacement(
+        content,
+        new MetadataChange(null, null, labels, null),
+        List.of(ItemMetadata.LABEL + label),
+        validation);
   }
 
   /** Replaces only the metadata, except for the secret flag. */
@@ -115,9 +133,18 @@ public final class ItemEdits {
     public boolean isSlow(CurrentItem current) {
       return false;
     }
+
+    @Override
+    public boolean dependsOnContent() {
+      return false;
+    }
   }
 
-  private record Replacement(Content content, MetadataChange metadata, Validation validation)
+  private record Replacement(
+      Content content,
+      MetadataChange metadata,
+      List<String> replacedMetadata,
+      Validation validation)
       implements ItemEdit {
     @Override
     public ItemVersion apply(CurrentItem current) {
@@ -134,6 +161,13 @@ public final class ItemEdits {
     @Override
     public boolean dependsOnContent() {
       return false;
+    }
+
+    @Override
+    public List<String> replacedAttributes() {
+      List<String> names = new ArrayList<>(replacedMetadata);
+      names.add(Configs.CONTENT_TYPE);
+      return names;
     }
   }
 

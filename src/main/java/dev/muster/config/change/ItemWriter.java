@@ -26,25 +26,30 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.Precondition;
+import dev.muster.store.replicated.write.RetryLoop;
+import dev.muster.store.replicated.write.WriteQueues;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes, edits, rolls back and deletes single items, through the {@link Planner}. */
 @Singleton
 public class ItemWriter {
   private final ReplicatedStore store;
+  private final OptimisticWriter edits;
   private final Planner planner;
   private final boolean mayReveal;
 
   @Inject
   public ItemWriter(ReplicatedStore store, Secrets secrets) {
-    this(store, new Planner(secrets), false);
+    this(store, new OptimisticWriter(store, new WriteQueues()), new Planner(secrets), false);
   }
 
   /** Creates an instance without master keys. */
@@ -52,7 +57,9 @@ public class ItemWriter {
     this(store, new Secrets(MasterKeys.NONE));
   }
 
-  private ItemWriter(ReplicatedStore store, Planner planner, boolean mayReveal) {
+  private ItemWriter(
+      ReplicatedStore store, OptimisticWriter edits, Planner planner, boolean mayReveal) {
+    this.edits = edits;
     this.store = store;
     this.planner = planner;
     this.mayReveal = mayReveal;
@@ -60,12 +67,12 @@ public class ItemWriter {
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public ItemWriter withStore(ReplicatedStore other) {
-    return new ItemWriter(other, planner, mayReveal);
+    return new ItemWriter(other, edits, planner, mayReveal);
   }
 
   /** Returns a copy for a caller with the reveal permission; see {@link ChangeSet}. */
   public ItemWriter withRevealPermission() {
-    return new ItemWriter(store, planner, true);
+    return new ItemWriter(store, edits, planner, true);
   }
 
   /**
@@ -198,7 +205,7 @@ public class ItemWriter {
     ChangeSet deletion = changeSet(namespace, item, ItemEdits.DELETE, publication, precondition);
     return ConfigWrites.runAsync(
         store,
-        ConfigWrites.ATTEMPTS_MAX,
+        attemptsMax(precondition),
         state -> {
           Preconditions.requireItem(state, namespace, item);
           return planner.planOne(state, deletion);
@@ -233,9 +240,20 @@ public class ItemWriter {
       Publication publication,
       Precondition precondition) {
     ChangeSet changeSet = changeSet(namespace, item, edit, publication, precondition);
-    int attemptsMax =
-        edit.dependsOnContent() ? ConfigLimits.EDIT_ATTEMPTS_MAX : ConfigWrites.ATTEMPTS_MAX;
-    return ConfigWrites.runAsync(store, attemptsMax, state -> planner.planOne(state, changeSet));
+    Supplier<CompletableFuture<WriteResult>> write =
+        () ->
+            ConfigWrites.runAsync(
+                store, attemptsMax(precondition), state -> planner.planOne(state, changeSet));
+    // Of concurrent edits of the content only one succeeds, so this node's edits take turns.
+    return edit.dependsOnContent()
+        ? edits.enqueue(Configs.path(namespace, item), write)
+        : write.get();
+  }
+
+  private static int attemptsMax(Precondition precondition) {
+    return precondition instanceof Precondition.None
+        ? RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX
+        : ConfigLimits.EDIT_ATTEMPTS_MAX;
   }
 
   private ChangeSet changeSet(

@@ -2,6 +2,7 @@ package dev.muster.config.change;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.review.ChangeRule;
@@ -10,6 +11,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.write.Precondition;
@@ -85,9 +87,12 @@ public final class Plan {
         return new WriteResult.Written(
             WriteResult.Effect.UNCHANGED, done.revision(), before.stat(), 0, true);
       }
+      // The transaction ends with the release and the item.
+      Path release = done.results().get(done.results().size() - 2).path();
       return PlannedWrite.written(
           done,
           before == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED,
+          Releases.numberOf(release.name()),
           after.inPlace());
     }
   }
@@ -131,7 +136,7 @@ public final class Plan {
   /** Returns every reason why publishing would fail now, the one that it would report first. */
   public List<Blocker> blockers() {
     List<Blocker> blockers = itemBlockers();
-    blockers.addAll(new PlanTransaction(planner, this).blockers());
+    blockers.addAll(PlanTransaction.of(planner, this).blockers());
     if (steps.stream().anyMatch(step -> step.action != Action.UNCHANGED)) {
       blockers.addAll(ruleBlockers());
     }
@@ -150,14 +155,14 @@ public final class Plan {
   /** Returns the transaction that publishes all steps, or throws the first blocker. */
   public PlannedWrite toWrite() {
     Blocker.throwFirst(itemBlockers());
-    PlanTransaction transaction = new PlanTransaction(planner, this);
+    PlanTransaction transaction = PlanTransaction.of(planner, this);
     Blocker.throwFirst(transaction.blockers());
-    return transaction.toWrite();
+    return transaction.write();
   }
 
   /** Throws a {@link LimitExceededException} unless one transaction fits this and more changes. */
   public void checkSize(List<Change> more) {
-    new PlanTransaction(planner, this).toWrite().with(List.of(), more).checkSize(state);
+    PlanTransaction.of(planner, this).write().with(List.of(), more).checkSize(state);
   }
 
   public Plan withReviewStatus(ReviewStatus other) {

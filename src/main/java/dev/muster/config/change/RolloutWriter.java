@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /** Starts, updates, promotes and aborts canary rollouts. */
@@ -90,11 +91,13 @@ public class RolloutWriter {
           Preconditions.requireItem(state, namespace, item);
           Rollout rollout = Rollouts.find(state, namespace, item);
           Preconditions.checkRollout(precondition, item, rollout);
-          PlannedWrite write = planner.plan(state, changeSet).toWrite();
-          return PlannedWrite.put(
-              write.guards(),
-              write.changes(),
-              rollout == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED);
+          var effect = rollout == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED;
+          PlannedWrite write =
+              planner
+                  .plan(state, changeSet)
+                  .toWrite()
+                  .withResult(done -> PlannedWrite.written(done, effect, 0, true));
+          return reportingHalt(write, namespace, item, rollout, plan);
         });
   }
 
@@ -117,12 +120,27 @@ public class RolloutWriter {
                 new Change.Put(path.child(Rollouts.CONTENT), content.data(), content.attributes()));
           }
           changes.add(new Change.SetAttributes(path, plan.addTo(TreePMap.empty())));
-          return PlannedWrite.put(
-                  List.of(Rollouts.unchanged(namespace, item, rollout)),
-                  changes,
-                  WriteResult.Effect.REPLACED)
-              .withReviewStatus(ChangeRule.reviewStatus(state, namespace, plan));
+          PlannedWrite write =
+              PlannedWrite.put(
+                      List.of(Rollouts.unchanged(namespace, item, rollout)),
+                      changes,
+                      WriteResult.Effect.REPLACED)
+                  .withReviewStatus(ChangeRule.reviewStatus(state, namespace, plan));
+          return reportingHalt(write, namespace, item, rollout, plan);
         });
+  }
+
+  /** Adds the event of a halt if the new plan is halted and the rollout was not. */
+  private static PlannedWrite reportingHalt(
+      PlannedWrite write,
+      String namespace,
+      String item,
+      @Nullable Rollout before,
+      RolloutPlan plan) {
+    boolean wasHalted = before != null && before.plan().status() == RolloutStatus.HALTED;
+    return plan.status() == RolloutStatus.HALTED && !wasHalted
+        ? write.withEvent(ConfigEvents.halted(namespace, item, plan))
+        : write;
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.ConfigEvents;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.review.ChangeRule;
@@ -14,6 +15,7 @@ import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
+import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
@@ -186,7 +188,12 @@ public final class RolloutProgress implements LeaderTask {
     guards.add(Rollouts.unchanged(namespace, rollout.item(), rollout));
     AuditedOperation auditEvent =
         auditEvent(namespace, rollout, actionName(plan), auditFacts(plan));
+    List<Change> event =
+        plan.status() == RolloutStatus.HALTED
+            ? Outbox.emit(store.local(), ConfigEvents.halted(namespace, rollout.item(), plan))
+            : List.of();
     List<Change> changes = new ArrayList<>(AuditOutbox.recordSuccess(auditEvent));
+    changes.addAll(event);
     changes.add(planChange(namespace, rollout, plan));
     return store
         .submit(new Command.Transact(guards, changes))
@@ -196,6 +203,7 @@ public final class RolloutProgress implements LeaderTask {
                         && rejected.reason() == RejectionReason.DATA_BUDGET
                     ? updateOverBudget(
                         guards,
+                        event,
                         planChange(namespace, rollout, plan.withStatus(plan.status(), "")),
                         auditEvent)
                     : CompletableFuture.completedFuture(reply));
@@ -208,9 +216,11 @@ public final class RolloutProgress implements LeaderTask {
 
   /** Applies a step when the data budget is full. Its audit event goes to {@code auditLog} only. */
   private CompletableFuture<Reply> updateOverBudget(
-      List<Guard> guards, Change change, AuditedOperation auditEvent) {
+      List<Guard> guards, List<Change> event, Change change, AuditedOperation auditEvent) {
+    List<Change> changes = new ArrayList<>(event);
+    changes.add(change);
     return store
-        .submit(new Command.Transact(guards, List.of(change)))
+        .submit(new Command.Transact(guards, changes))
         .thenApply(
             reply -> {
               if (reply instanceof Reply.Done) {

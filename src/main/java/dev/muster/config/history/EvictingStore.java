@@ -1,6 +1,5 @@
 package dev.muster.config.history;
 
-import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.RejectionReason;
@@ -8,17 +7,15 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.TransactionCost;
-import dev.muster.store.replicated.write.LargeTransactions;
+import dev.muster.store.replicated.WhenFull;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Keeps history from crowding out live data. Any transaction can start a {@link HistoryEviction} in
- * the background. One that publishes a release also waits for it when the cluster is almost full,
- * so history cannot grow faster than it is evicted.
- *
- * <p>Other commands are never delayed or repeated, because their callers may rely on their order.
+ * the background. One that is proposed with {@link WhenFull#EVICT} also waits for it when the
+ * cluster is almost full, so history cannot grow faster than it is evicted.
  */
 public final class EvictingStore extends ForwardingStore {
   /** Above this percentage of the capacity, publications wait. The rest is left to other writes. */
@@ -42,14 +39,11 @@ public final class EvictingStore extends ForwardingStore {
   }
 
   @Override
-  public CompletableFuture<Applied> propose(Command command) {
+  public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
     if (!(command instanceof Command.Transact transaction)) {
-      return super.propose(command);
+      return super.propose(command, whenFull);
     }
-    long growth =
-        transaction.changes().stream().anyMatch(EvictingStore::isPublication)
-            ? growthBytes(transaction)
-            : 0;
+    long growth = whenFull == WhenFull.EVICT ? growthBytes(transaction) : 0;
     if (growth == 0) {
       return submitAndEvict(transaction);
     }
@@ -67,13 +61,8 @@ public final class EvictingStore extends ForwardingStore {
             });
   }
 
-  /** A large publication takes its space while it is staged, and its commit only moves the data. */
-  private static boolean isPublication(Change change) {
-    return Releases.isPublishedBy(change) || LargeTransactions.isStaging(change);
-  }
-
   private CompletableFuture<Applied> submitAndEvict(Command.Transact transaction) {
-    return super.propose(transaction)
+    return super.propose(transaction, WhenFull.REJECT)
         .thenApply(
             applied -> {
               boolean full = isOverBudget(applied);
@@ -87,7 +76,7 @@ public final class EvictingStore extends ForwardingStore {
    */
   private CompletableFuture<Applied> publish(Command.Transact transaction, int attempts) {
     long revision = HistoryEviction.lastHistoryRevision(local());
-    return super.propose(transaction)
+    return super.propose(transaction, WhenFull.REJECT)
         .thenCompose(
             applied -> {
               if (!isOverBudget(applied) || attempts == 1) {

@@ -7,10 +7,10 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
 import java.util.List;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
 
 /**
  * Item history. Every change creates a release in the same transaction: an immutable node {@code
@@ -38,10 +37,10 @@ public final class Releases {
   private static final String MESSAGE = "message";
   private static final String ORIGIN = "origin";
 
-  /** A transaction with more changes leaves further pruning to the {@link HistoryReaper}. */
+  /** A transaction with more changes leaves further deletions to the {@link HistoryReaper}. */
   private static final int PRUNING_CHANGES_MAX = 2_048;
 
-  /** Leaves a write of the largest content within the size limit of a transaction. */
+  /** Bounds the paths that a write deletes one by one, so that the largest content still fits. */
   private static final int PRUNING_BYTES_MAX = 32 << 10;
 
   private static final int NAME_BYTES = "/r0000000000".length();
@@ -110,7 +109,8 @@ public final class Releases {
     return path(namespace).child(Segments.encode(item));
   }
 
-  static long numberOf(String name) {
+  /** Returns the number of the release whose node has this name. */
+  public static long numberOf(String name) {
     return Long.parseLong(name.substring(PREFIX.length())) + 1; // Sequential node names start at 0.
   }
 
@@ -165,58 +165,56 @@ public final class Releases {
             .map(release -> Release.of(release.getKey(), release.getValue()));
   }
 
-  /** Appends the changes that record a deletion and prune old releases. */
-  public static void addDeletion(
-      State state, Path item, Publication publication, List<Change> changes) {
-    add(state, item, Action.DELETED, TreePMap.empty(), Bytes.EMPTY, publication, changes);
+  /** Returns the change that creates a release. Apply {@link #prepare} first. */
+  public static Change.Create create(
+      String namespace,
+      String item,
+      Action action,
+      Bytes content,
+      PSortedMap<String, String> itemAttributes,
+      long origin,
+      Publication publication) {
+    return new Change.Create(
+        path(namespace, item).child(PREFIX),
+        content,
+        with(withOrigin(itemAttributes, origin).plus(ACTION, action.text()), publication),
+        NodeLifetime.persistent(),
+        true);
   }
 
   /**
-   * Appends the changes that record a new version of an item and prune old releases.
-   *
-   * @param origin the number of the republished release, or 0
+   * Appends the changes that ready an item's history for a new release: they create the history if
+   * necessary, and prune the releases that the new one displaces.
    */
-  public static void add(
+  public static void prepare(
       State state,
-      Path item,
+      String namespace,
+      String item,
       Action action,
-      Content content,
-      ItemMetadata metadata,
-      long origin,
-      Publication publication,
+      int contentBytes,
       List<Change> changes) {
-    PSortedMap<String, String> attributes = withOrigin(metadata.addTo(TreePMap.empty()), origin);
-    attributes = with(attributes, Configs.CONTENT_TYPE, content.type());
-    add(state, item, action, attributes, content.data(), publication, changes);
-  }
-
-  private static void add(
-      State state,
-      Path item,
-      Action action,
-      PSortedMap<String, String> itemAttributes,
-      Bytes content,
-      Publication publication,
-      List<Change> changes) {
-    String namespace = item.segment(1);
-    Path path = path(namespace, Configs.name(item));
+    Path path = path(namespace, item);
     Node history = state.tree().find(path);
     // The history of a deleted item may be evicted before this transaction is applied.
-    if (history == null || Configs.asItem(state.tree().find(item)) == null) {
+    if (history == null || Configs.find(state, namespace, item) == null) {
       changes.add(new Change.Ensure(path, NodeLifetime.persistent()));
     }
-    if (history != null && changes.size() < PRUNING_CHANGES_MAX) {
-      Retention.of(state, namespace)
-          .prunedByWrite(action, content.length(), history, state.timeMillis())
-          .stream()
+    List<String> pruned =
+        history == null
+            ? List.of()
+            : Retention.of(state, namespace)
+                .prunedByWrite(action, contentBytes, history, state.timeMillis());
+    if (pruned.isEmpty()) {
+      return;
+    }
+    if (state.settings().has(Feature.CONCURRENT_WRITES)) {
+      changes.add(new Change.Prune(path.child(pruned.get(pruned.size() - 1))));
+    } else if (changes.size() < PRUNING_CHANGES_MAX) {
+      // These deletions conflict with those of a concurrent write, which is then planned again.
+      pruned.stream()
           .limit(PRUNING_BYTES_MAX / (path.utf8Length() + NAME_BYTES))
           .forEach(name -> changes.add(new Change.DeleteSubtree(path.child(name))));
     }
-    PSortedMap<String, String> attributes =
-        with(itemAttributes.plus(ACTION, action.text()), publication);
-    changes.add(
-        new Change.Create(
-            path.child(PREFIX), content, attributes, NodeLifetime.persistent(), true));
   }
 
   public static PSortedMap<String, String> with(
@@ -264,28 +262,10 @@ public final class Releases {
         attributes.getOrDefault(AUTHOR, ""), attributes.getOrDefault(MESSAGE, ""));
   }
 
-  /** Returns whether the change creates a release with content, as opposed to a deletion. */
-  static boolean isPublishedBy(Change change) {
-    return change instanceof Change.Create create
-        && create.path().isAtOrUnder(ALL)
-        && !Action.DELETED.text().equals(create.attributes().get(ACTION));
-  }
-
   /** Returns whether a history, which must not be empty, ends with the item's deletion. */
   static boolean endsInDeletion(Node history) {
     Node newest = history.child(history.children().lastKey());
     return newest != null && action(newest) == Action.DELETED;
-  }
-
-  /** Returns the number of the release that a transaction created, or 0. */
-  public static long createdRelease(Reply.Done done) {
-    for (Reply.ChangeResult result : done.results()) {
-      Path path = result.path();
-      if (result.stat() != null && path.depth() == 4 && path.ancestor(1).equals(ALL)) {
-        return numberOf(path.name());
-      }
-    }
-    return 0;
   }
 
   private static PSortedMap<String, String> with(

@@ -36,9 +36,6 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   /** Writes tolerate this many excess releases, and then prune them together. */
   private static final int EXCESS_MAX = 16;
 
-  /** Large enough for one write to prune what hundreds of concurrent ones have added. */
-  private static final int PRUNE_BATCH_MAX = 512;
-
   private static final String RELEASES_MAX = "history.releases-max";
   private static final String DAYS = "history.days";
   private static final String DELETED_DAYS = "history.deleted-days";
@@ -97,7 +94,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
             withinTolerance ? 0 : retained - releasesMax, surplusBytes(history, contentBytes)),
         keepsNewest ? history.children().lastKey() : null,
         nowMillis,
-        PRUNE_BATCH_MAX);
+        Limits.SUBTREE_DELETE_NODES_MAX);
   }
 
   /** Returns the names of up to {@code atMost} releases to prune. */

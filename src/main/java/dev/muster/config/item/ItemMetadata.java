@@ -30,10 +30,14 @@ public record ItemMetadata(
 
   public static final ItemMetadata NONE = new ItemMetadata("", "", Collections.emptySortedMap());
 
-  private static final String OWNER = "owner";
-  private static final String DESCRIPTION = "description";
-  private static final String LABEL = "label.";
-  private static final String SECRET = "secret";
+  static final String OWNER = "owner";
+  static final String DESCRIPTION = "description";
+
+  /** The prefix of the attributes that hold labels. */
+  public static final String LABEL = "label.";
+
+  /** The attribute that marks a secret. */
+  public static final String SECRET = "secret";
 
   private static final Pattern LABEL_NAME =
       Pattern.compile(

@@ -1,5 +1,8 @@
 package dev.muster.config.item;
 
+import dev.muster.store.core.Change;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,27 @@ public record MetadataChange(
         metadata.description(),
         metadata.labels(),
         metadata.isSecret() ? true : null);
+  }
+
+  /**
+   * Returns the attributes that the update sets or removes, as {@link Change.Merge.Base} names
+   * them.
+   */
+  public List<String> attributeNames() {
+    List<String> names = new ArrayList<>();
+    if (owner != null) {
+      names.add(ItemMetadata.OWNER);
+    }
+    if (description != null) {
+      names.add(ItemMetadata.DESCRIPTION);
+    }
+    if (labels != null) {
+      names.add(ItemMetadata.LABEL);
+    }
+    if (secret != null) {
+      names.add(ItemMetadata.SECRET);
+    }
+    return names;
   }
 
   /** Applies the update and validates the result. */

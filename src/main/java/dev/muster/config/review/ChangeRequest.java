@@ -15,9 +15,9 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -219,6 +219,11 @@ public record ChangeRequest(
         && Item.of(path.name(), node).becameSecret(state, path.segment(ALL.depth()));
   }
 
+  /** Returns the request that these attributes describe, without items or comments. */
+  static ChangeRequest of(long number, PSortedMap<String, String> attributes) {
+    return read(name(number), Node.assemble(Bytes.EMPTY, attributes, Stat.ROOT, TreePMap.empty()));
+  }
+
   public static ChangeRequest read(String name, Node node) {
     PSortedMap<String, String> attributes = node.attributes();
     SortedMap<String, Long> approvals = new TreeMap<>();
@@ -321,24 +326,22 @@ public record ChangeRequest(
     return node.attributes().minus(SCHEDULED_AT).plus(SCHEDULE_FAILURE, reason);
   }
 
-  /** Returns the changes that close the request and drop its contents to free the quota. */
-  public List<Change> close(String namespace, Resolution resolution) {
-    Path path = path(namespace, number);
-    List<Change> changes = new ArrayList<>();
-    for (Item item : items()) {
-      if (item.content != null) {
-        changes.add(item.withoutContent().put(path));
-      }
-    }
+  /** Returns the attributes of the request once it is closed. */
+  public PSortedMap<String, String> closed(Resolution resolution) {
     // Older members cannot parse "rejected". They read the request as withdrawn, and so never
     // publish it.
     Map<String, String> end =
         resolution == Resolution.REJECTED
             ? Map.of(RESOLUTION, Resolution.WITHDRAWN.text(), REJECTED, "")
             : Map.of(RESOLUTION, resolution.text());
-    changes.add(
-        new Change.SetAttributes(
-            path, node.attributes().minus(SCHEDULED_AT).minus(SCHEDULE_FAILURE).plusAll(end)));
-    return changes;
+    return node.attributes().minus(SCHEDULED_AT).minus(SCHEDULE_FAILURE).plusAll(end);
+  }
+
+  /** Returns the changes that drop the contents of a request that is closed, to free the quota. */
+  public List<Change> dropContents(String namespace) {
+    return items().stream()
+        .filter(item -> item.content != null)
+        .map(item -> item.withoutContent().put(path(namespace, number)))
+        .toList();
   }
 }

@@ -9,6 +9,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.DiskUsage;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.Scope;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public final class FencedStore implements ReplicatedStore {
 
   /** Proposes a command with the fence guards. Throws if the command cannot have guards. */
   @Override
-  public CompletableFuture<Applied> propose(Command command) {
+  public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
     List<Guard> guards;
     try {
       guards = fenceGuards(store.local());
@@ -40,18 +41,19 @@ public final class FencedStore implements ReplicatedStore {
       // The token may have been granted at a revision that this node has not applied yet.
       return store
           .linearizable()
-          .thenCompose(latest -> proposeGuarded(command, fenceGuards(latest)));
+          .thenCompose(latest -> proposeGuarded(command, fenceGuards(latest), whenFull));
     }
-    return proposeGuarded(command, guards);
+    return proposeGuarded(command, guards, whenFull);
   }
 
   private List<Guard> fenceGuards(State state) {
     return fences.stream().map(fence -> fence.guard(state)).toList();
   }
 
-  private CompletableFuture<Applied> proposeGuarded(Command command, List<Guard> guards) {
+  private CompletableFuture<Applied> proposeGuarded(
+      Command command, List<Guard> guards, WhenFull whenFull) {
     return store
-        .propose(withGuards(guards, command))
+        .propose(withGuards(guards, command), whenFull)
         .thenApply(applied -> new Applied(checkReply(applied.reply()), applied.state()));
   }
 

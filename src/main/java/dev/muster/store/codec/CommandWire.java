@@ -37,6 +37,12 @@ final class CommandWire {
                   PRINCIPAL.from(Acl.Rule::principal)))
               .from(Acl::rules));
 
+  private static final Wire<Change.Merge.Base> MERGE_BASE =
+      record(
+          Change.Merge.Base::new,
+          PATH.from(Change.Merge.Base::path),
+          list(TEXT).from(Change.Merge.Base::replaced));
+
   static final OneOf<Guard> GUARD =
       oneOf(
           "guard",
@@ -110,7 +116,15 @@ final class CommandWire {
                   Guard.Permitted::new,
                   PATH.from(Guard.Permitted::path),
                   INT.from(Guard.Permitted::permissions),
-                  list(PRINCIPAL).from(Guard.Permitted::principals))));
+                  list(PRINCIPAL).from(Guard.Permitted::principals))),
+          row(
+              13,
+              Guard.Attribute.class,
+              record(
+                  Guard.Attribute::new,
+                  PATH.from(Guard.Attribute::path),
+                  TEXT.from(Guard.Attribute::name),
+                  BOOL.from(Guard.Attribute::present))));
 
   static final OneOf<Change> CHANGE =
       oneOf(
@@ -186,7 +200,18 @@ final class CommandWire {
                   Change.Move::new,
                   PATH.from(Change.Move::path),
                   PATH.from(Change.Move::source),
-                  BOOL.from(Change.Move::sequential))));
+                  BOOL.from(Change.Move::sequential))),
+          row(
+              13,
+              Change.Merge.class,
+              record(
+                  Change.Merge::new,
+                  PATH.from(Change.Merge::path),
+                  BYTES.from(Change.Merge::data),
+                  ATTRIBUTES.from(Change.Merge::attributes),
+                  MERGE_BASE.from(Change.Merge::base),
+                  BOOL.from(Change.Merge::sequential))),
+          row(14, Change.Prune.class, record(Change.Prune::new, PATH.from(Change.Prune::path))));
 
   private static final Wire<Command.Transact> TRANSACT =
       record(

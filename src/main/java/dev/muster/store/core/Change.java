@@ -1,5 +1,6 @@
 package dev.muster.store.core;
 
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,52 @@ public sealed interface Change {
     }
   }
 
+  /**
+   * Writes like a {@link Put} or a sequential {@link Create}, and adds the attributes that the base
+   * has when the change is applied. Needs {@link Feature#CONCURRENT_WRITES}.
+   */
+  record Merge(
+      Path path, Bytes data, PSortedMap<String, String> attributes, Base base, boolean sequential)
+      implements Change {
+    /**
+     * The node that supplies the remaining attributes. It must exist, and may be the written node.
+     *
+     * @param replaced the attributes that it does not supply. A name that ends with a dot stands
+     *     for all names that start with it
+     */
+    public record Base(Path path, List<String> replaced) {
+      public Base {
+        replaced = List.copyOf(replaced);
+      }
+
+      public boolean supplies(String attribute) {
+        for (String name : replaced) {
+          if (name.endsWith(".") ? attribute.startsWith(name) : attribute.equals(name)) {
+            return false;
+          }
+        }
+        return true;
+      }
+    }
+
+    /** Returns the plain write that this change amounts to if the base has these attributes. */
+    public Change resolve(Map<String, String> baseAttributes) {
+      PSortedMap<String, String> all = attributes;
+      for (Map.Entry<String, String> attribute : baseAttributes.entrySet()) {
+        if (base.supplies(attribute.getKey()) && !all.containsKey(attribute.getKey())) {
+          all = all.plus(attribute.getKey(), attribute.getValue());
+        }
+      }
+      return write(path, data, all, sequential);
+    }
+
+    @Override
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
+      Node node = draft.find(base.path);
+      return node == null ? Guard.noNode(base.path) : resolve(node.attributes()).applyTo(draft);
+    }
+  }
+
   /** Sets the data of an existing node, and keeps its attributes. */
   record SetData(Path path, Bytes data) implements Change {
     @Override
@@ -140,6 +187,28 @@ public sealed interface Change {
     }
   }
 
+  /**
+   * Deletes a node and the siblings that sort before it, and does nothing if the node is already
+   * gone. It is never rejected: it stops at a sibling that has children, and once the transaction
+   * has pruned {@link Limits#SUBTREE_DELETE_NODES_MAX} nodes. Needs {@link
+   * Feature#CONCURRENT_WRITES}.
+   */
+  record Prune(Path path) implements Change {
+    /** Returns the node and its earlier siblings by name, or nothing if the node does not exist. */
+    public SortedMap<String, Node> targets(Tree tree) {
+      Node parent = path.isRoot() ? null : tree.find(path.parent());
+      return parent == null || parent.child(path.name()) == null
+          ? TreePMap.empty()
+          : parent.children().headMap(path.name(), true);
+    }
+
+    @Override
+    public Reply.@Nullable Rejected applyTo(Draft draft) {
+      draft.prune(this);
+      return null;
+    }
+  }
+
   /** Sets the {@link Acl} of an existing node, without changing its modified revision. */
   record SetAcl(Path path, Acl acl) implements Change {
     @Override
@@ -175,6 +244,14 @@ public sealed interface Change {
       draft.setDataBudget(bytes);
       return null;
     }
+  }
+
+  /** Returns a {@link Put}, or a {@link Create} of a persistent node if it is sequential. */
+  static Change write(
+      Path path, Bytes data, PSortedMap<String, String> attributes, boolean sequential) {
+    return sequential
+        ? new Create(path, data, attributes, NodeLifetime.persistent(), true)
+        : new Put(path, data, attributes);
   }
 
   static PSortedMap<String, String> attributes(Map<String, String> map) {

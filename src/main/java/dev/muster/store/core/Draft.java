@@ -3,6 +3,7 @@ package dev.muster.store.core;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,6 +34,7 @@ public final class Draft {
   private final SortedMap<Integer, Long> sums = new TreeMap<>();
 
   private long deletedNodes;
+  private long prunedNodes;
 
   Draft(State base) {
     this.base = base;
@@ -163,12 +165,8 @@ public final class Draft {
       return rejected;
     }
     resultPaths.remove(resultPaths.size() - 1); // The result of a move is its target.
-    Change write =
-        move.sequential()
-            ? new Change.Create(
-                move.path(), source.data(), source.attributes(), NodeLifetime.persistent(), true)
-            : new Change.Put(move.path(), source.data(), source.attributes());
-    return write.applyTo(this);
+    return Change.write(move.path(), source.data(), source.attributes(), move.sequential())
+        .applyTo(this);
   }
 
   Reply.@Nullable Rejected add(Path path, long delta) {
@@ -271,6 +269,18 @@ public final class Draft {
     }
     deletedNodes = deletedAfter;
     return deleteAll(path);
+  }
+
+  void prune(Change.Prune prune) {
+    for (Map.Entry<String, Node> target : prune.targets(tree).entrySet()) {
+      if (prunedNodes == Limits.SUBTREE_DELETE_NODES_MAX
+          || !target.getValue().children().isEmpty()) {
+        break;
+      }
+      prunedNodes++;
+      remove(prune.path().parent().trustedChild(target.getKey()), target.getValue());
+    }
+    resultPaths.add(prune.path());
   }
 
   private Reply.@Nullable Rejected deleteAll(Path path) {

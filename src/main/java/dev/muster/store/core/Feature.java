@@ -20,7 +20,12 @@ public enum Feature {
   CHANGE_PIPELINE(4),
 
   /** Allows bridges to other registries, and the instances that they copy. */
-  BRIDGES(5);
+  BRIDGES(5),
+  /**
+   * Allows {@link Change.Merge}, {@link Change.Prune} and {@link Guard.Attribute}, with which
+   * concurrent writes of an item do not conflict.
+   */
+  CONCURRENT_WRITES(6);
 
   private final int number;
 

@@ -59,6 +59,25 @@ public sealed interface Guard {
     }
   }
 
+  /**
+   * Requires the node to exist and to have, or not to have, an attribute. Unlike a guard on a
+   * version, it holds however often the node was written. Needs {@link Feature#CONCURRENT_WRITES}.
+   */
+  record Attribute(Path path, String name, boolean present) implements Guard {
+    @Override
+    public Reply.@Nullable Rejected check(Draft draft) {
+      Node node = draft.find(path);
+      if (node == null) {
+        return noNode(path);
+      }
+      return node.attributes().containsKey(name) == present
+          ? null
+          : Reply.Rejected.of(
+              RejectionReason.VERSION_CONFLICT,
+              path + (present ? " lacks" : " has") + " the attribute " + name);
+    }
+  }
+
   /** Requires that this revision last set the node's data or attributes. */
   record Modified(Path path, long revision) implements Guard {
     @Override

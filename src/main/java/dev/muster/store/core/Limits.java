@@ -121,6 +121,9 @@ public final class Limits {
         bytes += bytes(require.guard());
       } else if (change instanceof Change.Move move) {
         bytes += move.source().utf8Length();
+      } else if (change instanceof Change.Merge merge) {
+        bytes +=
+            merge.base().path().utf8Length() + utf8Length(String.join("", merge.base().replaced()));
       }
       if (change.lifetime() instanceof NodeLifetime.Ttl ttl) {
         requireBetween("node.ttl", ttl.ttlMillis(), NODE_TTL_MILLIS_MIN, NODE_TTL_MILLIS_MAX, "ms");

@@ -25,7 +25,7 @@ public record Stat(
     int childrenCreated,
     NodeLifetime lifetime) {
 
-  static final Stat ROOT = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NodeLifetime.persistent());
+  public static final Stat ROOT = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NodeLifetime.persistent());
 
   static Stat created(long revision, long timeMillis, NodeLifetime lifetime) {
     return new Stat(

@@ -10,6 +10,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.WhenFull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -50,13 +51,13 @@ public final class GuardedStore extends ForwardingStore {
   }
 
   @Override
-  public CompletableFuture<Applied> propose(Command command) {
+  public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
     var transaction = (Command.Transact) command;
     // As changes, the guards do not count against the limit that the planner has checked.
     List<Change> changes = new ArrayList<>();
     guards.forEach(guard -> changes.add(new Change.Require(guard)));
     changes.addAll(transaction.changes());
-    return super.propose(new Command.Transact(transaction.guards(), changes))
+    return super.propose(new Command.Transact(transaction.guards(), changes), whenFull)
         .thenApply(
             applied -> {
               if (!(applied.reply() instanceof Reply.Rejected rejected)) {

@@ -6,6 +6,7 @@ import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -57,9 +58,9 @@ public final class ReportingStore extends ForwardingStore {
   }
 
   @Override
-  public CompletableFuture<Applied> propose(Command command) {
+  public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
     try {
-      return super.propose(command)
+      return super.propose(command, whenFull)
           .thenApply(
               applied -> {
                 if (applied.reply() instanceof Reply.Rejected rejected) {

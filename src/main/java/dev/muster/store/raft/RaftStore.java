@@ -30,6 +30,7 @@ import dev.muster.store.replicated.LiveState;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.StoreListener;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.replicated.peer.Peers;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.EventLog;
@@ -214,7 +215,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Applied> propose(Command command) {
+  public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
     State state = local();
     // Any feature beyond the baseline implies that all members have announced their capabilities.
     if (state.settings().features().size() <= 1) {

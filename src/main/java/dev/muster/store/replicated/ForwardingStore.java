@@ -19,8 +19,8 @@ public abstract class ForwardingStore implements ReplicatedStore {
   }
 
   @Override
-  public CompletableFuture<Applied> propose(Command command) {
-    return delegate.propose(command);
+  public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
+    return delegate.propose(command, whenFull);
   }
 
   @Override

@@ -35,11 +35,16 @@ public interface ReplicatedStore {
    * @throws dev.muster.store.core.LimitExceededException synchronously if the command exceeds a
    *     limit
    */
-  CompletableFuture<Applied> propose(Command command);
+  CompletableFuture<Applied> propose(Command command, WhenFull whenFull);
 
   /** Like {@link #propose}, but returns only the reply. */
+  default CompletableFuture<Reply> submit(Command command, WhenFull whenFull) {
+    return propose(command, whenFull).thenApply(Applied::reply);
+  }
+
+  /** Submits a command that is rejected if the cluster is full. */
   default CompletableFuture<Reply> submit(Command command) {
-    return propose(command).thenApply(Applied::reply);
+    return submit(command, WhenFull.REJECT);
   }
 
   /** Returns the state that this node has applied, which is consistent but may be stale. */

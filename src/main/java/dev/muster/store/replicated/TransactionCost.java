@@ -24,10 +24,14 @@ public record TransactionCost(long payloadBytes, long growthBytes, WritePriority
     long payload = 0;
     long growth = 0;
     WritePriority lowest = null;
-    for (Change change : transaction.changes()) {
+    for (Change planned : transaction.changes()) {
+      Change change = planned instanceof Change.Merge merge ? resolve(merge, tree) : planned;
       Node node = tree.find(change.path());
       long bytes = size(change.data(), change.attributes());
-      long added = growth(change, bytes, node);
+      long added =
+          change instanceof Change.Prune prune
+              ? -prunedBytes(prune, tree)
+              : growth(change, bytes, node);
       payload += bytes;
       growth += added;
       if (added > 0 && lowest != WritePriority.DATA) {
@@ -38,6 +42,15 @@ public record TransactionCost(long payloadBytes, long growthBytes, WritePriority
     }
     return new TransactionCost(
         payload, Math.max(0, growth), lowest == null ? WritePriority.DATA : lowest);
+  }
+
+  private static Change resolve(Change.Merge merge, Tree tree) {
+    Node base = tree.find(merge.base().path());
+    return merge.resolve(base == null ? Map.of() : base.attributes());
+  }
+
+  private static long prunedBytes(Change.Prune prune, Tree tree) {
+    return prune.targets(tree).values().stream().mapToLong(Node::subtreeBytes).sum();
   }
 
   private static long growth(Change change, long bytes, @Nullable Node node) {

@@ -76,6 +76,10 @@ public enum WritePriority {
       Path path = change.path();
       boolean content =
           path.isAtOrUnder(CONFIG) || path.isAtOrUnder(HISTORY) || path.isAtOrUnder(STAGED);
+      // An event must not lower the priority of the write that it reports. Its queue is bounded.
+      if (path.isAtOrUnder(OUTBOXES)) {
+        return RECOVERY;
+      }
       if (content
           ? recordsDeletion(change)
           : leaderTask || ADMINISTRATION.stream().anyMatch(path::isAtOrUnder)) {
@@ -85,10 +89,8 @@ public enum WritePriority {
           path.isAtOrUnder(INSTANCE_OVERRIDES)
               || (exists && (path.isAtOrUnder(SERVICES) || path.isAtOrUnder(INTERNAL)));
       boolean small = growthBytes <= STATUS_BYTES_MAX;
-      // Delivery records have their own quota, and the failures among them halt rollouts. Webhook
-      // queues are bounded too, and report writes that were accepted.
+      // Delivery records have their own quota, and the failures among them halt rollouts.
       return path.isAtOrUnder(DELIVERIES)
-              || path.isAtOrUnder(OUTBOXES)
               || (small && (updates || releasesLock || claimsQueueItem(change)))
           ? STATUS
           : DATA;

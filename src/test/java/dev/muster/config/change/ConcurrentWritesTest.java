@@ -3,6 +3,7 @@ package dev.muster.config.change;
 import static dev.muster.format.parse.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,11 +22,14 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
@@ -43,14 +47,21 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs a concurrent write between the planning of a write and its submission. Each test fails
- * without the guard that it covers.
+ * without the guard that it covers. They run with and without the feature that changes these
+ * guards.
  */
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
 class ConcurrentWritesTest {
+  @Parameter boolean isUpgraded;
+
   private static final Precondition NO_PRECONDITION = new Precondition.None();
   private static final String PORT_SCHEMA =
       "{\"properties\":{\"port\":{\"type\":\"integer\",\"maximum\":65535}}}";
@@ -66,6 +77,9 @@ class ConcurrentWritesTest {
 
   @BeforeEach
   void createNamespace() {
+    if (isUpgraded) {
+      store.submit(new Command.EnableFeature(Feature.CONCURRENT_WRITES)).join();
+    }
     namespaces.put("n", "", NO_PRECONDITION).join();
   }
 
@@ -242,6 +256,58 @@ class ConcurrentWritesTest {
     setLabel(racingConfigs, "x", "new");
     assertEquals("2", item("x").data().utf8());
     assertEquals("2", Releases.find(store.local(), "n", "x", 3).content().utf8());
+  }
+
+  @Test
+  void putReplacesOnlyTheMetadataThatItGives() {
+    put(configs, "x", "1");
+    var first = new ItemMetadata("ann", "first", new TreeMap<>(Map.of("a", "1")));
+    concurrentWrites.add(() -> put(configs, "x", "2", MetadataChange.replaceAll(first)));
+
+    put(
+        racingConfigs,
+        "x",
+        "3",
+        new MetadataChange(null, "", new TreeMap<>(Map.of("b", "2")), null));
+
+    var expected = new ItemMetadata("ann", "", new TreeMap<>(Map.of("b", "2")));
+    assertEquals(expected, ItemMetadata.of(item("x").attributes()));
+    assertEquals(expected, Releases.find(store.local(), "n", "x", 3).metadata());
+  }
+
+  @Test
+  void putEncryptsAnItemThatHasBecomeSecret() {
+    ItemWriter encrypting = new ItemWriter(store, new Secrets(TestMasterKeys.of("k")));
+    put(encrypting, "x", "1");
+    concurrentWrites.add(
+        () -> put(encrypting, "x", "2", new MetadataChange(null, null, null, true)));
+
+    assertInstanceOf(WriteResult.Written.class, put(encrypting.withStore(interleaving), "x", "3"));
+
+    assertTrue(ItemMetadata.isSecret(item("x").attributes()));
+    assertNotEquals(Bytes.utf8("3"), item("x").data());
+  }
+
+  @Test
+  void putCreatesAnItemThatHasBecomeAFolder() {
+    put(configs, "x", "1");
+    put(configs, "x/y", "1");
+    concurrentWrites.add(
+        () -> configs.delete("n", "x", Publication.ANONYMOUS, NO_PRECONDITION).join());
+
+    assertEquals(
+        WriteResult.Effect.CREATED, ((WriteResult.Written) put(racingConfigs, "x", "2")).effect());
+  }
+
+  @Test
+  void deleteKeepsAFolderThatHasBecomeAnItem() {
+    put(configs, "x/y", "1");
+    concurrentWrites.add(() -> put(configs, "x", "2"));
+
+    racingConfigs.delete("n", "x/y", Publication.ANONYMOUS, NO_PRECONDITION).join();
+
+    assertNull(item("x/y"));
+    assertEquals("2", item("x").data().utf8());
   }
 
   /** Full replacements do not conflict, so the second one needs no retry. */

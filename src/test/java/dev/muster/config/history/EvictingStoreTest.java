@@ -31,6 +31,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -217,21 +218,15 @@ class EvictingStoreTest {
         state -> {
           List<Change> changes = new ArrayList<>();
           Path path = Configs.path("n", item);
-          Releases.add(
-              state,
-              path,
-              Releases.Action.PUBLISHED,
-              content,
-              metadata,
-              0,
-              Publication.ANONYMOUS,
-              changes);
+          var attributes = metadata.addTo(TreePMap.singleton(Configs.CONTENT_TYPE, content.type()));
+          var action = Releases.Action.PUBLISHED;
+          Releases.prepare(state, "n", item, action, bytes, changes);
           changes.add(
-              new Change.Put(
-                  path,
-                  content.data(),
-                  metadata.addTo(TreePMap.singleton(Configs.CONTENT_TYPE, content.type()))));
-          return PlannedWrite.put(List.of(), changes, WriteResult.Effect.CREATED);
+              Releases.create(
+                  "n", item, action, content.data(), attributes, 0, Publication.ANONYMOUS));
+          changes.add(new Change.Put(path, content.data(), attributes));
+          return PlannedWrite.put(List.of(), changes, WriteResult.Effect.CREATED)
+              .withWhenFull(WhenFull.EVICT);
         });
   }
 

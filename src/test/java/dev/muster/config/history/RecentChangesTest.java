@@ -9,7 +9,6 @@ import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.RecentChanges.Filter;
 import dev.muster.config.history.RecentChanges.Position;
 import dev.muster.config.history.RecentChanges.Selection;
-import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.store.core.Bytes;
@@ -32,6 +31,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.pcollections.TreePMap;
 
 /** Compares the paged search with a full scan of randomly written histories. */
 class RecentChangesTest {
@@ -86,7 +86,11 @@ class RecentChangesTest {
     for (String namespace : NAMESPACES) {
       for (String item : ITEMS) {
         if (random.nextInt(3) == 0) {
-          Releases.addDeletion(store.local(), Configs.path(namespace, item), publication, changes);
+          Releases.Action deleted = Releases.Action.DELETED;
+          Releases.prepare(store.local(), namespace, item, deleted, 0, changes);
+          changes.add(
+              Releases.create(
+                  namespace, item, deleted, Bytes.EMPTY, TreePMap.empty(), 0, publication));
         }
       }
     }

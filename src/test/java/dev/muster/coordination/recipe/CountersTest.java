@@ -16,6 +16,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.Precondition;
 import dev.muster.store.replicated.write.WriteQueues;
@@ -149,9 +150,9 @@ class CountersTest extends RecipeFixture {
     ReplicatedStore contended =
         new ForwardingStore(store) {
           @Override
-          public CompletableFuture<Applied> propose(Command command) {
+          public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
             get(counters.add(orders, 1));
-            return super.propose(command);
+            return super.propose(command, whenFull);
           }
         };
     Counters contendedCounters = new Counters(new OptimisticWriter(contended, new WriteQueues()));

@@ -102,7 +102,8 @@ class GoldenFilesTest {
           new Guard.SubtreeNodesBelow(PATH, 1L << 40),
           new Guard.SessionHeld(7, Long.MIN_VALUE),
           new Guard.Permitted(
-              PATH, Acl.READ | Acl.ADMIN, List.of(new Acl.Principal("digest", "bob:ä="))));
+              PATH, Acl.READ | Acl.ADMIN, List.of(new Acl.Principal("digest", "bob:ä="))),
+          new Guard.Attribute(PATH, "ä", true));
 
   private static final List<Change> CHANGES =
       List.of(
@@ -126,7 +127,14 @@ class GoldenFilesTest {
           new Change.SetAcl(
               PATH, new Acl(List.of(new Acl.Rule(Acl.ALL, new Acl.Principal("ip", "10.0.0.0/8"))))),
           new Change.Add(PATH, Long.MIN_VALUE),
-          new Change.Move(PATH, Path.of("/source"), true));
+          new Change.Move(PATH, Path.of("/source"), true),
+          new Change.Merge(
+              PATH,
+              DATA,
+              Change.attributes(Map.of("a", "ä")),
+              new Change.Merge.Base(Path.of("/base"), List.of("b", "c.")),
+              true),
+          new Change.Prune(PATH));
 
   private static final List<Command> COMMANDS =
       List.of(

@@ -68,7 +68,7 @@ public final class RandomCommands {
     Node node = state.tree().find(path);
     Stat stat = node == null ? Stat.ROOT : node.stat();
     int miss = random.nextInt(4) == 0 ? 1 : 0;
-    return switch (random.nextInt(12)) {
+    return switch (random.nextInt(13)) {
       case 0 -> new Guard.Exists(path);
       case 1 -> new Guard.Absent(path);
       case 2 -> new Guard.Version(path, stat.version() + miss);
@@ -85,13 +85,14 @@ public final class RandomCommands {
       case 10 ->
           new Guard.Permitted(
               path, 1 << random.nextInt(5), List.of(new Acl.Principal("digest", "bob")));
+      case 11 -> new Guard.Attribute(path, attributeName(node), miss == 0);
       default -> new Guard.SessionAlive(session(state));
     };
   }
 
   public Change change(State state) {
     Path path = path(state);
-    return switch (random.nextInt(18)) {
+    return switch (random.nextInt(20)) {
       case 0, 1, 2, 3 ->
           new Change.Create(path, bytes(), attributes(), lifetime(state), random.nextInt(4) == 0);
       case 4 ->
@@ -114,8 +115,23 @@ public final class RandomCommands {
       case 14 -> new Change.Add(path, random.nextInt(5) - 2L);
       case 15 -> new Change.Put(path, Bytes.utf8("" + random.nextLong()), attributes());
       case 16 -> new Change.Move(path, path(state), random.nextInt(4) == 0);
+      case 17 -> {
+        Path base = path(state);
+        List<String> replaced = List.of(attributeName(state.tree().find(base)));
+        yield new Change.Merge(
+            path,
+            bytes(),
+            attributes(),
+            new Change.Merge.Base(base, replaced),
+            random.nextInt(4) == 0);
+      }
+      case 18 -> new Change.Prune(path);
       default -> path.isRoot() ? new Change.Delete(path) : new Change.DeleteSubtree(path);
     };
+  }
+
+  private static String attributeName(Node node) {
+    return node == null || node.attributes().isEmpty() ? "none" : node.attributes().firstKey();
   }
 
   public NodeLifetime lifetime(State state) {

@@ -92,7 +92,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Applied> propose(Command command) {
+  public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
     Limits.check(command);
     CompletableFuture<Applied> future = new CompletableFuture<>();
     Command proposed =

@@ -8,11 +8,11 @@ import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan;
+import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.Planner;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.schema.ContentValidator;
@@ -27,12 +27,15 @@ import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.write.WriteDecision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.pcollections.TreePMap;
 
@@ -60,10 +63,6 @@ final class KeyWrites {
     changes.add(change);
   }
 
-  boolean changesItems() {
-    return !items.isEmpty();
-  }
-
   boolean isEmpty() {
     return items.isEmpty() && changes.isEmpty();
   }
@@ -88,7 +87,8 @@ final class KeyWrites {
         !Schemas.covering(stored.state(), stored.id().namespace(), stored.id().name()).isEmpty();
     return ItemEdits.put(
         content(stored, value, hasSchema),
-        new MetadataChange(null, null, labels(stored, flags), null),
+        StoredKey.FLAGS_LABEL,
+        labels(stored, flags),
         hasSchema ? Validation.STRICT : Validation.SCHEMAS);
   }
 
@@ -104,15 +104,17 @@ final class KeyWrites {
   }
 
   /** Returns the transaction, or throws a {@link MusterException} that names the blocked item. */
-  Command.Transact build(Planner planner, Publication publication) {
+  <T> WriteDecision<T> build(
+      Planner planner, Publication publication, Function<Reply.Done, T> toResult) {
     if (items.isEmpty()) { // A plan guards the namespace only if it has items.
       guards.add(ChangeRule.unchanged(state, namespace));
     }
     Plan plan = planner.plan(state, new ChangeSet(namespace, items, publication));
     try {
-      Command.Transact command = plan.toWrite().with(guards, changes).toCommand(state);
+      PlannedWrite write = plan.toWrite().with(guards, changes);
+      Command.Transact command = write.toCommand(state);
       Limits.check(command);
-      return command;
+      return new WriteDecision.Submit<>(command, write.whenFull(), toResult);
     } catch (RejectedWriteException rejected) {
       Blocker first = plan.itemBlockers().stream().findFirst().orElse(null);
       String item = first == null ? null : first.item();

@@ -36,6 +36,11 @@ public record KvOperation(
       return this == SET || this == CAS || this == LOCK || this == UNLOCK;
     }
 
+    /** Returns whether the operation succeeds whatever value the key has. */
+    boolean ignoresValue() {
+      return this == SET || this == DELETE || this == LOCK || this == UNLOCK;
+    }
+
     boolean isWrite() {
       return isSet() || this == DELETE || this == DELETE_CAS || this == DELETE_TREE;
     }

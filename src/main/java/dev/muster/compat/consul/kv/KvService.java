@@ -32,6 +32,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.write.OptimisticWriter;
+import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.subscription.ClientSummary.TargetType;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -204,24 +205,26 @@ public class KvService {
     Predicate<State> isSlow =
         state -> !setsSmallValue || planner.isSlowToPublish(state, namespace, firstItem);
     Executor workers = Infrastructure.getDefaultWorkerPool();
-    if (only == null || only.verb() != KvVerb.SET) {
+    if (!operations.stream().allMatch(operation -> operation.verb().ignoresValue())) {
       return writer.run(
           path, isSlow, workers, state -> begin(call, state, namespace).plan(operations, planner));
     }
+    Bytes value = only != null && only.verb() == KvVerb.SET ? only.value() : null;
     AtomicBoolean attempted = new AtomicBoolean();
-    return writer
-        .runPipelined(
-            path,
-            isSlow,
-            workers,
-            state -> {
-              // Rewriting a key's value must change nothing. The first attempt therefore guards
-              // the value that it saw, unless it follows a write of another value.
-              boolean overwrite =
-                  attempted.getAndSet(true) || followsOtherValue(path, only.value());
-              return begin(call, state, namespace).overwriting(overwrite).plan(operations, planner);
-            })
-        .whenComplete((result, failure) -> valuesInFlight.remove(path, only.value()));
+    Function<State, WriteDecision<Versioned<List<KvEntry>>>> decide =
+        state -> {
+          // Rewriting a key's value must change nothing. The first attempt therefore guards
+          // the value that it saw, unless it follows a write of another value.
+          boolean overwrite =
+              attempted.getAndSet(true) || (value != null && followsOtherValue(path, value));
+          return begin(call, state, namespace).overwriting(overwrite).plan(operations, planner);
+        };
+    return value == null
+        ? writer.unconditional().run(path, isSlow, workers, decide)
+        : writer
+            .unconditional()
+            .runPipelined(path, isSlow, workers, decide)
+            .whenComplete((result, failure) -> valuesInFlight.remove(path, value));
   }
 
   private boolean followsOtherValue(Path item, Bytes value) {

@@ -48,6 +48,9 @@ final class KvTransaction {
     @Nullable KvEntry entry;
     boolean written;
 
+    /** Whether the transaction publishes or deletes the item, which the planner then guards. */
+    boolean changesItem;
+
     Draft(StoredKey stored) {
       this.stored = stored;
       this.storedEntry = stored.entry();
@@ -72,8 +75,8 @@ final class KvTransaction {
   }
 
   /**
-   * Sets whether the only operation ignores the key's previous value. The planner's guards are then
-   * enough for the item, and concurrent writes of other values do not conflict.
+   * Sets whether the operations ignore the previous values of their keys. The planner's guards are
+   * then enough for the items that change, and concurrent writes of other values do not conflict.
    */
   KvTransaction overwriting(boolean ignoresValue) {
     overwriting = ignoresValue;
@@ -96,9 +99,7 @@ final class KvTransaction {
     Set<String> unchanged = write();
     return writes.isEmpty()
         ? new WriteDecision.Return<>(resultsAt(state.revision(), unchanged))
-        : new WriteDecision.Submit<>(
-            writes.build(planner, call.publication()),
-            done -> resultsAt(done.revision(), unchanged));
+        : writes.build(planner, call.publication(), done -> resultsAt(done.revision(), unchanged));
   }
 
   private @Nullable String checkSession(KvOperation operation) {
@@ -249,28 +250,29 @@ final class KvTransaction {
     for (Draft draft : drafts.values()) {
       if (draft.entry == null && draft.stored.item() != null) {
         writes.delete(draft.stored);
+        draft.changesItem = true;
       }
     }
     Set<String> unchanged = new HashSet<>();
     for (Draft draft : drafts.values()) {
-      if (draft.written
-          && draft.entry != null
-          && !put(draft.stored, draft.storedEntry, draft.entry)) {
+      if (draft.written && draft.entry != null && !put(draft, draft.entry)) {
         unchanged.add(draft.stored.key());
       }
       writes.require(
-          overwriting && writes.changesItems()
-              ? List.of(draft.stored.lockUnchanged())
+          overwriting && draft.changesItem
+              ? draft.stored.lockUnchanged()
               : draft.stored.unchanged());
     }
     return unchanged;
   }
 
   /** Returns whether anything changes. */
-  private boolean put(StoredKey stored, @Nullable KvEntry before, KvEntry after) {
-    boolean publishes =
+  private boolean put(Draft draft, KvEntry after) {
+    StoredKey stored = draft.stored;
+    KvEntry before = draft.storedEntry;
+    draft.changesItem =
         before == null || before.flags() != after.flags() || !hasValue(stored, after.value());
-    if (publishes) {
+    if (draft.changesItem) {
       writes.put(stored, after.value(), after.flags());
     }
     boolean locks =
@@ -280,7 +282,7 @@ final class KvTransaction {
     if (locks) {
       writes.setLock(stored, after.session(), after.lockIndex());
     }
-    return publishes || locks;
+    return draft.changesItem || locks;
   }
 
   /**

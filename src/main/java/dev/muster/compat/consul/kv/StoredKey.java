@@ -55,11 +55,22 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
 
   /** Returns guards on the item and its lock. */
   List<Guard> unchanged() {
-    return List.of(unchanged(id.path(), state.tree().find(id.path())), lockUnchanged());
+    return List.of(
+        unchanged(id.path(), state.tree().find(id.path())), unchanged(lockPath(), lockNode()));
   }
 
-  Guard lockUnchanged() {
-    return unchanged(lockPath(), lockNode());
+  /**
+   * Returns guards on the lock alone. A lock ends with its item, so an item that has one must not
+   * have been deleted and created again.
+   */
+  List<Guard> lockUnchanged() {
+    Node lock = lockNode();
+    Guard sameLock = unchanged(lockPath(), lock);
+    return item == null
+            || lock == null
+            || lock.stat().modifiedRevision() < item.stat().createdRevision()
+        ? List.of(sameLock)
+        : List.of(sameLock, new Guard.Created(id.path(), item.stat().createdRevision()));
   }
 
   private static Guard unchanged(Path path, @Nullable Node node) {

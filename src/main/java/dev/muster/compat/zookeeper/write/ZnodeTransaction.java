@@ -24,6 +24,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.tree.ReservedBranches;
 import java.util.HashMap;
 import java.util.List;
@@ -116,7 +117,7 @@ public final class ZnodeTransaction {
    * @throws LimitExceededException if the transaction is too large
    */
   public CompletableFuture<Commit> commit() {
-    return store.propose(command.build()).thenApply(this::committed);
+    return store.propose(command.build(), WhenFull.REJECT).thenApply(this::committed);
   }
 
   private Commit committed(ReplicatedStore.Applied applied) {

@@ -17,6 +17,7 @@ import dev.muster.config.review.ChangeRequest.Item;
 import dev.muster.config.review.ChangeRequest.Resolution;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.config.review.ReviewEvent;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
@@ -29,6 +30,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -213,7 +215,11 @@ public class ChangeRequests {
     changes.add(new Change.SetAttributes(path, attributes));
     // Closing the request writes its nodes again, without their contents.
     plan.checkSize(changes.stream().map(ChangeRequests::withoutData).toList());
-    return planUpdate(number, guards, changes);
+    ReviewEvent event = replaced == null ? ReviewEvent.OPENED : ReviewEvent.UPDATED;
+    List<String> items = plan.steps().stream().map(Plan.Step::item).toList();
+    return planWrite(number, guards, changes)
+        .withEvent(event.about(namespace, number, attributes, items))
+        .withWhenFull(WhenFull.EVICT);
   }
 
   private static Change withoutData(Change change) {
@@ -233,30 +239,34 @@ public class ChangeRequests {
         actor,
         (state, request) -> {
           Path path = ChangeRequest.path(namespace, number);
-          List<Guard> guards = new ArrayList<>(List.of(unchangedGuard(namespace, request)));
+          List<Guard> guards = new ArrayList<>();
           List<Change> changes = new ArrayList<>();
           for (Item item : request.items()) {
             contents.rebase(state, namespace, path, item, guards, changes);
           }
-          changes.add(
-              new Change.SetAttributes(
-                  path,
-                  changes.isEmpty()
-                      ? request.node().attributes()
-                      : ChangeRequest.versionAttributes(
-                          request.version() + 1, request.editors(), request.publication())));
-          return planUpdate(number, guards, changes);
+          if (changes.isEmpty()) {
+            return planUpdate(namespace, request, request.node().attributes(), null, null);
+          }
+          var next =
+              ChangeRequest.versionAttributes(
+                  request.version() + 1, request.editors(), request.publication());
+          return planUpdate(namespace, request, next, null, ReviewEvent.UPDATED)
+              .with(guards, changes);
         });
   }
 
   /** Closes a request without publishing it. */
   public CompletableFuture<WriteResult> withdraw(String namespace, long number, Actor actor) {
-    return update(
-        namespace,
-        number,
-        actor,
-        (state, request) ->
-            planUpdate(namespace, request, request.close(namespace, Resolution.WITHDRAWN)));
+    return update(namespace, number, actor, (state, request) -> planWithdrawal(namespace, request));
+  }
+
+  /** Returns the changes that withdraw an open request as part of another transaction. */
+  public static List<Change> withdrawal(State state, String namespace, ChangeRequest request) {
+    return planWithdrawal(namespace, request).toCommand(state).changes();
+  }
+
+  private static PlannedWrite planWithdrawal(String namespace, ChangeRequest request) {
+    return planClosing(namespace, request, Resolution.WITHDRAWN, null, ReviewEvent.WITHDRAWN);
   }
 
   /**
@@ -299,11 +309,13 @@ public class ChangeRequests {
           Blocker.throwFirst(plan(state, namespace, request).itemBlockers());
           Rejected.throwIfPresent(
               ChangeRule.of(state, namespace).freezeRejection(namespace, atMillis));
-          Path path = ChangeRequest.path(namespace, number);
+          boolean isNew = atMillis != request.scheduledAtMillis();
           return planUpdate(
               namespace,
               request,
-              List.of(new Change.SetAttributes(path, request.scheduled(atMillis))));
+              request.scheduled(atMillis),
+              null,
+              isNew ? ReviewEvent.scheduled(atMillis) : null);
         });
   }
 
@@ -341,18 +353,46 @@ public class ChangeRequests {
             .formatted(request.number(), request.state()));
   }
 
-  static Guard unchangedGuard(String namespace, ChangeRequest request) {
+  private static Guard unchangedGuard(String namespace, ChangeRequest request) {
     return new Guard.Unchanged(
         ChangeRequest.path(namespace, request.number()), request.node().stat().subtreeRevision());
   }
 
-  /** Plans an update whose only guard is that the request is unchanged. */
-  static PlannedWrite planUpdate(String namespace, ChangeRequest request, List<Change> changes) {
-    return planUpdate(request.number(), List.of(unchangedGuard(namespace, request)), changes);
+  /**
+   * Plans an update of a request that must be unchanged.
+   *
+   * @param comments all of its comments, or null to keep them
+   * @param event null only if the update changes nothing that a webhook reports
+   */
+  static PlannedWrite planUpdate(
+      String namespace,
+      ChangeRequest request,
+      PSortedMap<String, String> attributes,
+      @Nullable Bytes comments,
+      @Nullable ReviewEvent event) {
+    Path path = ChangeRequest.path(namespace, request.number());
+    Change change =
+        comments == null
+            ? new Change.SetAttributes(path, attributes)
+            : new Change.Put(path, comments, attributes);
+    PlannedWrite write =
+        planWrite(request.number(), List.of(unchangedGuard(namespace, request)), List.of(change));
+    return event == null ? write : write.withEvent(event.about(namespace, request, attributes));
+  }
+
+  /** Like {@link #planUpdate}, for an update that closes the request. */
+  static PlannedWrite planClosing(
+      String namespace,
+      ChangeRequest request,
+      Resolution resolution,
+      @Nullable Bytes comments,
+      ReviewEvent event) {
+    return planUpdate(namespace, request, request.closed(resolution), comments, event)
+        .with(List.of(), request.dropContents(namespace));
   }
 
   /** Plans a transaction whose last change is to the request's node. */
-  static PlannedWrite planUpdate(long number, List<Guard> guards, List<Change> changes) {
+  private static PlannedWrite planWrite(long number, List<Guard> guards, List<Change> changes) {
     return new PlannedWrite(
         guards,
         changes,
@@ -360,7 +400,7 @@ public class ChangeRequests {
             new WriteResult.RequestUpdated(
                 done.revision(),
                 number,
-                PlannedWrite.written(done, WriteResult.Effect.REPLACED, true).stat()));
+                PlannedWrite.written(done, WriteResult.Effect.REPLACED, 0, true).stat()));
   }
 
   /**
@@ -378,8 +418,9 @@ public class ChangeRequests {
       List<Change> audit) {
     Rejected.throwIfPresent(missingApprovals(state, namespace, request));
     PlannedWrite items = plan(state, namespace, request).toWrite().with(extraGuards, audit);
-    return planUpdate(namespace, request, request.close(namespace, Resolution.PUBLISHED))
-        .with(items.guards(), items.changes())
+    return planClosing(
+            namespace, request, Resolution.PUBLISHED, null, ReviewEvent.published(request))
+        .including(items)
         .withReviewStatus(reviewStatus);
   }
 }

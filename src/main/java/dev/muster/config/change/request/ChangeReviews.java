@@ -9,16 +9,16 @@ import dev.muster.config.change.request.ChangeRequests.Actor;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Resolution;
 import dev.muster.config.review.ReviewComment;
+import dev.muster.config.review.ReviewEvent;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
-import dev.muster.store.core.Path;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /** Approves, rejects and comments on open change requests. */
@@ -47,8 +47,13 @@ public class ChangeReviews {
                 "approvals");
           }
           ReviewComment comment = newComment(request, actor, "approve", message);
+          boolean isNew = !request.approvals().containsKey(actor.name());
           return setApprovals(
-              namespace, request, request.approved(actor.name(), comment.atMillis()), comment);
+              namespace,
+              request,
+              request.approved(actor.name(), comment.atMillis()),
+              comment,
+              isNew ? ReviewEvent.APPROVED : null);
         });
   }
 
@@ -71,7 +76,8 @@ public class ChangeReviews {
               namespace,
               request,
               request.unapproved(actor.name()),
-              newComment(request, actor, "unapprove", message));
+              newComment(request, actor, "unapprove", message),
+              ReviewEvent.UNAPPROVED);
         });
   }
 
@@ -84,12 +90,13 @@ public class ChangeReviews {
         actor,
         (state, request) -> {
           checkReviewer(request, version, actor, "reject");
-          List<Change> changes = new ArrayList<>(request.close(namespace, Resolution.REJECTED));
-          changes.add(
-              new Change.SetData(
-                  ChangeRequest.path(namespace, number),
-                  newComment(request, actor, "reject", reason).appendedTo(request.node())));
-          return ChangeRequests.planUpdate(namespace, request, changes);
+          Bytes comments = newComment(request, actor, "reject", reason).appendedTo(request.node());
+          return ChangeRequests.planClosing(
+              namespace,
+              request,
+              Resolution.REJECTED,
+              comments,
+              ReviewEvent.REJECTED.by(actor.name(), reason));
         });
   }
 
@@ -105,10 +112,12 @@ public class ChangeReviews {
           Limits.requireAtMost(
               "request.comments", all.length(), ReviewComment.TOTAL_BYTES_MAX, "bytes");
           List<Guard> guards = new ArrayList<>();
-          guards.add(ChangeRequests.unchangedGuard(namespace, request));
+
           NamespaceQuota.checkQuota(state, namespace, guards);
-          Change append = new Change.SetData(ChangeRequest.path(namespace, number), all);
-          return ChangeRequests.planUpdate(number, guards, List.of(append));
+          ReviewEvent event = ReviewEvent.COMMENTED.by(actor.name(), message);
+          return ChangeRequests.planUpdate(
+                  namespace, request, request.node().attributes(), all, event)
+              .with(guards, List.of());
         });
   }
 
@@ -127,19 +136,23 @@ public class ChangeReviews {
 
   /**
    * Plans an approval update. A comment that does not fit is dropped, so it cannot block a review.
+   *
+   * @param event null if the approvals stay the same, so that only a comment is reported
    */
   private static PlannedWrite setApprovals(
       String namespace,
       ChangeRequest request,
       PSortedMap<String, String> attributes,
-      ReviewComment comment) {
-    Path path = ChangeRequest.path(namespace, request.number());
+      ReviewComment comment,
+      @Nullable ReviewEvent event) {
     Bytes all = comment.appendedTo(request.node());
-    Change change =
-        comment.message().isBlank() || all.length() > ReviewComment.TOTAL_BYTES_MAX
-            ? new Change.SetAttributes(path, attributes)
-            : new Change.Put(path, all, attributes);
-    return ChangeRequests.planUpdate(namespace, request, List.of(change));
+    if (comment.message().isBlank() || all.length() > ReviewComment.TOTAL_BYTES_MAX) {
+      return ChangeRequests.planUpdate(
+          namespace, request, attributes, null, event == null ? null : event.by(comment.by(), ""));
+    }
+    ReviewEvent reported = event == null ? ReviewEvent.COMMENTED : event;
+    return ChangeRequests.planUpdate(
+        namespace, request, attributes, all, reported.by(comment.by(), comment.message()));
   }
 
   private static ReviewComment newComment(

@@ -9,6 +9,7 @@ import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.request.ChangeRequests.Actor;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.config.review.ReviewEvent;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Change;
@@ -192,12 +193,13 @@ public final class ScheduledRequests implements LeaderTask {
 
   private static PlannedWrite planUnschedule(
       Scheduled due, ChangeRequest request, String reason, Guard fence, List<Change> audit) {
-    List<Change> changes = new ArrayList<>(audit);
-    changes.add(
-        new Change.SetAttributes(
-            ChangeRequest.path(due.namespace, due.number), request.withScheduleFailure(reason)));
     return ChangeRequests.planUpdate(
-        due.number, List.of(fence, ChangeRequests.unchangedGuard(due.namespace, request)), changes);
+            due.namespace,
+            request,
+            request.withScheduleFailure(reason),
+            null,
+            ReviewEvent.SCHEDULE_FAILED)
+        .with(List.of(fence), audit);
   }
 
   /** Runs the operation unless the request was rescheduled. */

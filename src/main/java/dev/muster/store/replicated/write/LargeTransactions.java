@@ -14,6 +14,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class LargeTransactions {
   /** Attributes count in characters, so a batch can take three times as much in the log. */
   private static final int BATCH_BYTES_MAX = 512 << 10;
 
-  /** Stands for the fences and events that store decorators add to a transaction. */
+  /** Stands for the fences that store decorators add to a transaction. */
   private static final Change HEADROOM =
       new Change.SetData(Path.ROOT, Bytes.wrap(new byte[16 << 10]));
 
@@ -67,10 +68,10 @@ public final class LargeTransactions {
    * @return the transaction's reply, or the rejection of a staging command
    */
   public static CompletableFuture<Reply> submit(
-      ReplicatedStore store, State state, Command.Transact transaction) {
+      ReplicatedStore store, State state, Command.Transact transaction, WhenFull whenFull) {
     Staging staging = stageIfNeeded(state, transaction);
     if (staging == null) {
-      return store.submit(transaction);
+      return store.submit(transaction, whenFull);
     }
     CompletableFuture<Reply> reply =
         store.submit(
@@ -83,16 +84,11 @@ public final class LargeTransactions {
           reply.thenCompose(
               last ->
                   last instanceof Reply.Done
-                      ? store.submit(next)
+                      ? store.submit(next, whenFull)
                       : CompletableFuture.completedFuture(last));
     }
     Command.Transact discard = unguarded(List.of(new Change.DeleteSubtree(staging.folder)));
     return reply.thenCompose(last -> store.submit(discard).handle((done, failure) -> last));
-  }
-
-  /** Returns whether a change stages data for a later transaction. */
-  public static boolean isStaging(Change change) {
-    return change instanceof Change.Create && change.path().isAtOrUnder(ALL);
   }
 
   private static @Nullable Staging stageIfNeeded(State state, Command.Transact transaction) {

@@ -21,6 +21,7 @@ public final class OptimisticWriter {
   private final ReplicatedStore store;
   private final WriteQueues queues;
   private final OutageTracker outages;
+  private final int attemptsMax;
 
   /**
    * Creates a writer.
@@ -32,6 +33,12 @@ public final class OptimisticWriter {
   }
 
   OptimisticWriter(ReplicatedStore store, WriteQueues queues, OutageTracker outages) {
+    this(store, queues, outages, ATTEMPTS_MAX);
+  }
+
+  private OptimisticWriter(
+      ReplicatedStore store, WriteQueues queues, OutageTracker outages, int attemptsMax) {
+    this.attemptsMax = attemptsMax;
     this.store = store;
     this.queues = queues;
     this.outages = outages;
@@ -39,7 +46,12 @@ public final class OptimisticWriter {
 
   /** Returns a copy that shares the queues but uses another store, such as a fenced one. */
   public OptimisticWriter withStore(ReplicatedStore other) {
-    return new OptimisticWriter(other, queues, outages);
+    return new OptimisticWriter(other, queues, outages, attemptsMax);
+  }
+
+  /** Returns a copy that shares the queues, for writes that have no precondition. */
+  public OptimisticWriter unconditional() {
+    return new OptimisticWriter(store, queues, outages, RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX);
   }
 
   public ReplicatedStore store() {
@@ -68,13 +80,18 @@ public final class OptimisticWriter {
       Predicate<State> isSlow,
       Executor executor,
       Function<State, WriteDecision<T>> decide) {
-    long queuedNanos = outages.now();
-    Supplier<CompletableFuture<T>> write =
+    return enqueue(
+        path,
         () ->
             RetryLoop.run(
-                ATTEMPTS_MAX,
-                () -> new ContentionException(ATTEMPTS_MAX),
-                () -> attempt(isSlow, executor, decide));
+                attemptsMax,
+                () -> new ContentionException(attemptsMax),
+                () -> attempt(isSlow, executor, decide)));
+  }
+
+  /** Like {@link #run(Path, Function)}, for a write that has its own {@link RetryLoop}. */
+  public <T> CompletableFuture<T> enqueue(Path path, Supplier<CompletableFuture<T>> write) {
+    long queuedNanos = outages.now();
     return queues.run(path, () -> outages.runUnlessTimedOut(queuedNanos, write));
   }
 
@@ -122,7 +139,9 @@ public final class OptimisticWriter {
                 throw fail.error();
               }
               return decision instanceof WriteDecision.Submit<T> submit
-                  ? store.submit(submit.command()).thenApply(reply -> result(submit, reply))
+                  ? store
+                      .submit(submit.command(), submit.whenFull())
+                      .thenApply(reply -> result(submit, reply))
                   : CompletableFuture.completedFuture(
                       ((WriteDecision.Return<T>) decision).result());
             });

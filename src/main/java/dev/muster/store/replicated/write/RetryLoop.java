@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  * shows the conflicting change. Failures are never retried: the command may have been applied.
  */
 public final class RetryLoop {
+  /**
+   * The attempts of a write that has no precondition, whose caller could only try again. The limit
+   * is far above what conflicts need, and only keeps a faulty write from looping forever.
+   */
+  public static final int UNCONDITIONAL_ATTEMPTS_MAX = 1_024;
+
   private RetryLoop() {}
 
   /** Returns the first result that is not a conflict or, at the limit, the last conflict. */

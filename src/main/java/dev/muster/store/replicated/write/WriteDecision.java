@@ -2,6 +2,7 @@ package dev.muster.store.replicated.write;
 
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.WhenFull;
 import java.util.function.Function;
 
 /** What a write decides to do, given one state. */
@@ -13,6 +14,10 @@ public sealed interface WriteDecision<T> {
   record Fail<T>(RuntimeException error) implements WriteDecision<T> {}
 
   /** Submits a transaction that is guarded by the state, and converts its reply. */
-  record Submit<T>(Command.Transact command, Function<Reply.Done, T> toResult)
-      implements WriteDecision<T> {}
+  record Submit<T>(Command.Transact command, WhenFull whenFull, Function<Reply.Done, T> toResult)
+      implements WriteDecision<T> {
+    public Submit(Command.Transact command, Function<Reply.Done, T> toResult) {
+      this(command, WhenFull.REJECT, toResult);
+    }
+  }
 }

@@ -9,6 +9,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.WhenFull;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +33,8 @@ class HeapAdmissionTest {
   }
 
   private void expect(boolean accepted, Command command) {
-    Reply reply = admission.admit(command, store::propose).join().reply();
+    Reply reply =
+        admission.admit(command, next -> store.propose(next, WhenFull.REJECT)).join().reply();
     assertEquals(
         accepted ? null : RejectionReason.DATA_BUDGET,
         reply instanceof Reply.Rejected rejected ? rejected.reason() : null);

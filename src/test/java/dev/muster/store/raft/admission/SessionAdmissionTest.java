@@ -10,6 +10,7 @@ import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.ReplicatedStore.Applied;
+import dev.muster.store.replicated.WhenFull;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +32,7 @@ class SessionAdmissionTest {
   }
 
   private Reply submit(Command command) {
-    return admission.admit(command, store::propose).join().reply();
+    return admission.admit(command, next -> store.propose(next, WhenFull.REJECT)).join().reply();
   }
 
   @Test

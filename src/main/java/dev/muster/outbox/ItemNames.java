@@ -1,14 +1,14 @@
-package dev.muster.webhook.service;
+package dev.muster.outbox;
 
 import java.util.List;
 
 /** The items of an event, of which only the first are named so that the event stays small. */
-record ItemNames(List<String> all) {
-  static final int LISTED_MAX = 50;
-  static final int LISTED_LENGTH_MAX = 4_096;
+public record ItemNames(List<String> all) {
+  public static final int LISTED_MAX = 50;
+  public static final int LISTED_LENGTH_MAX = 4_096;
   private static final int SUMMARIZED_MAX = 3;
 
-  List<String> listed() {
+  public List<String> listed() {
     int count = 0;
     int length = 0;
     for (String name : all) {
@@ -22,7 +22,7 @@ record ItemNames(List<String> all) {
   }
 
   /** Returns a phrase such as "a, b, c and 7 more". */
-  String summary() {
+  public String summary() {
     int more = all.size() - SUMMARIZED_MAX;
     return more <= 0
         ? String.join(", ", all)

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -19,6 +23,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +32,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-class PruningStoreTest {
+/** Many writers of one item, which all plan on the same state. */
+class BusyItemTest {
   private static final Precondition ANY = new Precondition.None();
   private static final Path HISTORY = Releases.path("n", "item");
   private static final int WRITERS = 200;
@@ -51,26 +55,54 @@ class PruningStoreTest {
     store.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void concurrentWritesNeedOneAttemptAndTheHistoryStaysBounded(int nodes) {
-    publishInRounds(
-        IntStream.range(0, nodes).mapToObj(node -> counting(new PruningStore(store))).toList());
+  @Test
+  void writesNeedOneAttemptAndTheHistoryStaysBounded() {
+    store.submit(new Command.EnableFeature(Feature.CONCURRENT_WRITES)).join();
+
+    publishInRounds();
 
     assertEquals(0, conflicts);
-    assertEquals(1 + ROUNDS * WRITERS, history().stat().childrenCreated());
-    assertTrue(history().children().size() <= Retention.DEFAULT.releasesMax() + WRITERS);
   }
 
   @Test
-  void writesConflictWithoutPruningStore() {
-    publishInRounds(List.of(counting(store)));
+  void writesConflictButSucceedWhileAMemberRunsAnOlderVersion() {
+    publishInRounds();
+
     assertTrue(conflicts >= WRITERS - 1);
   }
 
   @Test
-  void aNodeProposesEachWriteOnce() {
-    publishInRounds(List.of(new PruningStore(counting(store))));
+  void deletionDoesNotConflictWithWrites() {
+    store.submit(new Command.EnableFeature(Feature.CONCURRENT_WRITES)).join();
+    store.stall();
+    var write = publish(store);
+    var deletion = new ItemWriter(counting(store)).delete("n", "item", Publication.ANONYMOUS, ANY);
+    store.resume();
+
+    assertInstanceOf(WriteResult.Written.class, write.join());
+    assertInstanceOf(WriteResult.Deleted.class, deletion.join());
+    assertEquals(0, conflicts);
+  }
+
+  @Test
+  void editsOfOneNodeTakeTurns() {
+    ItemWriter writer = new ItemWriter(counting(store));
+    writer
+        .put("n", "a.properties", "text/x-java-properties", Bytes.EMPTY, Publication.ANONYMOUS, ANY)
+        .join();
+    store.stall();
+    var edits =
+        IntStream.range(0, WRITERS)
+            .mapToObj(
+                i ->
+                    writer.setProperty(
+                        "n", "a.properties", "key" + i, "1", 0, Publication.ANONYMOUS, ANY))
+            .toList();
+    store.resume();
+
+    edits.forEach(edit -> assertInstanceOf(WriteResult.Written.class, edit.join()));
+    assertEquals(
+        WRITERS, Configs.find(store.local(), "n", "a.properties").data().utf8().lines().count());
     assertEquals(0, conflicts);
   }
 
@@ -95,49 +127,35 @@ class PruningStoreTest {
     assertInstanceOf(WriteResult.Written.class, write.join());
   }
 
-  @Test
-  void repliesReferToTheOriginalChanges() {
-    Change prune = new Change.DeleteSubtree(HISTORY.child("gone"));
-    Change create = Change.Create.persistent(HISTORY.child("new"), Bytes.EMPTY);
-    var write = new Command.Transact(List.of(), List.of(prune, create));
-    var pruning = new PruningStore(store);
-
-    Reply.Done done = assertInstanceOf(Reply.Done.class, pruning.submit(write).join());
-    assertEquals(
-        List.of(prune.path(), create.path()),
-        done.results().stream().map(Reply.ChangeResult::path).toList());
-    assertEquals(1, assertInstanceOf(Reply.Rejected.class, pruning.submit(write).join()).index());
-  }
-
-  @Test
-  void otherDeletionsStillRequireTheirRelease() {
-    var purge =
-        new Command.Transact(List.of(), List.of(new Change.DeleteSubtree(HISTORY.child("gone"))));
-    assertInstanceOf(Reply.Rejected.class, new PruningStore(store).submit(purge).join());
-  }
-
-  /** In each round, all writers plan on the same state. */
-  private void publishInRounds(List<ReplicatedStore> nodes) {
+  private void publishInRounds() {
     for (int round = 0; round < ROUNDS; round++) {
       store.stall();
-      var writes =
-          IntStream.range(0, WRITERS).mapToObj(i -> publish(nodes.get(i % nodes.size()))).toList();
+      var writes = IntStream.range(0, WRITERS).mapToObj(i -> publish(counting(store))).toList();
       store.resume();
       writes.forEach(write -> assertInstanceOf(WriteResult.Written.class, write.join()));
     }
+    assertEquals(1 + ROUNDS * WRITERS, history().stat().childrenCreated());
+    assertTrue(history().children().size() <= Retention.DEFAULT.releasesMax() + WRITERS);
   }
 
+  /** Each write has another description, so no guard on the attributes would hold. */
   private CompletableFuture<WriteResult> publish(ReplicatedStore node) {
     Bytes content = Bytes.utf8("value " + serial++);
     return new ItemWriter(node)
-        .put("n", "item", "text/plain", content, new Publication("", ""), ANY);
+        .put(
+            "n",
+            "item",
+            new Content("text/plain", content),
+            new MetadataChange(null, content.utf8(), null, null),
+            new Publication("", ""),
+            ANY);
   }
 
   private ReplicatedStore counting(ReplicatedStore delegate) {
     return new ForwardingStore(delegate) {
       @Override
-      public CompletableFuture<Applied> propose(Command command) {
-        return super.propose(command)
+      public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
+        return super.propose(command, whenFull)
             .whenComplete(
                 (applied, failure) -> conflicts += applied.reply() instanceof Reply.Done ? 0 : 1);
       }
