@@ -39,6 +39,36 @@ const boundaries = {
   },
 };
 
+/**
+ * Forbids import cycles, including those of `import type`, which the no-cycle rule of
+ * eslint-plugin-import skips. A lazy `import()` is not followed.
+ */
+const noCycles = {
+  create(context) {
+    const { program, esTreeNodeToTSNodeMap } = context.sourceCode.parserServices;
+    const checker = program.getTypeChecker();
+    const start = esTreeNodeToTSNodeMap.get(context.sourceCode.ast);
+    const visited = new Set();
+    /** Returns the files through which an import leads back to the linted file, if it does. */
+    const pathBack = ({ moduleSpecifier }) => {
+      if (!moduleSpecifier?.text.startsWith(".")) return undefined;
+      const file = checker.getSymbolAtLocation(moduleSpecifier)?.valueDeclaration;
+      if (file === start) return [file];
+      if (!file?.statements || visited.has(file)) return undefined;
+      visited.add(file);
+      const rest = file.statements.map(pathBack).find(Boolean);
+      return rest && [file, ...rest];
+    };
+    const check = (node) => {
+      const files = pathBack(esTreeNodeToTSNodeMap.get(node));
+      if (files === undefined) return;
+      const names = [start, ...files].map(({ fileName }) => relative(SRC, fileName));
+      context.report({ node, message: `Import cycle: ${names.join(" -> ")}` });
+    };
+    return { "ImportDeclaration, ExportNamedDeclaration, ExportAllDeclaration": check };
+  },
+};
+
 export default defineConfig(
   globalIgnores(["dist", "build", "src/api/schema.d.ts"]),
   js.configs.recommended,
@@ -51,9 +81,10 @@ export default defineConfig(
       "@typescript-eslint/no-confusing-void-expression": ["error", { ignoreArrowShorthand: true }],
     },
   },
+  { plugins: { muster: { rules: { boundaries, "no-cycles": noCycles } } } },
+  { files: ["**/*.{ts,tsx}"], rules: { "muster/no-cycles": "error" } },
   {
     files: [...SHARED, ...features].map((folder) => `src/${folder}/**`),
-    plugins: { muster: { rules: { boundaries } } },
     rules: { "muster/boundaries": "error" },
   },
   {

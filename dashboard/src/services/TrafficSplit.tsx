@@ -1,6 +1,5 @@
 import type { Weight } from "./api";
-import { weightsForPercent } from "./traffic";
-import type { Traffic } from "./Weights";
+import { weightsForPercent, type Traffic } from "./traffic";
 
 /**
  * A slider that splits traffic between two selectors by percentage, regardless of their instance

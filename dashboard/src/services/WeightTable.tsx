@@ -4,7 +4,7 @@ import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { formatCount, formatNumber } from "../ui/numbers";
 import type { Weight } from "./api";
 import { SelectorField } from "./SelectorField";
-import type { Traffic } from "./Weights";
+import type { Traffic } from "./traffic";
 
 /** Lists the selectors with their weights and the resulting traffic. */
 export function WeightTable({

@@ -14,7 +14,7 @@ import {
 import { useInstances, type Instance, type ServiceName } from "../api/instances";
 import { SaveBar, useDraft } from "./draft";
 import { TrafficSplit } from "./TrafficSplit";
-import { countFirstMatches, distinct, isServing, trafficFractions } from "./traffic";
+import { countFirstMatches, distinct, isServing, trafficFractions, type Traffic } from "./traffic";
 import { WeightTable } from "./WeightTable";
 
 const WEIGHTS_MAX = 16;
@@ -120,20 +120,6 @@ function Editor({
 /** Quotes a selector value unless it is a plain word. */
 function quoted(value: string): string {
   return /^[\w.-]+$/.test(value) ? value : JSON.stringify(value);
-}
-
-export interface Traffic {
-  /** The number of serving instances that each selector applies to. */
-  readonly counts: readonly number[];
-  /**
-   * Each selector's fraction of the traffic. Undefined while an instance's registered weight is
-   * unknown.
-   */
-  readonly shares: readonly (number | undefined)[];
-  /** The server's error for each invalid selector. */
-  readonly problems: readonly (string | undefined)[];
-  /** The number of serving instances that match no selector. */
-  readonly others: number;
 }
 
 function useTraffic(

@@ -53,6 +53,20 @@ export function distinct(
   return [...new Set(instances.flatMap(valueOf))].sort(ORDER.compare);
 }
 
+export interface Traffic {
+  /** The number of serving instances that each selector applies to. */
+  readonly counts: readonly number[];
+  /**
+   * Each selector's fraction of the traffic. Undefined while an instance's registered weight is
+   * unknown.
+   */
+  readonly shares: readonly (number | undefined)[];
+  /** The server's error for each invalid selector. */
+  readonly problems: readonly (string | undefined)[];
+  /** The number of serving instances that match no selector. */
+  readonly others: number;
+}
+
 /**
  * Counts the instances that each selector applies to. The first matching selector wins.
  *

@@ -1,5 +1,5 @@
 import { Alert, Button } from "@patternfly/react-core";
-import type { Problem } from "./api";
+import type { Problem } from "./drafts";
 
 const SHOWN_MAX = 50;
 

@@ -17,7 +17,7 @@ import {
 import { AUTHOR } from "../../ui/stored";
 import { showWarnings } from "../../ui/warnings";
 import { decodeItem, EDITABLE_BYTES_MAX, encode, NO_CONTENT, type Content } from "./content";
-import type { Draft } from "./drafts";
+import type { Draft, Problem } from "./drafts";
 import { itemPath, segmentOf, type ItemId } from "../../api/items";
 
 export type Release = Schemas["ReleaseSummary"];
@@ -25,9 +25,6 @@ export type ChangedKey = Schemas["PropertyDiff"];
 export type Metadata = Pick<Release, "owner" | "description" | "labels">;
 
 export type Difference = Schemas["Diff"];
-
-/** A validation error. `item` is set if an existing item violates a new schema. */
-export type Problem = Schemas["ValidationError"] & { readonly item?: string };
 
 /** Covers the largest history that a namespace can retain. */
 const RELEASES_MAX = 1000;

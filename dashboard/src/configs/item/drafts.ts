@@ -1,6 +1,9 @@
 import { useSyncExternalStore } from "react";
-import type { Problem } from "./api";
+import type { Schemas } from "../../api/http";
 import type { Content } from "./content";
+
+/** A validation error. `item` is set if an existing item violates a new schema. */
+export type Problem = Schemas["ValidationError"] & { readonly item?: string };
 
 /** An unpublished edit of an item. */
 export interface Draft {
