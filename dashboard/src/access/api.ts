@@ -23,7 +23,7 @@ export function useTokens() {
   return useQuery({
     queryKey: ["access", "tokens"],
     queryFn: async ({ signal }) =>
-      (await getAll<Token>("access/tokens", "tokens", { signal, max: IDENTITIES_MAX })).entries,
+      (await getAll("access/tokens", "tokens", { signal, max: IDENTITIES_MAX })).entries,
     meta: { watches: ["/muster/access/tokens"] },
   });
 }
@@ -32,7 +32,7 @@ export function useUsers() {
   return useQuery({
     queryKey: ["access", "users"],
     queryFn: async ({ signal }) =>
-      (await getAll<User>("access/users", "users", { signal, max: IDENTITIES_MAX })).entries,
+      (await getAll("access/users", "users", { signal, max: IDENTITIES_MAX })).entries,
     meta: { watches: ["/muster/access/users"] },
   });
 }
@@ -40,28 +40,28 @@ export function useUsers() {
 export function useRoles() {
   return useQuery({
     queryKey: ["access", "roles"],
-    queryFn: async ({ signal }) =>
-      (await get<Schemas["RoleList"]>("access/roles", { signal })).roles,
+    queryFn: async ({ signal }) => (await get("access/roles", { signal })).roles,
     meta: { watches: ["/muster/access/roles"] },
   });
 }
 
 export async function createToken(body: Schemas["TokenBody"]) {
-  return (await call<Schemas["NewToken"]>("POST", "access/tokens", { body })).data;
+  return (await call("POST", "access/tokens", { body })).data;
 }
 
 export function deleteToken(name: string) {
-  return call("DELETE", `access/tokens/${encodeURIComponent(name)}`);
+  return call("DELETE", "access/tokens/{token}", { path: { token: name } });
 }
 
 /** Creates the user if `revision` is 0. Otherwise updates the user if still at that revision. */
 export async function saveUser(name: string, revision: number, body: Schemas["UserBody"]) {
-  const path = `access/users/${encodeURIComponent(name)}`;
-  return (await call<Schemas["WrittenUser"]>("PUT", path, { body, ifRevision: revision })).data;
+  return (
+    await call("PUT", "access/users/{user}", { path: { user: name }, body, ifRevision: revision })
+  ).data;
 }
 
 export function deleteUser(name: string) {
-  return call("DELETE", `access/users/${encodeURIComponent(name)}`);
+  return call("DELETE", "access/users/{user}", { path: { user: name } });
 }
 
 export function changePassword(body: Schemas["PasswordBody"]) {
@@ -70,19 +70,18 @@ export function changePassword(body: Schemas["PasswordBody"]) {
 
 /** Creates the role if `revision` is 0. Otherwise updates it if it is still at that revision. */
 export function saveRole(name: string, revision: number, body: Schemas["RoleBody"]) {
-  return call("PUT", `access/roles/${encodeURIComponent(name)}`, { body, ifRevision: revision });
+  return call("PUT", "access/roles/{role}", { path: { role: name }, body, ifRevision: revision });
 }
 
 export function deleteRole(name: string) {
-  return call("DELETE", `access/roles/${encodeURIComponent(name)}`);
+  return call("DELETE", "access/roles/{role}", { path: { role: name } });
 }
 
 /** Checks a permission for a token or user, or for the current user if both are empty. */
 export function useDecision(token: string, user: string, verb: string, on: string) {
   return useQuery({
     queryKey: ["access", "can", token, user, verb, on],
-    queryFn: ({ signal }) =>
-      get<Schemas["AccessDecision"]>("access/can", { query: { token, user, verb, on }, signal }),
+    queryFn: ({ signal }) => get("access/can", { query: { token, user, verb, on }, signal }),
     enabled: on.startsWith("/"),
     meta: { watches: ["/muster/access"] },
   });

@@ -2,7 +2,6 @@ import type { Schemas } from "./http";
 
 /** A configuration change, as listed by `GET /changes` across namespaces. */
 export type ConfigChange = Schemas["RecentChange"];
-export type ChangePage = Schemas["RecentChangePage"];
 
 type Release = Pick<Schemas["ReleaseSummary"], "action" | "release" | "origin">;
 

@@ -19,8 +19,7 @@ const TIMEOUT_MILLIS = 5_000;
 /** The watch stream covers only the data tree, so the cluster status is polled. */
 const STATUS = queryOptions({
   queryKey: ["cluster"],
-  queryFn: ({ signal }) =>
-    get<Schemas["ClusterStatus"]>("cluster", { signal, timeoutMillis: TIMEOUT_MILLIS }),
+  queryFn: ({ signal }) => get("cluster", { signal, timeoutMillis: TIMEOUT_MILLIS }),
   refetchInterval: pollEvery(POLL_MILLIS),
   // The next poll is the retry. Failing at once keeps stale data from looking current.
   retry: false,
@@ -47,8 +46,7 @@ export function useCluster() {
 function useAllNodes(): AllNodes | undefined {
   const { data, isError } = useQuery({
     queryKey: ["cluster", "nodes"],
-    queryFn: ({ signal }) =>
-      get<AllNodes>("cluster/nodes", { signal, timeoutMillis: TIMEOUT_MILLIS }),
+    queryFn: ({ signal }) => get("cluster/nodes", { signal, timeoutMillis: TIMEOUT_MILLIS }),
     refetchInterval: pollEvery(NODES_POLL_MILLIS),
     retry: false,
     staleTime: 0,

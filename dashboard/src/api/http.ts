@@ -1,7 +1,44 @@
-import type { components } from "./schema";
+import createClient, {
+  createFinalURL,
+  type ClientPathsWithMethod,
+  type MethodResponse,
+  type RequestBodyOption,
+} from "openapi-fetch";
+import type { components, paths } from "./schema";
 
 /** The schemas of the OpenAPI document, by name. */
 export type Schemas = components["schemas"];
+
+/** The paths of the OpenAPI document, relative to {@link API}. */
+type Routes = { [P in keyof paths as P extends `/api/v1/${infer R}` ? R : never]: paths[P] };
+type Method = "GET" | "PUT" | "POST" | "PATCH" | "DELETE";
+type Route<M extends Method> = ClientPathsWithMethod<typeof client, Lowercase<M>>;
+type Operation<M extends Method, R extends Route<M>> = Routes[R][Lowercase<M>];
+type Data<M extends Method, R extends Route<M>> = MethodResponse<typeof client, Lowercase<M>, R>;
+
+type ParamsOf<O> = O extends { parameters: infer P extends { path?: object; query?: object } }
+  ? Pick<P, "path" | "query">
+  : never;
+type QueryOf<O> = NonNullable<ParamsOf<O>["query"]>;
+type BodyOf<O> = O extends unknown ? OrBlob<RequestBodyOption<O>> : never;
+type OrBlob<T> = { [K in keyof T]: T[K] extends undefined ? never : T[K] | Blob };
+
+/** The query parameters of an operation. */
+export type Query<M extends Method, R extends Route<M>> = QueryOf<Operation<M, R>>;
+
+/**
+ * The `path`, `query` and `body` of an operation. Empty query parameters are omitted. The body is
+ * sent as JSON, except that a string or Blob is sent unchanged.
+ */
+export type Input<M extends Method, R extends Route<M>> = ParamsOf<Operation<M, R>> &
+  BodyOf<Operation<M, R>> & {
+    /** Query parameters that a user typed. They are sent as text, and the server validates them. */
+    readonly userQuery?: { readonly [K in keyof Query<M, R>]?: string };
+  };
+
+/** Makes the last argument optional if all of its fields are. */
+type LastArgument<T> = Partial<T> extends T ? [options?: T] : [options: T];
+type Options<M extends Method, R extends Route<M>> = LastArgument<Input<M, R> & RequestOptions>;
 
 /** The base URL of the API. It is relative to the page, so it works behind a path prefix. */
 export const API = new URL("api/v1/", document.baseURI);
@@ -21,7 +58,7 @@ export class ApiProblem extends Error {
   }
 }
 
-export interface ApiResponse<T> {
+interface ApiResponse<T> {
   readonly data: T;
   /** The revision that last modified the resource, or 0 if there is no ETag. */
   readonly etag: number;
@@ -30,11 +67,8 @@ export interface ApiResponse<T> {
   readonly headers: Headers;
 }
 
-export interface RequestOptions {
-  readonly query?: Readonly<Record<string, string | number | boolean | undefined>>;
-  readonly headers?: Readonly<Record<string, string>>;
-  /** Sent as JSON, except that a string or Blob is sent unchanged. */
-  readonly body?: unknown;
+interface RequestOptions {
+  readonly headers?: { readonly "Content-Type"?: string; readonly "If-Match"?: string };
   /**
    * Writes only if the resource was last modified at this revision; 0 means that it must not exist.
    */
@@ -73,21 +107,45 @@ export function encodePath(name: string): string {
   return name.split("/").map(encodeURIComponent).join("/");
 }
 
-function urlOf(path: string, query: RequestOptions["query"]): URL {
-  const url = new URL(path, API);
-  for (const [name, value] of Object.entries(query ?? {})) {
-    if (value !== undefined && value !== "") url.searchParams.set(name, String(value));
-  }
-  return url;
+/** The path parameters that are hierarchical names. All others are one segment. */
+const HIERARCHICAL = ["item", "app", "target", "path"];
+
+function pathSerializer(template: string, values: Record<string, unknown>): string {
+  return template.replace(/\/\{(\w+)\}/g, (_, name: string) => {
+    const value = String(values[name]);
+    // The root of the tree is `tree`, without a slash.
+    if (name === "path" && value === "") return "";
+    return `/${HIERARCHICAL.includes(name) ? encodePath(value) : encodeURIComponent(value)}`;
+  });
 }
 
-function headersOf(method: string, options: RequestOptions): Headers {
-  const headers = new Headers(options.headers);
-  if (method === "GET" && newestRevision > 0) {
+function querySerializer(query: Record<string, unknown>): string {
+  const present = Object.entries(query).filter(([, value]) => value !== undefined && value !== "");
+  return new URLSearchParams(present.map(([name, value]) => [name, String(value)])).toString();
+}
+
+const URL_OPTIONS = { baseUrl: API.href.slice(0, -1), pathSerializer, querySerializer };
+
+const client = createClient<Routes, "application/json">({
+  ...URL_OPTIONS,
+  bodySerializer: (body: unknown) =>
+    typeof body === "string" || body instanceof Blob ? body : JSON.stringify(body),
+});
+
+/** Returns the URL of an operation, for a link or an event stream. */
+export function apiUrl<M extends Method, R extends Route<M>>(
+  method: M,
+  route: R,
+  ...params: LastArgument<ParamsOf<Operation<M, R>>>
+): string;
+export function apiUrl(_: Method, route: string, params: object = {}): string {
+  return createFinalURL(`/${route}`, { ...URL_OPTIONS, params });
+}
+
+function headersOf(request: Request, options: RequestOptions): Headers {
+  const headers = new Headers(request.headers);
+  if (request.method === "GET" && newestRevision > 0) {
     headers.set("Muster-Min-Revision", String(newestRevision));
-  }
-  if (options.body !== undefined && !headers.has("Content-Type")) {
-    headers.set("Content-Type", "application/json");
   }
   // A compressing proxy turns "42" into W/"42". The revision is the same, but If-Match rejects weak tags.
   const tag = headers.get("If-Match");
@@ -113,28 +171,21 @@ async function problemOf(response: Response): Promise<ApiProblem> {
   }
 }
 
-function isRawBody(body: unknown): body is string | Blob {
-  return typeof body === "string" || body instanceof Blob;
-}
-
 /** The default timeout of a read. A hung server keeps the connection open indefinitely. */
 const TIMEOUT_MILLIS = 15_000;
 
-async function send(method: string, path: string, options: RequestOptions): Promise<Response> {
+async function send(request: Request, options: RequestOptions): Promise<Response> {
   const timeout = new AbortController();
   // Writes have no timeout, because only the response reveals whether they were applied.
-  const timeoutMillis = method === "GET" ? (options.timeoutMillis ?? TIMEOUT_MILLIS) : undefined;
+  const timeoutMillis =
+    request.method === "GET" ? (options.timeoutMillis ?? TIMEOUT_MILLIS) : undefined;
   const timer = timeoutMillis && setTimeout(() => timeout.abort(), timeoutMillis);
   let response: Response;
   try {
-    response = await fetch(urlOf(path, options.query), {
-      method,
-      headers: headersOf(method, options),
+    response = await fetch(request, {
+      headers: headersOf(request, options),
       // The browser cache would send conditional requests, which the server counts as a listener.
       cache: "no-store",
-      ...(options.body === undefined
-        ? {}
-        : { body: isRawBody(options.body) ? options.body : JSON.stringify(options.body) }),
       signal: AbortSignal.any([timeout.signal, ...(options.signal ? [options.signal] : [])]),
     });
   } catch (failure) {
@@ -147,11 +198,34 @@ async function send(method: string, path: string, options: RequestOptions): Prom
   return response;
 }
 
-async function toApiResponse<T>(
-  response: Response,
-  read: (response: Response) => Promise<T>,
+interface UncheckedOptions extends RequestOptions {
+  readonly path?: object;
+  readonly query?: object;
+  readonly userQuery?: object;
+  readonly body?: unknown;
+}
+
+/**
+ * Sends a request for the typed functions below. They check their arguments themselves, because the
+ * client's own methods accept unknown query parameters.
+ */
+async function exchange<T>(
+  method: Method,
+  route: string,
+  options: UncheckedOptions = {},
+  parseAs: "json" | "arrayBuffer" = "json",
 ): Promise<ApiResponse<T>> {
-  const data = await read(response);
+  const { path, query, userQuery, body, headers } = options;
+  const request = client.request as (
+    ...call: [method: Method, url: string, init: object]
+  ) => Promise<{ data: T; response: Response }>;
+  const { data, response } = await request(method, `/${route}`, {
+    params: { path, query: { ...query, ...userQuery } },
+    body,
+    headers,
+    parseAs,
+    fetch: (prepared: Request) => send(prepared, options),
+  });
   const revision = Number(response.headers.get("Muster-Revision") ?? 0);
   recordRevision(revision);
   if (revision > 0) oldestRevision = Math.min(revision, oldestRevision ?? revision);
@@ -162,65 +236,79 @@ async function toApiResponse<T>(
 /**
  * Sends a request and parses the JSON response.
  *
- * @param path relative to `/api/v1/` and already encoded; see {@link encodePath}
+ * @param route a path of the OpenAPI document without `/api/v1/`, such as `sessions/{id}`
  * @throws ApiProblem if the server returns an error or is unreachable
  */
-export async function call<T>(
-  method: "GET" | "PUT" | "POST" | "PATCH" | "DELETE",
-  path: string,
-  options: RequestOptions = {},
-): Promise<ApiResponse<T>> {
-  return toApiResponse(await send(method, path, options), async (response) => {
-    const text = await response.text();
-    return (text === "" ? undefined : JSON.parse(text)) as T;
-  });
+export function call<M extends Method, R extends Route<M>>(
+  method: M,
+  route: R,
+  ...[options]: Options<M, R>
+): Promise<ApiResponse<Data<M, R>>> {
+  return exchange(method, route, options);
 }
 
 /** Sends a GET and returns only the body. See {@link call}. */
-export async function get<T>(path: string, options: RequestOptions = {}): Promise<T> {
-  return (await call<T>("GET", path, options)).data;
+export async function get<R extends Route<"GET">>(
+  route: R,
+  ...[options]: Options<"GET", R>
+): Promise<Data<"GET", R>> {
+  return (await exchange<Data<"GET", R>>("GET", route, options)).data;
 }
 
 /** Sends a GET and returns the raw bytes. The content type is in the headers. */
-export async function getBytes(
-  path: string,
-  options: RequestOptions = {},
+export async function getBytes<R extends Route<"GET">>(
+  route: R,
+  ...[options]: Options<"GET", R>
 ): Promise<ApiResponse<Uint8Array>> {
-  return toApiResponse(
-    await send("GET", path, options),
-    async (response) => new Uint8Array(await response.arrayBuffer()),
-  );
+  const response = await exchange<ArrayBuffer | undefined>("GET", route, options, "arrayBuffer");
+  // The client returns no data for an empty body.
+  return { ...response, data: new Uint8Array(response.data ?? new ArrayBuffer(0)) };
 }
 
 /** Reads a path outside the API, such as `q/metrics`, as text. */
 export async function getText(path: string, signal?: AbortSignal): Promise<string> {
-  const url = new URL(`../../${path}`, API).href;
-  return (await send("GET", url, signal ? { signal } : {})).text();
+  return (await send(new Request(new URL(`../../${path}`, API)), { signal })).text();
 }
+
+/**
+ * Narrows the response of a route that has several forms to the form with this field.
+ *
+ * @throws ApiProblem if the response has another form
+ */
+export function formWith<T extends object, F extends string>(field: F, response: T) {
+  const hasField = (form: T): form is Extract<T, Record<F, unknown>> => field in form;
+  if (hasField(response)) return response;
+  throw new ApiProblem(0, "", `The server's response has no field "${field}".`);
+}
+
+type FieldOf<Page> = Page extends unknown ? keyof Page & string : never;
+type EntryOf<Page, F> = Page extends unknown
+  ? Extract<Page[F & keyof Page], unknown[]>[number]
+  : never;
 
 /**
  * Reads the pages of a listing until it ends or has `max` entries.
  *
- * @param entries the name of the array field in each page
+ * @param field the name of the array field in each page
  */
-// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- the caller supplies the OpenAPI type, as with `get`
-export async function getAll<E>(
-  path: string,
-  entries: string,
-  options: RequestOptions & { readonly max: number },
-): Promise<{ readonly entries: readonly E[]; readonly complete: boolean }> {
-  const found: E[] = [];
+export async function getAll<R extends Route<"GET">, F extends FieldOf<Data<"GET", R>>>(
+  route: R,
+  field: F,
+  options: Input<"GET", R> & RequestOptions & { readonly max: number },
+) {
+  type Entry = EntryOf<Data<"GET", R>, F>;
+  type Page = Record<F, Entry[]> & { next?: string; silentNodes?: string[] };
+  const { query }: UncheckedOptions = options;
+  const entries: Entry[] = [];
   let cursor: string | undefined;
   let hasUnresponsiveNodes = false;
   do {
-    const page = await get<Record<string, unknown>>(path, {
-      ...options,
-      query: { limit: 1000, ...options.query, cursor },
-    });
-    found.push(...(page[entries] as E[]));
-    cursor = page.next as string | undefined;
+    const paged = { ...options, query: { limit: 1000, ...query, cursor } };
+    const page: Page = (await exchange<Page>("GET", route, paged)).data;
+    entries.push(...page[field]);
+    cursor = page.next;
     // The listing lacks the entries of nodes that did not respond.
-    hasUnresponsiveNodes ||= Array.isArray(page.silentNodes) && page.silentNodes.length > 0;
-  } while (cursor !== undefined && found.length < options.max);
-  return { entries: found, complete: cursor === undefined && !hasUnresponsiveNodes };
+    hasUnresponsiveNodes ||= (page.silentNodes ?? []).length > 0;
+  } while (cursor !== undefined && entries.length < options.max);
+  return { entries, complete: cursor === undefined && !hasUnresponsiveNodes };
 }

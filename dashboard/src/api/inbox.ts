@@ -15,7 +15,7 @@ const POLL_MILLIS = 15_000;
 export function useInbox(author: string) {
   return useQuery({
     queryKey: ["inbox", author],
-    queryFn: ({ signal }) => get<Schemas["Inbox"]>("inbox", { signal, query: { author } }),
+    queryFn: ({ signal }) => get("inbox", { signal, query: { author } }),
     refetchInterval: pollEvery(POLL_MILLIS),
     meta: { watches: ["/muster/change-requests", "/muster/namespaces"] },
   });

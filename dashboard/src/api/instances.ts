@@ -1,5 +1,5 @@
 import { keepPreviousData, queryOptions, useQuery } from "@tanstack/react-query";
-import { get, type Schemas } from "./http";
+import { formWith, get, type Schemas } from "./http";
 
 export type Instance = Schemas["ServiceInstance"];
 
@@ -14,14 +14,6 @@ export interface ServiceName {
 }
 
 const INSTANCES_MAX = 20_000;
-
-/** Returns the API path of a service or one of its subresources. */
-export function servicePath(
-  { namespace, service }: ServiceName,
-  ...below: readonly string[]
-): string {
-  return ["namespaces", namespace, "services", service, ...below].map(encodeURIComponent).join("/");
-}
 
 export function serviceKey({ namespace, service }: ServiceName, ...below: readonly string[]) {
   return ["services", namespace, service, ...below];
@@ -43,10 +35,12 @@ async function readInstances(
   let cursor: string | undefined;
   let protection: Protection | undefined;
   do {
-    const page = await get<Schemas["InstancePage"]>(servicePath(name, "instances"), {
+    const list = await get("namespaces/{namespace}/services/{service}/instances", {
+      path: name,
       query: { where, limit: 1000, cursor },
       signal,
     });
+    const page = formWith("instances", list);
     instances.push(...page.instances);
     protection = page.protected;
     cursor = page.next;

@@ -1,12 +1,13 @@
-import { encodePath, type Schemas } from "./http";
+import type { Schemas } from "./http";
 
 export interface ItemId {
   readonly namespace: string;
   readonly name: string;
 }
 
-export function itemPath(resource: string, { namespace, name }: ItemId): string {
-  return `namespaces/${encodeURIComponent(namespace)}/${resource}/${encodePath(name)}`;
+/** Returns the path parameters of an item's routes. */
+export function itemPath({ namespace, name }: ItemId) {
+  return { namespace, item: name };
 }
 
 /** Encodes an item name as a single tree path segment. */

@@ -1,4 +1,4 @@
-import { API, watchStartRevision, resetWatchStart, recordRevision } from "./http";
+import { apiUrl, recordRevision, resetWatchStart, watchStartRevision } from "./http";
 
 /** A change of the tree, as sent by the watch stream. */
 export interface TreeEvent {
@@ -27,6 +27,11 @@ export const EVENT_KINDS = ["created", "changed", "attributes", "deleted"] as co
 export function parseEvent(kind: TreeEvent["kind"], event: MessageEvent<string>): TreeEvent {
   const { path, revision, bytes } = JSON.parse(event.data) as Omit<TreeEvent, "kind">;
   return { kind, path, revision, ...(bytes !== undefined && { bytes }) };
+}
+
+/** Returns the URL of the stream of all changes after a revision. */
+export function streamUrl(from: number): string {
+  return apiUrl("GET", "tree/{path}", { path: { path: "" }, query: { recursive: true, from } });
 }
 
 /** Events are batched for at most this long. */
@@ -107,8 +112,7 @@ export class LiveStream {
   }
 
   private connect(from: number): void {
-    const url = new URL(`tree?recursive=true&from=${from}`, API);
-    const source = this.create(url.href);
+    const source = this.create(streamUrl(from));
     this.source = source;
     for (const kind of EVENT_KINDS) {
       source.addEventListener(kind, (event: MessageEvent<string>) => this.onChange(kind, event));

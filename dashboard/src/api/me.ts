@@ -12,7 +12,7 @@ const POLL_MILLIS = 30_000;
 export function useMe() {
   return useQuery({
     queryKey: [ME],
-    queryFn: ({ signal }) => get<Caller>("access/me", { signal }),
+    queryFn: ({ signal }) => get("access/me", { signal }),
     refetchInterval: ({ state }) => state.error?.status !== 401 && POLL_MILLIS,
   });
 }

@@ -3,18 +3,13 @@ import { getAll, type Schemas } from "./http";
 
 export type Namespace = Schemas["Namespace"];
 
-/** Returns the API path of a resource in a namespace. */
-export function pathIn(namespace: string, rest: string): string {
-  return `namespaces/${encodeURIComponent(namespace)}/${rest}`;
-}
-
 const NAMESPACES_MAX = 10_000;
 
 export function useNamespaces() {
   return useQuery({
     queryKey: ["namespaces"],
     queryFn: async ({ signal }) => {
-      const all = await getAll<Namespace>("namespaces", "namespaces", {
+      const all = await getAll("namespaces", "namespaces", {
         signal,
         max: NAMESPACES_MAX,
       });

@@ -1,5 +1,4 @@
-import { API } from "./http";
-import { EVENT_KINDS, parseEvent, type TreeEvent } from "./live";
+import { EVENT_KINDS, parseEvent, streamUrl, type TreeEvent } from "./live";
 
 /**
  * The server sends past events without pausing, but none for revisions that left the tree
@@ -17,7 +16,7 @@ export function replay(
   max: number,
   signal: AbortSignal,
 ): Promise<readonly TreeEvent[] | undefined> {
-  const source = new EventSource(new URL(`tree?recursive=true&from=${from}`, API).href);
+  const source = new EventSource(streamUrl(from));
   const found: TreeEvent[] = [];
   return new Promise((resolve) => {
     let idleTimer: ReturnType<typeof setTimeout> | undefined;

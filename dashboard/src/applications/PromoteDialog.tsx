@@ -1,8 +1,7 @@
 import { Alert, FormGroup, FormSelect, FormSelectOption } from "@patternfly/react-core";
 import { useState } from "react";
-import { pathIn } from "../api/namespaces";
 import { formatList } from "../ui/numbers";
-import type { Transfer } from "../ui/plan/api";
+import type { PlanRequest, Transfer } from "../ui/plan/api";
 import { PlanDialog } from "../ui/plan/PlanDialog";
 import type { Scope } from "./api";
 import type { Configuration } from "./effective/api";
@@ -33,9 +32,9 @@ export function PromoteDialog({
   const items = candidates
     .filter(({ choice }) => choice !== "")
     .map(({ name, keys, choice }) => (choice === "keys" ? { name, keys } : { name }));
-  const request = {
-    namespace: target,
-    path: pathIn(target, "promote"),
+  const request: PlanRequest = {
+    route: "namespaces/{namespace}/promote",
+    path: { namespace: target },
     query: { from: source },
     body: { items },
   };

@@ -1,10 +1,9 @@
 import { useQueries, useQueryClient } from "@tanstack/react-query";
-import { call, encodePath, get, type Schemas } from "../api/http";
-import { pathIn } from "../api/namespaces";
-import { itemPath, segmentOf, type ReportPage } from "../api/items";
+import { call, get, type Schemas } from "../api/http";
+import { itemPath, segmentOf } from "../api/items";
 import { useProposeChange } from "../ui/changeRequests";
 import { showWarnings } from "../ui/warnings";
-import type { Configuration } from "./effective/api";
+import { getEffective } from "./effective/api";
 import { notify } from "../ui/notices";
 import { AUTHOR } from "../ui/stored";
 import { propertiesLine, type Target } from "./targets";
@@ -17,6 +16,7 @@ export interface Scope {
   readonly profile: string;
 }
 
+const PROPERTY = "namespaces/{namespace}/properties/{item}";
 const REPORTS_MAX = 1_000;
 
 export function profileName(profile = ""): string {
@@ -29,10 +29,7 @@ export function useConfigurations(app: string, scopes: readonly Scope[]) {
     queries: scopes.map(({ namespace, profile }) => ({
       queryKey: ["effective", namespace, { app, profile, labels: "" }],
       queryFn: ({ signal }: { signal: AbortSignal }) =>
-        get<Configuration>(pathIn(namespace, `effective/${encodePath(app)}`), {
-          query: { profile },
-          signal,
-        }),
+        getEffective(namespace, { app, profile }, signal),
       meta: { watches: [`/config/${namespace}`, `/muster/namespaces/${namespace}`] },
     })),
   });
@@ -44,7 +41,8 @@ export function useDeliveries(namespace: string, items: readonly string[]) {
     queries: items.map((name) => ({
       queryKey: ["applications", "reports", namespace, name],
       queryFn: ({ signal }: { signal: AbortSignal }) =>
-        get<ReportPage>(itemPath("reports", { namespace, name }), {
+        get("namespaces/{namespace}/reports/{item}", {
+          path: { namespace, item: name },
           query: { limit: REPORTS_MAX },
           signal,
         }),
@@ -79,16 +77,23 @@ export function usePropertyWrite(
       const property = { key, line, value, delete: value === undefined };
       return request({ base: revision, ...(content ? { content } : { property }) }, message);
     }
-    const { data } = await call(
-      value === undefined ? "DELETE" : "PUT",
-      itemPath(content ? "configs" : "properties", id),
-      {
-        ifRevision: revision,
-        query: { author: AUTHOR.get(), message, ...(!content && { key, line }) },
-        headers: { "Content-Type": content ? "text/x-java-properties" : "text/plain" },
-        body: content ?? value,
-      },
-    );
+    const query = { author: AUTHOR.get(), message };
+    const item = { path: itemPath(id), query, ifRevision: revision };
+    const property = { ...item, query: { ...query, key, line } };
+    const send = () => {
+      if (value === undefined) return call("DELETE", PROPERTY, property);
+      if (content === undefined) {
+        const headers = { "Content-Type": "text/plain" };
+        return call("PUT", PROPERTY, { ...property, headers, body: value });
+      }
+      const headers = { "Content-Type": "text/x-java-properties" };
+      return call("PUT", "namespaces/{namespace}/configs/{item}", {
+        ...item,
+        headers,
+        body: content,
+      });
+    };
+    const { data } = await send();
     notify(`Published ${id.name}`);
     showWarnings(data);
     await client.invalidateQueries({ queryKey: ["effective"] });

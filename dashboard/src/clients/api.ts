@@ -14,7 +14,7 @@ export function useClients(search: string, behind: boolean) {
   return useQuery({
     queryKey: ["clients", search, behind],
     queryFn: ({ signal }) =>
-      get<Schemas["ClientList"]>("clients", {
+      get("clients", {
         query: { limit: SHOWN_MAX, search, behind: behind || undefined },
         signal,
       }),

@@ -1,6 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import type { AllNodes } from "../api/cluster";
-import { call, get, type RequestOptions, type Schemas } from "../api/http";
+import { call, get, type Schemas } from "../api/http";
 import { pollEvery } from "../api/queries";
 import { verdictOf } from "./compare";
 
@@ -8,7 +8,7 @@ import { verdictOf } from "./compare";
 export function useSettings() {
   return useQuery({
     queryKey: ["cluster", "settings"],
-    queryFn: ({ signal }) => get<Schemas["ClusterSettingsInfo"]>("cluster/settings", { signal }),
+    queryFn: ({ signal }) => get("cluster/settings", { signal }),
     refetchInterval: pollEvery(15_000),
   });
 }
@@ -26,22 +26,18 @@ export function useSetBudget(base: Schemas["ClusterSettingsInfo"]) {
 /** Changes the members or the leader, and then reloads the cluster's status. */
 export function useMembership() {
   const client = useQueryClient();
-  const change = async (
-    method: "PUT" | "POST" | "DELETE",
-    path: string,
-    options: RequestOptions = {},
-  ) => {
-    await call(method, `cluster/${path}`, options);
+  const change = async (sent: Promise<unknown>) => {
+    await sent;
     void client.invalidateQueries({ queryKey: ["cluster"] });
   };
-  const member = (name: string) => `members/${encodeURIComponent(name)}`;
+  const member = "cluster/members/{name}";
   return {
     add: (name: string, body: Schemas["ClusterMemberBody"]) =>
-      change("PUT", member(name), { body }),
+      change(call("PUT", member, { path: { name }, body })),
     promote: (name: string, replace: string) =>
-      change("POST", `${member(name)}/promote`, { query: { replace } }),
-    remove: (name: string) => change("DELETE", member(name)),
-    transfer: (to: string) => change("POST", "leader", { query: { to } }),
+      change(call("POST", `${member}/promote`, { path: { name }, query: { replace } })),
+    remove: (name: string) => change(call("DELETE", member, { path: { name } })),
+    transfer: (to: string) => change(call("POST", "cluster/leader", { query: { to } })),
   };
 }
 
@@ -62,7 +58,7 @@ export function useDigests(isAutomatic: boolean) {
     queryKey: ["digests"],
     queryFn: async ({ signal }) => {
       const fetchDigests = () =>
-        get<AllNodes>("cluster/nodes", {
+        get("cluster/nodes", {
           query: { digest: true },
           signal,
           timeoutMillis: TIMEOUT_MILLIS,

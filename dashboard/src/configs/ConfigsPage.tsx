@@ -1,8 +1,7 @@
 import { Button, SearchInput, ToggleGroup, ToggleGroupItem } from "@patternfly/react-core";
 import { useState, type ComponentType } from "react";
 import { useParams } from "react-router";
-import { API } from "../api/http";
-import { pathIn } from "../api/namespaces";
+import { apiUrl } from "../api/http";
 import { SearchField } from "../ui/SearchField";
 import { NamespaceStatus } from "../ui/NamespaceStatus";
 import { Screen } from "../ui/Screen";
@@ -140,9 +139,8 @@ export function ConfigsPage() {
 }
 
 function exportUrl(namespace: string, folder: string): string {
-  const url = new URL(pathIn(namespace, "export"), API);
-  if (folder !== "") url.searchParams.set("prefix", prefixOf(folder));
-  return url.href;
+  const query = { prefix: prefixOf(folder) };
+  return apiUrl("GET", "namespaces/{namespace}/export", { path: { namespace }, query });
 }
 
 /** Returns the breadcrumbs of the folder's ancestors. */

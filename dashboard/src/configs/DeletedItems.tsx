@@ -74,7 +74,7 @@ export function DeletedItems({ namespace }: { namespace: string }) {
 function Restore({ namespace, item }: { namespace: string; item: DeletedItem }) {
   const canPublish = useCanPublish({ namespace, name: item.name });
   const restoring = useMutation({
-    mutationFn: () => restore(namespace, item),
+    mutationFn: (release: number) => restore(namespace, item.name, release),
     onSuccess: (request) =>
       notify(
         request ? `Opened change request ${request} for ${item.name}` : `Restored ${item.name}`,
@@ -84,7 +84,8 @@ function Restore({ namespace, item }: { namespace: string; item: DeletedItem }) 
   if (restoring.isSuccess || !canPublish) {
     return <Link to={itemAddress(namespace, item.name)}>View</Link>;
   }
-  return item.restorable === undefined ? (
+  const { restorable } = item;
+  return restorable === undefined ? (
     <span className="muster-subtle">Not restorable</span>
   ) : (
     <Button
@@ -93,7 +94,7 @@ function Restore({ namespace, item }: { namespace: string; item: DeletedItem }) 
       aria-label={`Restore ${item.name}`}
       isLoading={restoring.isPending}
       isDisabled={restoring.isPending}
-      onClick={() => restoring.mutate()}
+      onClick={() => restoring.mutate(restorable)}
     >
       Restore
     </Button>

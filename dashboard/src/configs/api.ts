@@ -6,8 +6,7 @@ import {
   useQueryClient,
 } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
-import { ApiProblem, call, encodePath, get, getAll, type Schemas } from "../api/http";
-import { pathIn } from "../api/namespaces";
+import { ApiProblem, call, get, getAll, type Schemas } from "../api/http";
 import { useLiveStream } from "../ui/live";
 import { AUTHOR } from "../ui/stored";
 import { withItem, type ItemPages } from "./pages";
@@ -46,7 +45,8 @@ export function useItems(namespace: string, filter: Filter) {
   return useInfiniteQuery({
     queryKey,
     queryFn: ({ pageParam, signal }) =>
-      get<Schemas["ItemPage"]>(pathIn(namespace, "configs"), {
+      get("namespaces/{namespace}/configs", {
+        path: { namespace },
         query: { ...filter, limit: PAGE_SIZE, cursor: pageParam },
         signal,
       }),
@@ -63,7 +63,8 @@ function useChangedItems(namespace: string, filter: Filter, queryKey: readonly u
     const root = `/config/${namespace}/`;
 
     const lookUp = async (name: string) => {
-      const page = await get<Schemas["ItemPage"]>(pathIn(namespace, "configs"), {
+      const page = await get("namespaces/{namespace}/configs", {
+        path: { namespace },
         query: { prefix: name, search, searchContent, label, limit: 1 },
       });
       const item = page.items.find((each) => each.name === name);
@@ -119,7 +120,8 @@ export function folderQuery(namespace: string, folder: string, max: number) {
   return queryOptions({
     queryKey: ["configs", "folder", namespace, folder, max],
     queryFn: async ({ signal }): Promise<Folder> => {
-      const found = await getAll<Child>(`tree/config/${encodePath(path)}`, "children", {
+      const found = await getAll("tree/{path}", "children", {
+        path: { path: `config/${path}` },
         query: { children: true, limit: Math.min(max, 1_000) },
         signal,
         max,
@@ -155,8 +157,11 @@ export function useLatestRelease(
     queryKey: ["configs", "newest", namespace, name, revision],
     queryFn: async ({ signal }) => {
       await waitToSettle(signal);
-      const path = pathIn(namespace, `history/${encodePath(name)}`);
-      const history = await get<Schemas["ReleasePage"]>(path, { query: { limit: 1 }, signal });
+      const history = await get("namespaces/{namespace}/history/{item}", {
+        path: { namespace, item: name },
+        query: { limit: 1 },
+        signal,
+      });
       return history.releases[0] ?? null;
     },
     enabled: enabled,
@@ -172,12 +177,8 @@ export function useRollouts(namespace: string): ReadonlyMap<string, RolloutSumma
   return useQuery({
     queryKey: ["configs", "rollouts", namespace],
     queryFn: async ({ signal }) => {
-      const options = { signal, max: ROLLOUTS_MAX };
-      const found = await getAll<RolloutSummary>(
-        pathIn(namespace, "rollouts"),
-        "rollouts",
-        options,
-      );
+      const options = { path: { namespace }, signal, max: ROLLOUTS_MAX };
+      const found = await getAll("namespaces/{namespace}/rollouts", "rollouts", options);
       return new Map(found.entries.map((rollout) => [rollout.name, rollout]));
     },
     meta: { watches: [`/muster/rollouts/${namespace}`] },
@@ -191,7 +192,8 @@ export function useDeletedItems(namespace: string) {
   return useInfiniteQuery({
     queryKey: ["configs", "gone", namespace],
     queryFn: ({ pageParam, signal }) =>
-      get<Schemas["HistoryPage"]>(pathIn(namespace, "history"), {
+      get("namespaces/{namespace}/history", {
+        path: { namespace },
         query: { deleted: true, limit: PAGE_SIZE, cursor: pageParam },
         signal,
       }),
@@ -206,20 +208,12 @@ export function useDeletedItems(namespace: string) {
  *
  * @returns the number of the change request, if the namespace requires review
  */
-export async function restore(namespace: string, item: DeletedItem): Promise<number | undefined> {
-  const { data } = await call<{ request?: number }>(
-    "POST",
-    pathIn(namespace, `rollback/${encodePath(item.name)}`),
-    {
-      query: {
-        release: item.restorable,
-        review: "auto",
-        author: AUTHOR.get(),
-        message: "restored",
-      },
-      headers: { "If-Match": '"0"' },
-    },
-  );
+export async function restore(namespace: string, item: string, release: number) {
+  const { data } = await call("POST", "namespaces/{namespace}/rollback/{item}", {
+    path: { namespace, item },
+    query: { release, review: "auto", author: AUTHOR.get(), message: "restored" },
+    headers: { "If-Match": '"0"' },
+  });
   showWarnings(data);
   return data.request;
 }

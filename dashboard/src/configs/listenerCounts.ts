@@ -1,6 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
 import { get, getAll, type Schemas } from "../api/http";
-import { pathIn } from "../api/namespaces";
 import { pollEvery } from "../api/queries";
 import { prefixOf } from "./names";
 
@@ -36,13 +35,14 @@ export function useListenerCounts(namespace: string, prefix: string): ListenerCo
   return useQuery({
     queryKey: ["configs", "listening", namespace, prefix],
     queryFn: async ({ signal }): Promise<ListenerCounts> => {
-      const path = pathIn(namespace, "listeners");
+      const route = "namespaces/{namespace}/listeners";
+      const path = { namespace };
       const [found, ...above] = await Promise.all([
-        getAll<WatchedItem>(path, "items", { query: { prefix }, signal, max: ENTRIES_MAX }),
+        getAll(route, "items", { path, query: { prefix }, signal, max: ENTRIES_MAX }),
         // Entries are sorted by name, so a prefix's own entry comes first.
         ...prefixesAbove(prefix).map(async (each) => {
           const query = { prefix: each, limit: 1 };
-          const { items } = await get<Schemas["WatchedItemPage"]>(path, { query, signal });
+          const { items } = await get(route, { path, query, signal });
           return items.filter(({ name }) => name === each);
         }),
       ]);

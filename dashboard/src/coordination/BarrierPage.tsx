@@ -1,25 +1,23 @@
 import { Button, Label } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { call, type Schemas } from "../api/http";
+import { call, get } from "../api/http";
 import { resourceIn, useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { RelativeTime } from "../ui/time";
 import { usePrimitive } from "./api";
-import { resourceOf } from "./kinds";
-import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
+import type { PrimitiveId } from "./kinds";
+import { PrimitiveScreen } from "./PrimitiveScreen";
+
+const BARRIER = "namespaces/{namespace}/barriers/{barrier}";
 
 export function BarrierPage(primitive: PrimitiveId) {
-  const barrier = usePrimitive<Schemas["BarrierStatus"]>(
-    primitive.namespace,
-    "barriers",
-    primitive.name,
-  );
-  const resource = resourceOf(primitive.namespace, "barriers", primitive.name);
+  const path = { namespace: primitive.namespace, barrier: primitive.name };
+  const barrier = usePrimitive(primitive, "barriers", (signal) => get(BARRIER, { path, signal }));
   const [lifting, setLifting] = useState(false);
-  const raising = useMutation({ mutationFn: () => call("PUT", resource) });
+  const raising = useMutation({ mutationFn: () => call("PUT", BARRIER, { path }) });
   const canChange = useCan("lock", resourceIn(primitive.namespace, "barriers", primitive.name));
   const raised = barrier.data?.raised;
   return (
@@ -62,7 +60,7 @@ export function BarrierPage(primitive: PrimitiveId) {
           name={primitive.name}
           action="Lift"
           onConfirm={async () => {
-            await call("DELETE", resource);
+            await call("DELETE", BARRIER, { path });
             notify(`Barrier ${primitive.name} lifted`);
           }}
           onClose={() => setLifting(false)}

@@ -13,14 +13,7 @@ import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useListing } from "./api";
 import { columnsOf, type NamedRow } from "./columns";
 import { CreatePrimitive, isCreatable } from "./CreatePrimitive";
-import {
-  primitiveAddress,
-  ALL_KINDS,
-  isKind,
-  KINDS,
-  namespaceResource,
-  type PrimitiveKind,
-} from "./kinds";
+import { primitiveAddress, ALL_KINDS, isKind, KINDS, type PrimitiveKind } from "./kinds";
 import { EXAMPLES } from "./examples";
 import "./coordination.css";
 
@@ -116,7 +109,7 @@ function Listing({ namespace, kind }: { namespace: string; kind: PrimitiveKind }
         entries.length === 0 ? (
           <EmptyHelp
             title={`No ${name.toLowerCase()} in use`}
-            curl={curl.replaceAll("$ns", `$api/${namespaceResource(namespace)}`)}
+            curl={curl.replaceAll("$ns", `$api/namespaces/${encodeURIComponent(namespace)}`)}
           >
             {description}
           </EmptyHelp>

@@ -15,15 +15,20 @@ import { ConfirmByName } from "../ui/ConfirmByName";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { formatNumber } from "../ui/numbers";
-import { call } from "../api/http";
-import { addToCounter, groupDigits, setCounter, useCounter, type Counter } from "./counters";
-import { resourceOf } from "./kinds";
-import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
+import {
+  addToCounter,
+  deleteCounter,
+  groupDigits,
+  setCounter,
+  useCounter,
+  type Counter,
+} from "./counters";
+import type { PrimitiveId } from "./kinds";
+import { PrimitiveScreen } from "./PrimitiveScreen";
 
 export function CounterPage(primitive: PrimitiveId) {
   const counter = useCounter(primitive.namespace, primitive.name);
   const [deleting, setDeleting] = useState(false);
-  const resource = resourceOf(primitive.namespace, "counters", primitive.name);
   const canChange = useCan("lock", resourceIn(primitive.namespace, "counters", primitive.name));
   const revision = counter.data?.revision ?? 0;
   return (
@@ -49,7 +54,7 @@ export function CounterPage(primitive: PrimitiveId) {
             </CardTitle>
             <CardBody>
               <p className="coordination-value">{groupDigits(loaded.value)}</p>
-              {canChange && <CounterForm counter={loaded} resource={resource} />}
+              {canChange && <CounterForm counter={loaded} id={primitive} />}
             </CardBody>
           </Card>
         )}
@@ -61,7 +66,7 @@ export function CounterPage(primitive: PrimitiveId) {
           action="Delete"
           revision={revision}
           changesSince={() => `The value is now ${groupDigits(counter.data.value)}.`}
-          onConfirm={(ifRevision) => call("DELETE", resource, { ifRevision })}
+          onConfirm={(ifRevision) => deleteCounter(primitive, ifRevision)}
           onClose={() => setDeleting(false)}
         >
           <p>The counter restarts at 0, so earlier values may be issued again.</p>
@@ -72,13 +77,11 @@ export function CounterPage(primitive: PrimitiveId) {
 }
 
 /** Sets the counter if it is still at the displayed revision, or adds to it unconditionally. */
-function CounterForm({ counter, resource }: { counter: Counter; resource: string }) {
+function CounterForm({ counter, id }: { counter: Counter; id: PrimitiveId }) {
   const [number, setNumber] = useState("");
   const changing = useMutation({
     mutationFn: (operation: "set" | "add") =>
-      operation === "set"
-        ? setCounter(resource, number, counter.revision)
-        : addToCounter(resource, number),
+      operation === "set" ? setCounter(id, number, counter.revision) : addToCounter(id, number),
     onSuccess: () => {
       notify(`Counter ${counter.name} updated`);
       setNumber("");

@@ -5,9 +5,9 @@ import { useNavigate } from "react-router";
 import { call } from "../api/http";
 import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";
-import { useListing } from "./api";
+import { SYNC_ROUTES, useListing } from "./api";
 import { setCounter } from "./counters";
-import { primitiveAddress, KINDS, resourceOf, type PrimitiveKind } from "./kinds";
+import { primitiveAddress, KINDS, type PrimitiveKind } from "./kinds";
 
 /** The kinds that an operator can create. The others are created on first use. */
 type Creatable = "semaphores" | "counters" | "barriers";
@@ -33,12 +33,15 @@ export function CreatePrimitive({
   // Creating an existing semaphore would overwrite its permits.
   const isTaken = useListing(namespace, kind).data?.entries.some((each) => each.name === name);
   const creating = useMutation({
-    mutationFn: () => {
-      const resource = resourceOf(namespace, kind, name);
-      if (kind === "counters") return setCounter(resource, number, 0);
-      if (kind === "semaphores")
-        return call("PUT", resource, { body: { permits: Number(number) } });
-      return call("PUT", resource);
+    mutationFn: (): Promise<unknown> => {
+      if (kind === "counters") return setCounter({ namespace, name }, number, 0);
+      if (kind === "semaphores") {
+        const body = { permits: Number(number) };
+        return call("PUT", SYNC_ROUTES[kind], { path: { namespace, semaphore: name }, body });
+      }
+      return call("PUT", "namespaces/{namespace}/barriers/{barrier}", {
+        path: { namespace, barrier: name },
+      });
     },
   });
   const create = () =>

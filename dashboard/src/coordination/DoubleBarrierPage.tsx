@@ -1,20 +1,20 @@
 import { Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import type { Schemas } from "../api/http";
+import { get } from "../api/http";
 import { Loaded } from "../ui/Loaded";
 import { formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
 import { RelativeTime } from "../ui/time";
 import { usePrimitive } from "./api";
 import { Note } from "./Section";
-import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
+import { PrimitiveScreen } from "./PrimitiveScreen";
+import type { PrimitiveId } from "./kinds";
 
 /** Shows which members have entered a double barrier and which are waiting. */
 export function DoubleBarrierPage(primitive: PrimitiveId) {
-  const barrier = usePrimitive<Schemas["DoubleBarrierDetail"]>(
-    primitive.namespace,
-    "double-barriers",
-    primitive.name,
+  const path = { namespace: primitive.namespace, barrier: primitive.name };
+  const barrier = usePrimitive(primitive, "double-barriers", (signal) =>
+    get("namespaces/{namespace}/double-barriers/{barrier}", { path, signal }),
   );
   return (
     <PrimitiveScreen

@@ -5,22 +5,22 @@ import { ConfirmByName } from "../ui/ConfirmByName";
 import { notify } from "../ui/notices";
 import { AUTHOR, useStored } from "../ui/stored";
 import { forceRelease } from "./api";
+import type { PrimitiveId } from "./kinds";
 import type { Claim, SyncKind } from "./sync";
 
 /** Force-releases a claim or removes a waiter. The audit log records the author and reason. */
 export function ForceRelease({
-  name,
-  resource,
+  primitive,
   kind,
   claim,
   onClose,
 }: {
-  name: string;
-  resource: string;
+  primitive: PrimitiveId;
   kind: SyncKind;
   claim: Claim;
   onClose: () => void;
 }) {
+  const { name } = primitive;
   const [message, setMessage] = useState("");
   const author = useStored(AUTHOR);
   const who = claim.owner || claim.session;
@@ -33,7 +33,7 @@ export function ForceRelease({
       name={name}
       action={holds ? "Force release" : "Remove"}
       onConfirm={async () => {
-        await forceRelease(resource, kind, claim, author, message);
+        await forceRelease(primitive, kind, claim, author, message);
         notify(holds ? `${name} released` : `${who} removed from the queue`);
       }}
       onClose={onClose}

@@ -1,6 +1,6 @@
 import { Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import type { Schemas } from "../api/http";
+import { get } from "../api/http";
 import { Loaded } from "../ui/Loaded";
 import { formatCount, formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
@@ -8,17 +8,16 @@ import { RelativeTime } from "../ui/time";
 import { usePrimitive } from "./api";
 import { Json } from "./Json";
 import { Note } from "./Section";
-import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
+import { PrimitiveScreen } from "./PrimitiveScreen";
+import type { PrimitiveId } from "./kinds";
 
 const LISTED_MAX = 200;
 
 /** Lists a group's members and their data. */
 export function GroupPage(primitive: PrimitiveId) {
-  const group = usePrimitive<Schemas["GroupDetail"]>(
-    primitive.namespace,
-    "groups",
-    primitive.name,
-    LISTED_MAX,
+  const path = { namespace: primitive.namespace, group: primitive.name };
+  const group = usePrimitive(primitive, "groups", (signal) =>
+    get("namespaces/{namespace}/groups/{group}", { path, query: { limit: LISTED_MAX }, signal }),
   );
   return (
     <PrimitiveScreen

@@ -5,10 +5,9 @@ import { BarrierPage } from "./BarrierPage";
 import { CounterPage } from "./CounterPage";
 import { DoubleBarrierPage } from "./DoubleBarrierPage";
 import { GroupPage } from "./GroupPage";
-import { isKind, type PrimitiveKind } from "./kinds";
+import { isKind, type PrimitiveId, type PrimitiveKind } from "./kinds";
 import { QueuePage } from "./QueuePage";
 import { SyncPage } from "./SyncPage";
-import type { PrimitiveId } from "./PrimitiveScreen";
 import "./coordination.css";
 
 const PAGES: Readonly<Record<PrimitiveKind, ComponentType<PrimitiveId>>> = {

@@ -1,12 +1,6 @@
 import type { ReactNode } from "react";
 import { Screen } from "../ui/Screen";
-import { primitiveAddress, KINDS, type PrimitiveKind } from "./kinds";
-
-/** Identifies a primitive of a given kind. */
-export interface PrimitiveId {
-  readonly namespace: string;
-  readonly name: string;
-}
+import { KINDS, primitiveAddress, type PrimitiveId, type PrimitiveKind } from "./kinds";
 
 /** The layout that the pages of all primitives share. */
 export function PrimitiveScreen({

@@ -1,6 +1,6 @@
 import { Label } from "@patternfly/react-core";
 import { Link } from "react-router";
-import type { Schemas } from "../api/http";
+import { get, type Schemas } from "../api/http";
 import { Allowed } from "../ui/Allowed";
 import { Loaded } from "../ui/Loaded";
 import { formatBytes, formatCount, formatNumber } from "../ui/numbers";
@@ -9,9 +9,9 @@ import { RelativeTime } from "../ui/time";
 import { treeAddress } from "../ui/treeScreens";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { usePrimitive } from "./api";
-import { treePathOf } from "./kinds";
+import { treePathOf, type PrimitiveId } from "./kinds";
 import { Note } from "./Section";
-import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
+import { PrimitiveScreen } from "./PrimitiveScreen";
 
 type QueueItem = Schemas["QueueDetail"]["items"][number];
 
@@ -48,11 +48,9 @@ const COLUMNS: readonly Column<QueueItem>[] = [
 
 /** Lists a queue's items, oldest first, with the sessions that claimed them. */
 export function QueuePage(primitive: PrimitiveId) {
-  const queue = usePrimitive<Schemas["QueueDetail"]>(
-    primitive.namespace,
-    "queues",
-    primitive.name,
-    LISTED_MAX,
+  const path = { namespace: primitive.namespace, queue: primitive.name };
+  const queue = usePrimitive(primitive, "queues", (signal) =>
+    get("namespaces/{namespace}/queues/{queue}", { path, query: { limit: LISTED_MAX }, signal }),
   );
   return (
     <PrimitiveScreen

@@ -1,35 +1,34 @@
 import { Alert, Button, Flex, Label } from "@patternfly/react-core";
 import { useState } from "react";
 import { useNavigate } from "react-router";
-import { call, type Schemas } from "../api/http";
+import { call, get } from "../api/http";
 import { resourceIn, useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { Loaded } from "../ui/Loaded";
 import { formatCount, formatNumber } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
 import { formatDuration } from "../ui/time";
-import { useForcedReleases, usePrimitive } from "./api";
+import { SYNC_ROUTES, syncPath, useForcedReleases, usePrimitive } from "./api";
 import { ForcedReleases } from "./ForcedReleases";
 import { Holders } from "./Holders";
-import { primitiveAddress, KINDS, resourceOf } from "./kinds";
+import { KINDS, primitiveAddress, type PrimitiveId } from "./kinds";
 import { Leader } from "./Leader";
 import { SyncSettings } from "./SyncSettings";
 import { syncOf, type Claim, type Sync, type SyncKind } from "./sync";
 import { ForceRelease } from "./ForceRelease";
-import { PrimitiveScreen, type PrimitiveId } from "./PrimitiveScreen";
+import { PrimitiveScreen } from "./PrimitiveScreen";
 import { Waiters } from "./Waiters";
-
-type SyncResponse = Schemas["Lock"] | Schemas["Election"] | Schemas["Semaphore"];
 
 /** Shows the holders and waiters of a lock, election or semaphore. */
 export function SyncPage({ kind, ...primitive }: PrimitiveId & { kind: SyncKind }) {
-  const query = usePrimitive<SyncResponse>(primitive.namespace, kind, primitive.name);
+  const route = SYNC_ROUTES[kind];
+  const path = syncPath(primitive);
+  const query = usePrimitive(primitive, kind, (signal) => get(route, { path, signal }));
   const forced = useForcedReleases(primitive.namespace, kind, primitive.name);
   const [releasing, setReleasing] = useState<Claim>();
   const [isEditing, setEditing] = useState(false);
   const [deleting, setDeleting] = useState(false);
   const navigate = useNavigate();
-  const resource = resourceOf(primitive.namespace, kind, primitive.name);
   const address = resourceIn(primitive.namespace, kind, primitive.name);
   const canChange = useCan("lock", address);
   const onRelease = useCan("admin", address) ? setReleasing : undefined;
@@ -73,8 +72,7 @@ export function SyncPage({ kind, ...primitive }: PrimitiveId & { kind: SyncKind 
       <ForcedReleases records={forced.data ?? []} />
       {releasing && (
         <ForceRelease
-          name={primitive.name}
-          resource={resource}
+          primitive={primitive}
           kind={kind}
           claim={releasing}
           onClose={() => setReleasing(undefined)}
@@ -82,8 +80,8 @@ export function SyncPage({ kind, ...primitive }: PrimitiveId & { kind: SyncKind 
       )}
       {isEditing && sync && (
         <SyncSettings
-          name={primitive.name}
-          resource={resource}
+          primitive={primitive}
+          kind={kind}
           sync={sync}
           onClose={() => setEditing(false)}
         />
@@ -93,7 +91,7 @@ export function SyncPage({ kind, ...primitive }: PrimitiveId & { kind: SyncKind 
           title={`Delete ${primitive.name}?`}
           name={primitive.name}
           action="Delete"
-          onConfirm={() => call("DELETE", resource)}
+          onConfirm={() => call("DELETE", route, { path })}
           onDone={() => navigate(primitiveAddress(primitive.namespace, kind))}
           onClose={() => setDeleting(false)}
         >

@@ -5,17 +5,19 @@ import { call } from "../api/http";
 import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";
 import { notify } from "../ui/notices";
-import type { Sync } from "./sync";
+import { SYNC_ROUTES, syncPath } from "./api";
+import type { PrimitiveId } from "./kinds";
+import type { Sync, SyncKind } from "./sync";
 
 /** Edits the settings of a lock, election or semaphore. */
 export function SyncSettings({
-  name,
-  resource,
+  primitive,
+  kind,
   sync,
   onClose,
 }: {
-  name: string;
-  resource: string;
+  primitive: PrimitiveId;
+  kind: SyncKind;
   sync: Sync;
   onClose: () => void;
 }) {
@@ -23,20 +25,21 @@ export function SyncSettings({
   const [permits, setPermits] = useState(String(sync.permits ?? ""));
   const saving = useMutation({
     mutationFn: () =>
-      call("PUT", resource, {
+      call("PUT", SYNC_ROUTES[kind], {
+        path: syncPath(primitive),
         body: {
           lockDelaySeconds: Number(delay),
           ...(sync.permits !== undefined && { permits: Number(permits) }),
         },
       }),
     onSuccess: () => {
-      notify(`Settings saved for ${name}`);
+      notify(`Settings saved for ${primitive.name}`);
       onClose();
     },
   });
   return (
     <FormDialog
-      title={`Settings for ${name}`}
+      title={`Settings for ${primitive.name}`}
       action="Save"
       mutation={saving}
       onSubmit={saving.mutate}

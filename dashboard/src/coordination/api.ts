@@ -1,9 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
-import { call, get, getAll, type Schemas } from "../api/http";
+import { call, get, getAll } from "../api/http";
 import { useCan } from "../api/permissions";
 import type { NamedRow } from "./columns";
 import { listCounters } from "./counters";
-import { namespaceResource, treePathOf, resourceOf, type PrimitiveKind } from "./kinds";
+import { treePathOf, type PrimitiveId, type PrimitiveKind } from "./kinds";
+import type { SyncKind } from "./sync";
 
 /** The maximum number of primitives listed per kind. */
 export const LISTED_MAX = 5_000;
@@ -12,30 +13,44 @@ export const LISTED_MAX = 5_000;
 export function useListing(namespace: string, kind: PrimitiveKind) {
   return useQuery({
     queryKey: ["coordination", namespace, kind],
-    queryFn: async ({ signal }) => {
-      const entries = kind === "double-barriers" ? "doubleBarriers" : kind;
-      const path = `${namespaceResource(namespace)}/${kind}`;
-      const options = { signal, max: LISTED_MAX };
-      return kind === "counters"
-        ? listCounters(path, options)
-        : getAll<NamedRow>(path, entries, options);
+    queryFn: async ({ signal }): Promise<{ entries: readonly NamedRow[]; complete: boolean }> => {
+      if (kind === "counters") return listCounters(namespace, { signal, max: LISTED_MAX });
+      const field = kind === "double-barriers" ? "doubleBarriers" : kind;
+      const options = { path: { namespace }, signal, max: LISTED_MAX };
+      return getAll(`namespaces/{namespace}/${kind}`, field, options);
     },
     meta: { watches: [treePathOf(namespace, kind)] },
   });
 }
 
+/** Reads a primitive with the given function, and again whenever it changes. */
 export function usePrimitive<T>(
-  namespace: string,
+  { namespace, name }: PrimitiveId,
   kind: PrimitiveKind,
-  name: string,
-  limit?: number,
+  read: (signal: AbortSignal) => Promise<T>,
 ) {
   return useQuery({
     queryKey: ["coordination", namespace, kind, name],
-    queryFn: ({ signal }) =>
-      get<T>(resourceOf(namespace, kind, name), { signal, query: { limit } }),
+    queryFn: ({ signal }) => read(signal),
     meta: { watches: [`${treePathOf(namespace, kind)}/${name}`] },
   });
+}
+
+export const SYNC_ROUTES = {
+  locks: "namespaces/{namespace}/locks/{lock}",
+  elections: "namespaces/{namespace}/elections/{election}",
+  semaphores: "namespaces/{namespace}/semaphores/{semaphore}",
+} as const;
+
+const CLAIM_ROUTES = {
+  locks: "namespaces/{namespace}/locks/{locks}/claims/{session}",
+  elections: "namespaces/{namespace}/elections/{election}/candidates/{session}",
+  semaphores: "namespaces/{namespace}/semaphores/{semaphore}/claims/{session}",
+} as const;
+
+/** Returns path parameters that fit all of these routes, which each have their own word for the name. */
+export function syncPath({ namespace, name }: PrimitiveId) {
+  return { namespace, lock: name, locks: name, election: name, semaphore: name };
 }
 
 const AUDITED_MAX = 1_000;
@@ -47,7 +62,7 @@ export function useForcedReleases(namespace: string, kind: PrimitiveKind, name: 
     enabled: useCan("admin", "/audit"),
     queryFn: async ({ signal }) =>
       (
-        await get<Schemas["AuditEventPage"]>("audit/acts", {
+        await get("audit/acts", {
           signal,
           query: { limit: AUDITED_MAX },
         })
@@ -60,14 +75,14 @@ export function useForcedReleases(namespace: string, kind: PrimitiveKind, name: 
 
 /** Releases a session's claim, or removes it from the queue, without the session's secret. */
 export function forceRelease(
-  path: string,
-  kind: PrimitiveKind,
+  primitive: PrimitiveId,
+  kind: SyncKind,
   claim: { readonly session: string; readonly token?: number },
   author: string,
   message: string,
 ): Promise<unknown> {
-  const claims = kind === "elections" ? "candidates" : "claims";
-  return call("DELETE", `${path}/${claims}/${claim.session}`, {
+  return call("DELETE", CLAIM_ROUTES[kind], {
+    path: { ...syncPath(primitive), session: claim.session },
     // The fencing token keeps this from releasing a newer claim of the same session.
     query: { force: true, author, message, token: claim.token },
   });

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
-import { call, getBytes, type RequestOptions, type Schemas } from "../api/http";
-import { treePathOf, resourceOf } from "./kinds";
+import { call, getBytes, type Schemas } from "../api/http";
+import { treePathOf, type PrimitiveId } from "./kinds";
 
 export type Counter = Omit<Schemas["CounterValue"], "value"> & {
   /** A 64-bit integer as a string, because JavaScript numbers lose precision beyond 2^53. */
@@ -21,21 +21,26 @@ export function groupDigits(value: string): string {
   return value.replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
-async function read(path: string, options: RequestOptions): Promise<unknown> {
-  const { data } = await getBytes(path, options);
+const COUNTER = "namespaces/{namespace}/counters/{counter}";
+
+function counterPath({ namespace, name }: PrimitiveId) {
+  return { namespace, counter: name };
+}
+
+function decode({ data }: { data: Uint8Array }): unknown {
   return parseCounters(new TextDecoder().decode(data));
 }
 
 /** Reads pages of counters until there are `max`. */
 export async function listCounters(
-  path: string,
+  namespace: string,
   { signal, max }: { signal: AbortSignal; max: number },
 ): Promise<{ entries: readonly Counter[]; complete: boolean }> {
   const entries: Counter[] = [];
   let cursor: string | undefined;
   do {
-    const query = { limit: 1000, cursor };
-    const page = (await read(path, { query, signal })) as CounterPage;
+    const options = { path: { namespace }, query: { limit: 1000, cursor }, signal };
+    const page = decode(await getBytes("namespaces/{namespace}/counters", options)) as CounterPage;
     entries.push(...page.counters);
     cursor = page.next;
   } while (cursor !== undefined && entries.length < max);
@@ -46,16 +51,23 @@ export function useCounter(namespace: string, name: string) {
   return useQuery({
     queryKey: ["coordination", namespace, "counters", name],
     queryFn: async ({ signal }) =>
-      (await read(resourceOf(namespace, "counters", name), { signal })) as Counter,
+      decode(
+        await getBytes(COUNTER, { path: counterPath({ namespace, name }), signal }),
+      ) as Counter,
     meta: { watches: [`${treePathOf(namespace, "counters")}/${name}`] },
   });
 }
 
 /** Sets a counter. The value is a string of digits, sent as a JSON number. */
-export function setCounter(resource: string, value: string, ifRevision: number): Promise<unknown> {
-  return call("PUT", resource, { body: `{"value":${value}}`, ifRevision });
+export function setCounter(id: PrimitiveId, value: string, ifRevision: number): Promise<unknown> {
+  const body = new Blob([`{"value":${value}}`]);
+  return call("PUT", COUNTER, { path: counterPath(id), body, ifRevision });
 }
 
-export function addToCounter(resource: string, add: string): Promise<unknown> {
-  return call("POST", resource, { body: `{"add":${add}}` });
+export function addToCounter(id: PrimitiveId, add: string): Promise<unknown> {
+  return call("POST", COUNTER, { path: counterPath(id), body: new Blob([`{"add":${add}}`]) });
+}
+
+export function deleteCounter(id: PrimitiveId, ifRevision: number): Promise<unknown> {
+  return call("DELETE", COUNTER, { path: counterPath(id), ifRevision });
 }

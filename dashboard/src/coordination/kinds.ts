@@ -12,6 +12,12 @@ export const KINDS = {
 
 export type PrimitiveKind = keyof typeof KINDS;
 
+/** Identifies a primitive of a given kind. */
+export interface PrimitiveId {
+  readonly namespace: string;
+  readonly name: string;
+}
+
 export const ALL_KINDS = Object.keys(KINDS) as readonly PrimitiveKind[];
 
 export function isKind(text: string | undefined): text is PrimitiveKind {
@@ -21,15 +27,6 @@ export function isKind(text: string | undefined): text is PrimitiveKind {
 export function primitiveAddress(namespace: string, kind: PrimitiveKind, name?: string): string {
   const list = `/ns/${encodeURIComponent(namespace)}/coordination/${kind}`;
   return name === undefined ? list : `${list}/${encodeURIComponent(name)}`;
-}
-
-/** Returns the API path of a namespace. */
-export function namespaceResource(namespace: string): string {
-  return `namespaces/${encodeURIComponent(namespace)}`;
-}
-
-export function resourceOf(namespace: string, kind: PrimitiveKind, name: string): string {
-  return `${namespaceResource(namespace)}/${kind}/${encodeURIComponent(name)}`;
 }
 
 /** Returns the tree path under which the primitives of a kind are stored. */

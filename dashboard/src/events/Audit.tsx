@@ -1,7 +1,7 @@
 import { Alert, Button, Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { Link } from "react-router";
-import { API, type Schemas } from "../api/http";
+import { apiUrl, type Schemas } from "../api/http";
 import { itemAddress, requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
 import { EmptyHelp } from "../ui/EmptyHelp";
@@ -98,7 +98,7 @@ function IntegrityCheck() {
           Verify integrity
         </Button>
         {" · "}
-        <a href={new URL("audit/export", API).href} download>
+        <a href={apiUrl("GET", "audit/export")} download>
           Export all
         </a>
       </p>

@@ -1,7 +1,7 @@
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { ChangePage, ConfigChange } from "../api/changes";
-import { encodePath, get, type Schemas } from "../api/http";
-import { pathIn, useNamespaces } from "../api/namespaces";
+import type { ConfigChange } from "../api/changes";
+import { get } from "../api/http";
+import { useNamespaces } from "../api/namespaces";
 import { resourceIn, usePermissions } from "../api/permissions";
 import { pollEvery } from "../api/queries";
 import type { EntryDetail, TailEntry } from "./entries";
@@ -27,7 +27,7 @@ export function useChanges(filter: ChangeFilter) {
   return useInfiniteQuery({
     queryKey: ["events", "changes", filter],
     queryFn: ({ signal, pageParam }) =>
-      get<ChangePage>("changes", {
+      get("changes", {
         query: { ...filter, limit: PAGE_SIZE, cursor: pageParam },
         signal,
       }),
@@ -42,7 +42,7 @@ export function useAdminActions() {
   return useInfiniteQuery({
     queryKey: ["events", "acts"],
     queryFn: ({ signal, pageParam }) =>
-      get<Schemas["AuditEventPage"]>("audit/acts", {
+      get("audit/acts", {
         query: { limit: PAGE_SIZE, cursor: pageParam },
         signal,
       }),
@@ -71,8 +71,9 @@ export function useAudit(filter: AuditFilter) {
   return useInfiniteQuery({
     queryKey: ["events", "audit", filter],
     queryFn: ({ signal, pageParam }) =>
-      get<Schemas["AuditPage"]>("audit", {
-        query: { ...filter, limit: PAGE_SIZE, cursor: pageParam },
+      get("audit", {
+        query: { limit: PAGE_SIZE, cursor: pageParam },
+        userQuery: filter,
         signal,
       }),
     initialPageParam: undefined as string | undefined,
@@ -90,7 +91,7 @@ export function useAuditCheck() {
   return useQuery({
     queryKey: ["events", "audit-check"],
     queryFn: ({ signal }) =>
-      get<Schemas["CheckedJournals"]>("audit/check", {
+      get("audit/check", {
         signal,
         timeoutMillis: CHECK_TIMEOUT_MILLIS,
       }),
@@ -105,7 +106,8 @@ export function useDiff({ namespace, name, release }: ConfigChange) {
   return useQuery({
     queryKey: ["events", "diff", namespace, name, release],
     queryFn: ({ signal }) =>
-      get<Schemas["Diff"]>(pathIn(namespace, `diff/${encodePath(name)}`), {
+      get("namespaces/{namespace}/diff/{item}", {
+        path: { namespace, item: name },
         query: { from: release - 1, to: release },
         signal,
       }),
@@ -121,10 +123,11 @@ export function useRelease(entry: TailEntry, enabled: boolean) {
     enabled: enabled && detail !== undefined,
     queryFn: async ({ signal }) => {
       const { item, release } = detail as Extract<EntryDetail, { kind: "release" }>;
-      const page = await get<Schemas["ReleasePage"]>(
-        pathIn(entry.namespace, `history/${encodePath(item)}`),
-        { query: { limit: 1, before: release + 1 }, signal },
-      );
+      const page = await get("namespaces/{namespace}/history/{item}", {
+        path: { namespace: entry.namespace, item },
+        query: { limit: 1, before: release + 1 },
+        signal,
+      });
       return page.releases.find((each) => each.release === release) ?? null;
     },
     staleTime: Infinity,
@@ -140,11 +143,10 @@ export function useInstance(entry: TailEntry, enabled: boolean) {
     enabled: enabled && detail !== undefined,
     queryFn: async ({ signal }) => {
       const { service, id } = detail as Extract<EntryDetail, { kind: "instance" }>;
-      const segments = [entry.namespace, "services", service, "instances", id];
-      const instance = await get<Schemas["InstanceDetail"]>(
-        `namespaces/${segments.map(encodeURIComponent).join("/")}`,
-        { signal },
-      );
+      const instance = await get("namespaces/{namespace}/services/{service}/instances/{id}", {
+        path: { namespace: entry.namespace, service, id },
+        signal,
+      });
       return instance.revision === entry.revision ? instance : null;
     },
     staleTime: Infinity,

@@ -10,7 +10,7 @@ const REPLAY_REVISIONS = [1_000, 50] as const;
 const REPLAYED_EVENTS_MAX = 10_000;
 
 async function backfill(tail: Tail, signal: AbortSignal): Promise<void> {
-  const { revision } = await get<{ revision: number }>("cluster", { signal });
+  const { revision } = await get("cluster", { signal });
   for (const count of REPLAY_REVISIONS) {
     const from = Math.max(0, revision - count);
     const events = await replay(from, revision, REPLAYED_EVENTS_MAX, signal);

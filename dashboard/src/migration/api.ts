@@ -1,6 +1,5 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { call, get, type Schemas } from "../api/http";
-import { pathIn } from "../api/namespaces";
 import { pollEvery } from "../api/queries";
 
 export type Migration = Schemas["Migration"];
@@ -17,7 +16,8 @@ export function useMigration(namespace: string, search: string) {
   return useQuery({
     queryKey: ["migration", namespace, "services", search],
     queryFn: ({ signal }) =>
-      get<Migration>(pathIn(namespace, "migration"), {
+      get("namespaces/{namespace}/migration", {
+        path: { namespace },
         query: { limit: SERVICES_SHOWN_MAX, search },
         signal,
       }),
@@ -30,14 +30,12 @@ export function useBridges(namespace: string) {
   return useQuery({
     queryKey: ["migration", namespace, "bridges"],
     queryFn: async ({ signal }) =>
-      (await get<Schemas["BridgeList"]>(pathIn(namespace, "bridges"), { signal })).bridges,
+      (await get("namespaces/{namespace}/bridges", { path: { namespace }, signal })).bridges,
     refetchInterval: pollEvery(POLL_MILLIS),
   });
 }
 
-function bridgePath(namespace: string, name: string): string {
-  return `${pathIn(namespace, "bridges")}/${encodeURIComponent(name)}`;
-}
+const BRIDGE = "namespaces/{namespace}/bridges/{bridge}";
 
 /** Runs a write and then reloads the page's data. */
 function useBridgeWrite<V>(namespace: string, write: (value: V) => Promise<unknown>) {
@@ -50,12 +48,12 @@ function useBridgeWrite<V>(namespace: string, write: (value: V) => Promise<unkno
 
 export function useCreateBridge(namespace: string) {
   return useBridgeWrite(namespace, ({ name, body }: { name: string; body: BridgeBody }) =>
-    call("PUT", bridgePath(namespace, name), { body }),
+    call("PUT", BRIDGE, { path: { namespace, bridge: name }, body }),
   );
 }
 
 export function useDeleteBridge(namespace: string, name: string) {
   return useBridgeWrite(namespace, (force: boolean) =>
-    call("DELETE", bridgePath(namespace, name), { query: { force } }),
+    call("DELETE", BRIDGE, { path: { namespace, bridge: name }, query: { force } }),
   );
 }

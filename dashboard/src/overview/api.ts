@@ -1,5 +1,4 @@
 import { useQuery } from "@tanstack/react-query";
-import type { ChangePage } from "../api/changes";
 import { get, getAll, type Schemas } from "../api/http";
 import { useCan } from "../api/permissions";
 import { pollEvery } from "../api/queries";
@@ -34,7 +33,7 @@ export function useFailingServices() {
       let cursor: string | undefined;
       let total: number;
       do {
-        const page: Schemas["AllServicesPage"] = await get("services", {
+        const page = await get("services", {
           query: { failing: true, limit: SHOWN_MAX, cursor },
           signal,
         });
@@ -54,7 +53,7 @@ export function useLastChanges() {
   return useQuery({
     queryKey: ["overview", "changes"],
     queryFn: async ({ signal }) => {
-      const page = await get<ChangePage>("changes", { query: { limit: CHANGES_MAX }, signal });
+      const page = await get("changes", { query: { limit: CHANGES_MAX }, signal });
       return page.changes;
     },
     meta: { watches: ["/history"] },
@@ -66,7 +65,7 @@ export function useZones() {
     queryKey: ["overview", "zones"],
     enabled: useCan("read", "/zones"),
     queryFn: async ({ signal }) =>
-      (await getAll<Schemas["Zone"]>("zones", "zones", { signal, max: ZONES_MAX })).entries,
+      (await getAll("zones", "zones", { signal, max: ZONES_MAX })).entries,
     meta: { watches: ["/muster/zones"] },
     refetchInterval: pollEvery(POLL_MILLIS),
   });
@@ -77,7 +76,7 @@ export function useHosts() {
     queryKey: ["overview", "hosts"],
     enabled: useCan("read", "/hosts"),
     queryFn: async ({ signal }) =>
-      (await getAll<Schemas["Host"]>("hosts", "hosts", { signal, max: HOSTS_MAX })).entries,
+      (await getAll("hosts", "hosts", { signal, max: HOSTS_MAX })).entries,
     meta: { watches: ["/muster/hosts"] },
     refetchInterval: pollEvery(POLL_MILLIS),
   });
@@ -88,10 +87,9 @@ export function useStalledRollouts() {
   return useQuery({
     queryKey: ["overview", "rollouts"],
     queryFn: async ({ signal }) => {
-      const pages = ["halted", "paused"].map((state) => {
-        const options = { signal, query: { state }, max: STALLED_MAX };
-        return getAll<StalledRollout>("rollouts", "rollouts", options);
-      });
+      const pages = (["halted", "paused"] as const).map((state) =>
+        getAll("rollouts", "rollouts", { signal, query: { state }, max: STALLED_MAX }),
+      );
       return (await Promise.all(pages)).flatMap(({ entries }) => entries);
     },
     meta: { watches: ["/muster/rollouts"] },
@@ -106,7 +104,7 @@ export function useMissedRequests() {
     queryFn: async ({ signal }) => {
       const query = { missed: true };
       const options = { signal, query, max: STALLED_MAX };
-      return (await getAll<MissedRequest>("change-requests", "requests", options)).entries;
+      return (await getAll("change-requests", "requests", options)).entries;
     },
     meta: { watches: ["/muster/change-requests"] },
     refetchInterval: pollEvery(POLL_MILLIS),

@@ -20,7 +20,7 @@ export function useSearch(q: string, namespace: string) {
         const limit = RESULTS_MAX - results.items.length - results.instances.length;
         if (limit === 0) break;
         const query = { q, namespace, limit, cursor: results.next };
-        const page = await get<Results>("search", { signal, query });
+        const page = await get("search", { signal, query });
         results.items.push(...page.items);
         results.instances.push(...page.instances);
         results.next = page.next;

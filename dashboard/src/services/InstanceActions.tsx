@@ -5,8 +5,8 @@ import { useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { notify } from "../ui/notices";
 import { formatCount } from "../ui/numbers";
-import { endMaintenance, useCanOnService, type InstanceDetail } from "./api";
-import { servicePath, type ServiceName } from "../api/instances";
+import { endMaintenance, INSTANCE, useCanOnService, type InstanceDetail } from "./api";
+import type { ServiceName } from "../api/instances";
 import { BeginMaintenance } from "./BeginMaintenance";
 import { useAction } from "./useAction";
 
@@ -21,10 +21,11 @@ export function InstanceActions({
   onDeregistered: () => void;
 }) {
   const { id, address, draining, maintenance } = instance;
+  const path = { ...name, id };
   const [maintaining, setMaintaining] = useState(false);
   const [removing, setRemoving] = useState(false);
   const drain = useAction(async () => {
-    await call(draining ? "DELETE" : "PUT", servicePath(name, "instances", id, "drain"));
+    await call(draining ? "DELETE" : "PUT", `${INSTANCE}/drain`, { path });
     return draining ? `${id} is back in service` : `Draining ${id}`;
   });
   const endingMaintenance = useAction(async () => {
@@ -76,7 +77,7 @@ export function InstanceActions({
           revision={instance.revision}
           changesSince={() => `The instance is now ${instance.health} at ${address}.`}
           onConfirm={async (ifRevision) => {
-            await call("DELETE", servicePath(name, "instances", id), { ifRevision });
+            await call("DELETE", INSTANCE, { path, ifRevision });
             notify(`${id} deregistered`);
             onDeregistered();
           }}

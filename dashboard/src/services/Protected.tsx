@@ -5,7 +5,8 @@ import { ConfirmByName } from "../ui/ConfirmByName";
 import { notify } from "../ui/notices";
 import { formatNumber } from "../ui/numbers";
 import { RelativeTime } from "../ui/time";
-import type { Protection } from "../api/instances";
+import type { Protection, ServiceName } from "../api/instances";
+import { SERVICE } from "./api";
 
 /**
  * Confirms ending a service's or zone's mass-failure protection, which keeps its expired instances
@@ -14,13 +15,12 @@ import type { Protection } from "../api/instances";
 export function EndProtection({
   kind,
   name,
-  path,
+  onConfirm,
   onClose,
 }: {
   kind: "service" | "zone";
   name: string;
-  /** The API path of the protection. */
-  path: string;
+  onConfirm: () => Promise<unknown>;
   onClose: () => void;
 }) {
   return (
@@ -29,7 +29,7 @@ export function EndProtection({
       name={name}
       action="End protection"
       onConfirm={async () => {
-        await call("DELETE", path);
+        await onConfirm();
         notify(`Protection ended for ${name}`);
       }}
       onClose={onClose}
@@ -45,12 +45,10 @@ export function EndProtection({
 /** Explains that a service is protected after a mass failure, and offers to end the protection. */
 export function ProtectedAlert({
   name,
-  path,
   protection,
   canEnd,
 }: {
-  name: string;
-  path: string;
+  name: ServiceName;
   protection: Protection;
   canEnd: boolean;
 }) {
@@ -75,7 +73,12 @@ export function ProtectedAlert({
         latest.
       </Alert>
       {ending && (
-        <EndProtection kind="service" name={name} path={path} onClose={() => setEnding(false)} />
+        <EndProtection
+          kind="service"
+          name={name.service}
+          onConfirm={() => call("DELETE", `${SERVICE}/protection`, { path: name })}
+          onClose={() => setEnding(false)}
+        />
       )}
     </>
   );

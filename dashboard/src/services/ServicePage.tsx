@@ -2,7 +2,7 @@ import { useParams } from "react-router";
 import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
 import { useCanOnService, useSettings } from "./api";
-import { servicePath, useInstances, type ServiceName } from "../api/instances";
+import { useInstances, type ServiceName } from "../api/instances";
 import { Instances } from "./Instances";
 import { ProtectedAlert } from "./Protected";
 import { SettingsTab } from "./SettingsTab";
@@ -28,14 +28,7 @@ function ServiceTabs({ name }: { name: ServiceName }) {
       breadcrumbs={[["Services", `/ns/${encodeURIComponent(namespace)}/services`]]}
       labels={about !== "" && <span className="muster-subtle">{about}</span>}
     >
-      {protection && (
-        <ProtectedAlert
-          name={service}
-          path={servicePath(name, "protection")}
-          protection={protection}
-          canEnd={canWrite}
-        />
-      )}
+      {protection && <ProtectedAlert name={name} protection={protection} canEnd={canWrite} />}
       <UrlTabs
         label={`Service ${service}`}
         tabs={[

@@ -5,8 +5,8 @@ import { ConfirmByName } from "../ui/ConfirmByName";
 import { Hint } from "../ui/Hint";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { useCanOnService, useSaveSettings, useSettings, type Settings } from "./api";
-import { servicePath, type ServiceName } from "../api/instances";
+import { SERVICE, useCanOnService, useSaveSettings, useSettings, type Settings } from "./api";
+import type { ServiceName } from "../api/instances";
 import { SaveBar, useDraft } from "./draft";
 import { readMetadata, writeMetadata } from "./metadata";
 
@@ -38,7 +38,7 @@ function fieldsOf(settings: Settings): Fields {
 
 function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings }) {
   const draft = useDraft(fieldsOf(stored), stored.revision);
-  const saving = useSaveSettings(name);
+  const saving = useSaveSettings(name, SERVICE);
   const [resetting, setResetting] = useState(false);
   const canWrite = useCanOnService("write", name);
   const readOnly = !canWrite && { readOnlyVariant: "default" as const };
@@ -140,7 +140,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           revision={stored.revision}
           changesSince={() => <CurrentSettings settings={stored} />}
           onConfirm={async (ifRevision) => {
-            await call("DELETE", servicePath(name), { ifRevision });
+            await call("DELETE", SERVICE, { path: name, ifRevision });
             notify(`Settings reset for ${name.service}`);
           }}
           onClose={() => setResetting(false)}

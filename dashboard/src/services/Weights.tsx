@@ -4,9 +4,10 @@ import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { EmptyHelp } from "../ui/EmptyHelp";
 import {
+  SERVICE,
   useCanOnService,
-  useSelectorMatches,
   useSaveSettings,
+  useSelectorMatches,
   useSettings,
   type Settings,
   type Weight,
@@ -44,7 +45,7 @@ function Editor({
   instances: readonly Instance[];
 }) {
   const draft = useDraft<readonly Weight[]>(stored.weights, stored.revision);
-  const saving = useSaveSettings(name, "weights");
+  const saving = useSaveSettings(name, `${SERVICE}/weights`);
   const canWrite = useCanOnService("write", name);
   const weights = draft.value;
   const traffic = useTraffic(name, weights, stored.weights, instances);

@@ -2,6 +2,7 @@ import { Button, Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import type { UseQueryResult } from "@tanstack/react-query";
 import { useState } from "react";
+import { call } from "../api/http";
 import { useCan } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
 import { formatNumber } from "../ui/numbers";
@@ -88,7 +89,9 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
               <EndProtection
                 kind="zone"
                 name={ending}
-                path={`zones/${encodeURIComponent(ending)}/protection`}
+                onConfirm={() =>
+                  call("DELETE", "zones/{zone}/protection", { path: { zone: ending } })
+                }
                 onClose={() => setEnding(undefined)}
               />
             )}

@@ -1,9 +1,8 @@
 import { useMutation, useQueries, useQuery, useQueryClient } from "@tanstack/react-query";
 import { call, get, getAll, type ApiProblem, type Schemas } from "../api/http";
-import { pathIn } from "../api/namespaces";
 import { resourceIn, useCan, type Verb } from "../api/permissions";
 import { pollEvery } from "../api/queries";
-import { servicePath, serviceKey, instancesQuery, type ServiceName } from "../api/instances";
+import { serviceKey, instancesQuery, type ServiceName } from "../api/instances";
 
 export type ServiceSummary = Schemas["ServiceSummary"];
 export type Settings = Schemas["Service"];
@@ -14,6 +13,9 @@ export type Subscribers = Schemas["SubscriberList"];
 export type Drain = Schemas["DrainStatus"];
 export type Zone = Schemas["Zone"];
 export type Host = Schemas["Host"];
+
+export const SERVICE = "namespaces/{namespace}/services/{service}";
+export const INSTANCE = `${SERVICE}/instances/{id}` as const;
 
 const SERVICES_MAX = 100_000;
 const SUBSCRIBERS_MAX = 1_000;
@@ -29,9 +31,8 @@ export function useServices(namespace: string) {
   return useQuery({
     queryKey: ["services", namespace],
     queryFn: async ({ signal }) => {
-      const path = pathIn(namespace, "services");
-      const all = await getAll<ServiceSummary>(path, "services", { signal, max: SERVICES_MAX });
-      return all.entries;
+      const options = { path: { namespace }, signal, max: SERVICES_MAX };
+      return (await getAll("namespaces/{namespace}/services", "services", options)).entries;
     },
     meta: { watches: [`/services/${namespace}`] },
   });
@@ -41,26 +42,28 @@ export function useServices(namespace: string) {
 export function useSettings(name: ServiceName) {
   return useQuery({
     queryKey: serviceKey(name, "settings"),
-    queryFn: ({ signal }) => get<Settings>(servicePath(name), { signal }),
+    queryFn: ({ signal }) => get(SERVICE, { path: name, signal }),
     meta: { watches: [`/services/${name.namespace}/${name.service}/.service`] },
   });
 }
 
 interface Change {
-  readonly body: Schemas["ServiceBody"];
+  readonly body: Schemas["ServiceBody"] & Schemas["Weights"];
   readonly ifRevision: number;
 }
 
 /**
  * Writes a service's settings if they are still at the given revision.
  *
- * @param part the subresource to write instead, such as `weights`
+ * @param route the service, or only its weights
  */
-export function useSaveSettings(name: ServiceName, ...part: readonly string[]) {
+export function useSaveSettings(
+  name: ServiceName,
+  route: typeof SERVICE | `${typeof SERVICE}/weights`,
+) {
   const queries = useQueryClient();
   return useMutation<Settings, ApiProblem, Change>({
-    mutationFn: async (options) =>
-      (await call<Settings>("PUT", servicePath(name, ...part), options)).data,
+    mutationFn: async (options) => (await call("PUT", route, { path: name, ...options })).data,
     onSuccess: (settings) => queries.setQueryData(serviceKey(name, "settings"), settings),
   });
 }
@@ -74,14 +77,14 @@ export function useSelectorMatches(name: ServiceName, selectors: readonly string
 export function useInstance(name: ServiceName, id: string) {
   return useQuery({
     queryKey: serviceKey(name, "instance", id),
-    queryFn: ({ signal }) => get<InstanceDetail>(servicePath(name, "instances", id), { signal }),
+    queryFn: ({ signal }) => get(INSTANCE, { path: { ...name, id }, signal }),
     meta: { watches: [`/services/${name.namespace}/${name.service}/${id}`] },
   });
 }
 
 function readSubscribers(name: ServiceName, signal: AbortSignal): Promise<Subscribers> {
   const query = { limit: SUBSCRIBERS_MAX };
-  return get<Subscribers>(servicePath(name, "subscribers"), { query, signal });
+  return get(`${SERVICE}/subscribers`, { path: name, query, signal });
 }
 
 export function useSubscribers(name: ServiceName) {
@@ -98,7 +101,7 @@ export function useDrain(name: ServiceName, id: string) {
   return useQuery({
     queryKey: serviceKey(name, "drain", id),
     queryFn: async ({ signal }) => {
-      const drain = await get<Drain>(servicePath(name, "instances", id, "drain"), { signal });
+      const drain = await get(`${INSTANCE}/drain`, { path: { ...name, id }, signal });
       return { drain, all: await readSubscribers(name, signal) };
     },
     refetchInterval: pollEvery(DRAIN_POLL_MILLIS),
@@ -111,7 +114,7 @@ export function useZones() {
     queryKey: ["zones"],
     enabled: useCan("read", "/zones"),
     queryFn: async ({ signal }) =>
-      (await getAll<Zone>("zones", "zones", { signal, max: SERVICES_MAX })).entries,
+      (await getAll("zones", "zones", { signal, max: SERVICES_MAX })).entries,
     refetchInterval: pollEvery(POLL_MILLIS),
     meta: { watches: ["/muster/zones"] },
   });
@@ -122,17 +125,16 @@ export function useHosts() {
     queryKey: ["hosts"],
     enabled: useCan("read", "/hosts"),
     queryFn: async ({ signal }) =>
-      (await getAll<Host>("hosts", "hosts", { signal, max: SERVICES_MAX })).entries,
+      (await getAll("hosts", "hosts", { signal, max: SERVICES_MAX })).entries,
     meta: { watches: ["/muster/hosts"] },
   });
 }
 
 export async function beginMaintenance(address: string, reason: string) {
-  const path = `hosts/${encodeURIComponent(address)}/maintenance`;
-  return (await call<Schemas["MaintenanceChanged"]>("PUT", path, { body: { reason } })).data;
+  return (await call("PUT", "hosts/{address}/maintenance", { path: { address }, body: { reason } }))
+    .data;
 }
 
 export async function endMaintenance(address: string) {
-  const path = `hosts/${encodeURIComponent(address)}/maintenance`;
-  return (await call<Schemas["MaintenanceChanged"]>("DELETE", path)).data;
+  return (await call("DELETE", "hosts/{address}/maintenance", { path: { address } })).data;
 }

@@ -14,7 +14,7 @@ const MILLIS_PER_SESSION = 5;
 export function useSessions() {
   return useQuery({
     queryKey: ["sessions"],
-    queryFn: ({ signal }) => getAll<Session>("sessions", "sessions", { signal, max: SESSIONS_MAX }),
+    queryFn: ({ signal }) => getAll("sessions", "sessions", { signal, max: SESSIONS_MAX }),
     refetchInterval: (query) =>
       pollEvery(
         Math.max(POLL_MILLIS, (query.state.data?.entries.length ?? 0) * MILLIS_PER_SESSION),
@@ -26,7 +26,7 @@ export function useSessions() {
 export function useSession(id: string) {
   return useQuery({
     queryKey: ["sessions", id],
-    queryFn: ({ signal }) => get<SessionDetail>(`sessions/${encodeURIComponent(id)}`, { signal }),
+    queryFn: ({ signal }) => get("sessions/{id}", { path: { id }, signal }),
     refetchInterval: pollEvery(POLL_MILLIS),
     staleTime: 0,
   });

@@ -2,7 +2,7 @@ import { Menu, MenuContent, MenuItem, MenuList, Modal, TextInput } from "@patter
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useNavigate } from "react-router";
-import { ApiProblem, getAll, type Schemas } from "../api/http";
+import { ApiProblem, getAll } from "../api/http";
 import { useNamespaces } from "../api/namespaces";
 import { itemAddress, serviceAddress } from "../ui/addresses";
 import { navPath, useNavGroups } from "./navigation";
@@ -34,12 +34,16 @@ function useNameSearch(namespace: string, search: string) {
     enabled: namespace !== "" && search.length > 1,
     placeholderData: keepPreviousData,
     queryFn: async ({ signal }): Promise<Target[]> => {
-      const at = `namespaces/${encodeURIComponent(namespace)}`;
-      const options = { query: { search: search, limit: RESULTS_MAX }, max: RESULTS_MAX, signal };
+      const options = {
+        path: { namespace },
+        query: { search, limit: RESULTS_MAX },
+        max: RESULTS_MAX,
+        signal,
+      };
       // A page of search results can be empty and still have a next page, hence getAll.
       const [services, items] = await Promise.all([
-        entriesIfAllowed(getAll<Schemas["ServiceSummary"]>(`${at}/services`, "services", options)),
-        entriesIfAllowed(getAll<Schemas["Item"]>(`${at}/configs`, "items", options)),
+        entriesIfAllowed(getAll("namespaces/{namespace}/services", "services", options)),
+        entriesIfAllowed(getAll("namespaces/{namespace}/configs", "items", options)),
       ]);
       return [
         ...services.slice(0, SERVICES_MAX).map(({ name }) => ({

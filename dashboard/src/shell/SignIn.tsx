@@ -10,7 +10,7 @@ import {
 } from "@patternfly/react-core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { API } from "../api/http";
+import { apiUrl } from "../api/http";
 import { signIn } from "../api/me";
 import { Hint } from "../ui/Hint";
 import { ProblemAlert } from "../ui/Loaded";
@@ -92,7 +92,7 @@ export function SignIn({ singleSignOn }: { singleSignOn: boolean }) {
               Sign in
             </Button>
             {singleSignOn && (
-              <Button component="a" variant="secondary" href={new URL("access/sign-on", API).href}>
+              <Button component="a" variant="secondary" href={apiUrl("GET", "access/sign-on")}>
                 Single sign-on
               </Button>
             )}

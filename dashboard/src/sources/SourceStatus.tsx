@@ -14,8 +14,7 @@ import {
 } from "@patternfly/react-core";
 import type { ReactNode } from "react";
 import { Link } from "react-router";
-import { API } from "../api/http";
-import { pathIn } from "../api/namespaces";
+import { apiUrl } from "../api/http";
 import { itemAddress, requestAddress } from "../ui/addresses";
 import { RelativeTime } from "../ui/time";
 import type { Commit, Source } from "./api";
@@ -140,7 +139,7 @@ export function SourceStatus({ source }: { source: Source }) {
         <Fact term="Push webhook">
           {source.hasWebhookSecret ? (
             <ClipboardCopy isReadOnly hoverTip="Copy" clickTip="Copied" textAriaLabel="Webhook URL">
-              {new URL(pathIn(namespace, "source/webhook"), API).href}
+              {apiUrl("POST", "namespaces/{namespace}/source/webhook", { path: { namespace } })}
             </ClipboardCopy>
           ) : (
             "Set a webhook secret to sync at once after a push."

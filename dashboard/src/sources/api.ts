@@ -1,11 +1,12 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { ApiProblem, call, get, type Schemas } from "../api/http";
-import { pathIn } from "../api/namespaces";
 import { pollEvery } from "../api/queries";
 
 export type Source = Schemas["GitSource"];
 export type SourceBody = Schemas["SourceBody"];
 export type Commit = Schemas["SourceCommit"];
+
+const SOURCE = "namespaces/{namespace}/source";
 
 /** The status is polled, because only administrators receive events for it. */
 const POLL_MILLIS = 2_000;
@@ -17,7 +18,7 @@ export function useSource(namespace: string) {
     queryKey: ["source", namespace],
     queryFn: async ({ signal }) => {
       try {
-        return await get<Source>(pathIn(namespace, "source"), { signal });
+        return await get(SOURCE, { path: { namespace }, signal });
       } catch (problem) {
         if (problem instanceof ApiProblem && problem.code === "unknown-source") return null;
         throw problem;
@@ -44,8 +45,7 @@ function useSourceWrite<V>(namespace: string, write: (value: V) => Promise<Sourc
 export function useSaveSource(namespace: string) {
   return useSourceWrite(
     namespace,
-    async (body: SourceBody) =>
-      (await call<Source>("PUT", pathIn(namespace, "source"), { body })).data,
+    async (body: SourceBody) => (await call("PUT", SOURCE, { path: { namespace }, body })).data,
   );
 }
 
@@ -58,13 +58,13 @@ export function useSyncSource(namespace: string) {
   return useSourceWrite(
     namespace,
     async (reapply: boolean) =>
-      (await call<Source>("POST", pathIn(namespace, "source/sync"), { query: { reapply } })).data,
+      (await call("POST", `${SOURCE}/sync`, { path: { namespace }, query: { reapply } })).data,
   );
 }
 
 export function useDeleteSource(namespace: string) {
   return useSourceWrite<undefined>(namespace, async () => {
-    await call("DELETE", pathIn(namespace, "source"));
+    await call("DELETE", SOURCE, { path: { namespace } });
     return null;
   });
 }

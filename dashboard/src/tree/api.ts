@@ -1,6 +1,6 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect, useState, useSyncExternalStore } from "react";
-import { API, call, encodePath, get, getBytes, type Schemas } from "../api/http";
+import { apiUrl, call, formWith, get, getBytes, type Schemas } from "../api/http";
 import { useLiveStream } from "../ui/live";
 import { Folders, type TreeState } from "./folders";
 
@@ -15,19 +15,23 @@ export function isReserved(path: string): boolean {
   return RESERVED.some((branch) => `${path}/`.startsWith(`/${branch}/`));
 }
 
-function resource(path: string): string {
-  return path === "/" ? "tree" : `tree${encodePath(path)}`;
+const NODE = "tree/{path}";
+
+/** Returns the route's parameter for a node, which has no leading slash. */
+function nodePath(path: string) {
+  return { path: path.slice(1) };
 }
 
 /** Returns the download URL of a node's data. */
 export function dataAddress(path: string): string {
-  return new URL(resource(path), API).href;
+  return apiUrl("GET", NODE, { path: nodePath(path) });
 }
 
 export function useNode(path: string) {
   return useQuery({
     queryKey: ["tree", "stat", path],
-    queryFn: ({ signal }) => get<NodeStat>(resource(path), { query: { stat: true }, signal }),
+    queryFn: async ({ signal }) =>
+      formWith("kind", await get(NODE, { path: nodePath(path), query: { stat: true }, signal })),
     meta: { watches: [path === "/" ? "" : path] },
   });
 }
@@ -42,7 +46,7 @@ export function useNodeData(path: string, modified: number) {
   return useQuery({
     queryKey: ["tree", "data", path, modified],
     queryFn: async ({ signal }): Promise<NodeData> => {
-      const { data, etag } = await getBytes(resource(path), { signal });
+      const { data, etag } = await getBytes(NODE, { path: nodePath(path), signal });
       return { bytes: data, revision: etag };
     },
     placeholderData: (before, query) => (query?.queryKey[2] === path ? before : undefined),
@@ -54,11 +58,10 @@ export function useFolders(): [TreeState, Folders] {
   const stream = useLiveStream();
   const [folders] = useState(
     () =>
-      new Folders((path, cursor) =>
-        get<Schemas["NodeChildren"]>(resource(path), {
-          query: { children: true, limit: PAGE_SIZE, cursor },
-        }),
-      ),
+      new Folders(async (path, cursor) => {
+        const query = { children: true, limit: PAGE_SIZE, cursor };
+        return formWith("total", await get(NODE, { path: nodePath(path), query }));
+      }),
   );
   useEffect(() => {
     const unsubscribe = stream.subscribe({
@@ -86,13 +89,14 @@ const BYTES = { "Content-Type": "application/octet-stream" };
 export function useCreateNode() {
   return useMutation({
     mutationFn: async ({ path, data, kind, ttlSeconds, sequential }: NewNode) => {
-      const { data: written } = await call<Schemas["NodeWritten"]>("PUT", resource(path), {
+      const { data: written } = await call("PUT", NODE, {
+        path: nodePath(path),
         query: {
           parents: true,
           sequential: sequential || undefined,
           container: kind === "container" || undefined,
-          ttlSeconds: kind === "ttl" ? ttlSeconds : undefined,
         },
+        userQuery: { ttlSeconds: kind === "ttl" ? ttlSeconds : undefined },
         body: data,
         headers: BYTES,
         ...(!sequential && { ifRevision: 0 }),
@@ -105,13 +109,14 @@ export function useCreateNode() {
 export function useSetData(path: string) {
   return useMutation({
     mutationFn: ({ text, ifRevision }: { text: string; ifRevision: number }) =>
-      call("PUT", resource(path), { body: text, headers: BYTES, ifRevision }),
+      call("PUT", NODE, { path: nodePath(path), body: text, headers: BYTES, ifRevision }),
   });
 }
 
 /** Deletes a node and its children if it was last modified at `ifRevision`. */
 export function deleteNode({ path, children }: NodeStat, ifRevision: number): Promise<unknown> {
-  return call("DELETE", resource(path), {
+  return call("DELETE", NODE, {
+    path: nodePath(path),
     query: { recursive: children > 0 || undefined },
     ifRevision,
   });

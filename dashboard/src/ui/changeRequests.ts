@@ -1,8 +1,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useNavigate } from "react-router";
-import { ApiProblem, call, get, type RequestOptions, type Schemas } from "../api/http";
+import { ApiProblem, call, formWith, get, type Query, type Schemas } from "../api/http";
 import type { ItemId } from "../api/items";
-import { pathIn } from "../api/namespaces";
 import { requestAddress } from "./addresses";
 import { notify } from "./notices";
 import { AUTHOR } from "./stored";
@@ -15,6 +14,8 @@ export type RequestedItem = Schemas["RequestedItem"];
 /** A proposed change to one item. */
 export type ProposedChange = Schemas["ProposedChange"];
 
+const REQUEST = "namespaces/{namespace}/change-requests/{number}";
+
 export function requestsKey(namespace: string) {
   return ["configs", "requests", namespace] as const;
 }
@@ -25,10 +26,10 @@ export async function getRequest(
   number: number | string,
   signal?: AbortSignal,
 ): Promise<RequestDetail> {
-  const path = pathIn(namespace, `change-requests/${encodeURIComponent(number)}`);
-  const detail = await get<RequestDetail>(path, { signal });
+  const path = { namespace, number: String(number) };
+  const detail = await get(REQUEST, { path, signal });
   while (detail.next !== undefined) {
-    const page = await get<RequestDetail>(path, { signal, query: { after: detail.next } });
+    const page = await get(REQUEST, { path, signal, query: { after: detail.next } });
     if (page.request.version !== detail.request.version) {
       throw new ApiProblem(0, "", "The change request was edited while it loaded.");
     }
@@ -41,17 +42,14 @@ export async function getRequest(
 /** Write operations on change requests. Each returns the request number. */
 export function useRequestWrites(namespace: string) {
   const client = useQueryClient();
+  const pathOf = (number: number) => ({ namespace, number: String(number) });
   const write = async (
-    method: "PUT" | "POST" | "DELETE",
-    rest: string,
-    options: RequestOptions,
+    sent: Promise<{ data: Schemas["RequestWritten"] | Schemas["Transfer"] }>,
   ) => {
-    const path = pathIn(namespace, `change-requests${rest}`);
-    const query = { author: AUTHOR.get(), ...options.query };
     try {
-      const { data } = await call<Schemas["RequestWritten"]>(method, path, { ...options, query });
+      const { data } = await sent;
       showWarnings(data);
-      return data.number;
+      return formWith("number", data).number;
     } finally {
       // Reloads after an error too, because a newer version of the request may have caused it.
       await client.invalidateQueries({ queryKey: requestsKey(namespace) });
@@ -59,7 +57,13 @@ export function useRequestWrites(namespace: string) {
   };
   return {
     create: (change: ProposedChange, message: string) =>
-      write("POST", "", { query: { message }, body: { changes: [change] } }),
+      write(
+        call("POST", "namespaces/{namespace}/change-requests", {
+          path: { namespace },
+          query: { author: AUTHOR.get(), message },
+          body: { changes: [change] },
+        }),
+      ),
 
     /** Adds an item to an open request and appends the message to the request's own. */
     add: async (number: number, change: ProposedChange, message: string) => {
@@ -74,20 +78,28 @@ export function useRequestWrites(namespace: string) {
           "This request contains a secret and cannot be extended here. Create a new request.",
         );
       }
-      return write("PUT", `/${number}`, {
-        query: {
-          version: request.version,
-          message: [request.message, message].filter(Boolean).join("; "),
-        },
-        body: { changes: [...changes.map(toProposedChange), change] },
-      });
+      return write(
+        call("PUT", REQUEST, {
+          path: pathOf(number),
+          query: {
+            author: AUTHOR.get(),
+            version: request.version,
+            message: [request.message, message].filter(Boolean).join("; "),
+          },
+          body: { changes: [...changes.map(toProposedChange), change] },
+        }),
+      );
     },
 
-    advance: (number: number, query: RequestOptions["query"]) =>
-      write("POST", `/${number}`, { query }),
+    advance: (number: number, query: Query<"POST", typeof REQUEST>) =>
+      write(
+        call("POST", REQUEST, { path: pathOf(number), query: { author: AUTHOR.get(), ...query } }),
+      ),
     /** Fails if the request is no longer at this version. */
     withdraw: (number: number, version: number) =>
-      write("DELETE", `/${number}`, { query: { version } }),
+      write(
+        call("DELETE", REQUEST, { path: pathOf(number), query: { author: AUTHOR.get(), version } }),
+      ),
   };
 }
 

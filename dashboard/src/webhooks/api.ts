@@ -22,10 +22,7 @@ export const EVENT_GROUPS = [
   ["service.*", "Services that are down or recover"],
 ] as const;
 
-function path(namespace: string, name?: string): string {
-  const all = `namespaces/${encodeURIComponent(namespace)}/webhooks`;
-  return name === undefined ? all : `${all}/${encodeURIComponent(name)}`;
-}
+const WEBHOOK = "namespaces/{namespace}/webhooks/{webhook}";
 
 export function webhooksAddress(namespace: string): string {
   return `/ns/${encodeURIComponent(namespace)}/webhooks`;
@@ -35,17 +32,17 @@ export function useWebhooks(namespace: string) {
   return useQuery({
     queryKey: [WEBHOOKS, namespace],
     queryFn: async ({ signal }) =>
-      (await get<Schemas["WebhookList"]>(path(namespace), { signal })).webhooks,
+      (await get("namespaces/{namespace}/webhooks", { path: { namespace }, signal })).webhooks,
     refetchInterval: pollEvery(POLL_MILLIS),
   });
 }
 
 export function useDeliveries(namespace: string, name: string) {
-  const deliveries = `${path(namespace, name)}/deliveries`;
+  const options = { path: { namespace, webhook: name }, max: DELIVERIES_MAX };
   return useQuery({
     queryKey: [WEBHOOKS, namespace, name],
     queryFn: async ({ signal }) =>
-      (await getAll<Delivery>(deliveries, "deliveries", { signal, max: DELIVERIES_MAX })).entries,
+      (await getAll(`${WEBHOOK}/deliveries`, "deliveries", { ...options, signal })).entries,
     refetchInterval: pollEvery(POLL_MILLIS),
   });
 }
@@ -57,13 +54,13 @@ export function saveWebhook(
   revision: number,
   body: Schemas["WebhookBody"],
 ) {
-  return call("PUT", path(namespace, name), { body, ifRevision: revision });
+  return call("PUT", WEBHOOK, { path: { namespace, webhook: name }, body, ifRevision: revision });
 }
 
 export function deleteWebhook(namespace: string, { name, revision }: Webhook) {
-  return call("DELETE", path(namespace, name), { ifRevision: revision });
+  return call("DELETE", WEBHOOK, { path: { namespace, webhook: name }, ifRevision: revision });
 }
 
 export function testWebhook(namespace: string, name: string) {
-  return call("POST", `${path(namespace, name)}/test`);
+  return call("POST", `${WEBHOOK}/test`, { path: { namespace, webhook: name } });
 }

@@ -1,6 +1,5 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { call, encodePath, get, getAll, type Schemas } from "../../api/http";
-import { pathIn } from "../../api/namespaces";
+import { call, formWith, get, getAll, type Schemas } from "../../api/http";
 import { useDebounced } from "../../ui/useDebounced";
 
 export type Configuration = Schemas["Configuration"];
@@ -24,16 +23,23 @@ function watchesOf(namespace: string) {
   return [`/config/${namespace}`, `/muster/namespaces/${namespace}`];
 }
 
+const EFFECTIVE = "namespaces/{namespace}/effective/{app}";
+
+export async function getEffective(
+  namespace: string,
+  { app = "", profile, labels }: Partial<ConfigSelection>,
+  signal: AbortSignal,
+): Promise<Configuration> {
+  const options = { path: { namespace, app }, query: { profile, labels }, signal };
+  return formWith("layers", await get(EFFECTIVE, options));
+}
+
 /** Fetches an application's merged configuration. */
 export function useEffective(namespace: string, typed: ConfigSelection | undefined) {
   const selection = useDebounced(typed, DEBOUNCE_MILLIS);
   return useQuery({
     queryKey: ["effective", namespace, selection],
-    queryFn: ({ signal }) =>
-      get<Configuration>(pathIn(namespace, `effective/${encodePath(selection?.app ?? "")}`), {
-        query: { profile: selection?.profile, labels: selection?.labels },
-        signal,
-      }),
+    queryFn: ({ signal }) => getEffective(namespace, selection ?? {}, signal),
     enabled: selection !== undefined && selection.app !== "",
     placeholderData: keepPreviousData,
     meta: { watches: watchesOf(namespace) },
@@ -46,10 +52,10 @@ export function useAppNamedLayersPreview(namespace: string, typed: ConfigSelecti
   return useQuery({
     queryKey: ["effective", "preview", namespace, app, profile, labels],
     queryFn: async ({ signal }) => {
-      const path = pathIn(namespace, `effective/${encodePath(app)}`);
+      const path = { namespace, app };
       const query = { profile, labels, diff: true };
       const body = { appNamedLayers: true };
-      return (await call<Configuration>("POST", path, { query, body, signal })).data;
+      return (await call("POST", EFFECTIVE, { path, query, body, signal })).data;
     },
     enabled: app !== "",
     meta: { watches: watchesOf(namespace) },
@@ -57,7 +63,8 @@ export function useAppNamedLayersPreview(namespace: string, typed: ConfigSelecti
 }
 
 export function enableAppNamedLayers(namespace: string) {
-  return call("PUT", `namespaces/${encodeURIComponent(namespace)}`, {
+  return call("PUT", "namespaces/{namespace}", {
+    path: { namespace },
     body: { appNamedLayers: true },
   });
 }
@@ -67,7 +74,7 @@ export function useApplications(namespace: string) {
   return useQuery({
     queryKey: ["effective", "applications", namespace],
     queryFn: ({ signal }) =>
-      get<Schemas["ApplicationList"]>(pathIn(namespace, "applications"), { signal }),
+      get("namespaces/{namespace}/applications", { path: { namespace }, signal }),
     meta: { watches: watchesOf(namespace) },
   });
 }
@@ -77,7 +84,8 @@ export function useVariantLabels(namespace: string) {
   return useQuery({
     queryKey: ["effective", "labels", namespace],
     queryFn: async ({ signal }) => {
-      const items = await getAll<Schemas["Item"]>(pathIn(namespace, "configs"), "items", {
+      const items = await getAll("namespaces/{namespace}/configs", "items", {
+        path: { namespace },
         query: { search: "application" },
         signal,
         max: ITEMS_MAX,
@@ -96,7 +104,8 @@ export function useVariantLabels(namespace: string) {
 export function useKeyUsage(namespace: string, key: string) {
   return useQuery({
     queryKey: ["effective", "key", namespace, key],
-    queryFn: ({ signal }) => get<Keys>(pathIn(namespace, "keys"), { query: { key }, signal }),
+    queryFn: ({ signal }) =>
+      get("namespaces/{namespace}/keys", { path: { namespace }, query: { key }, signal }),
     enabled: key !== "",
     meta: { watches: watchesOf(namespace) },
   });

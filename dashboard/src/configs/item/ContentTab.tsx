@@ -10,8 +10,8 @@ import { Loaded } from "../../ui/Loaded";
 import { EmptyHelp } from "../../ui/EmptyHelp";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
-import { hasContent, keyOf, useContent, type Release } from "./api";
-import { itemPath, type ItemId } from "../../api/items";
+import { hasContent, keyOf, urlOf, useContent, type Release } from "./api";
+import type { ItemId } from "../../api/items";
 import { useDraft } from "./drafts";
 import { ItemEditor } from "./ItemEditor";
 import { UneditableContent } from "./UneditableContent";
@@ -67,10 +67,7 @@ function MissingItem({ id, releases }: { id: ItemId; releases: readonly Release[
   if (deletion === undefined) {
     return (
       <>
-        <EmptyHelp
-          title="Item not found"
-          curl={`curl -X PUT "$api/${itemPath("configs", id)}" --data-binary @FILE`}
-        >
+        <EmptyHelp title="Item not found" curl={`curl -X PUT "${urlOf(id)}" --data-binary @FILE`}>
           Clients watching this name are notified when the item is created.
         </EmptyHelp>
         <div className="item-center">{create}</div>

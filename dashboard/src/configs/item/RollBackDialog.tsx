@@ -26,10 +26,10 @@ export function RollBackDialog({
       title={hasContent(base) ? `Roll back to release ${to.release}` : `Restore ${id.name}`}
       action={hasContent(base) ? "Roll back" : "Restore"}
       request={{
-        namespace: id.namespace,
-        path: itemPath("rollback", id),
-        query: { release: String(to.release) },
-        ifRevision: hasContent(base) ? base.revision : 0,
+        route: "namespaces/{namespace}/rollback/{item}",
+        path: itemPath(id),
+        query: { release: to.release },
+        revision: hasContent(base) ? base.revision : 0,
       }}
       isReady={!isStale}
       notes={() => <ListenerCount id={id} />}

@@ -5,15 +5,7 @@ import {
   keepPreviousData,
   type QueryClient,
 } from "@tanstack/react-query";
-import {
-  API,
-  ApiProblem,
-  call,
-  get,
-  getBytes,
-  type RequestOptions,
-  type Schemas,
-} from "../../api/http";
+import { ApiProblem, apiUrl, call, get, getBytes, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
 import { showWarnings } from "../../ui/warnings";
 import { decodeItem, EDITABLE_BYTES_MAX, encode, NO_CONTENT, type Content } from "./content";
@@ -26,6 +18,8 @@ export type Metadata = Pick<Release, "owner" | "description" | "labels">;
 
 export type Difference = Schemas["Diff"];
 
+const ITEM = "namespaces/{namespace}/configs/{item}";
+
 /** Covers the largest history that a namespace can retain. */
 const RELEASES_MAX = 1000;
 
@@ -35,7 +29,7 @@ export function keyOf({ namespace, name }: ItemId): string {
 
 /** Returns the download URL of the item's content. */
 export function urlOf(id: ItemId): string {
-  return new URL(itemPath("configs", id), API).href;
+  return apiUrl("GET", ITEM, { path: itemPath(id) });
 }
 
 /** Returns the validation errors in an error response. */
@@ -49,7 +43,8 @@ function releasesQuery(id: ItemId) {
     queryKey: ["configs", "releases", id.namespace, id.name],
     queryFn: async ({ signal }) => {
       try {
-        const history = await get<Schemas["ReleasePage"]>(itemPath("history", id), {
+        const history = await get("namespaces/{namespace}/history/{item}", {
+          path: itemPath(id),
           signal,
           query: { limit: RELEASES_MAX },
         });
@@ -83,7 +78,8 @@ function contentQuery(id: ItemId, release: Release | undefined) {
       if (!hasContent(release)) return NO_CONTENT;
       const { revision, contentType, size } = release;
       if (size > EDITABLE_BYTES_MAX) return { revision, contentType, size, lineBreak: "\n" };
-      const bytes = await getBytes(itemPath("configs", id), {
+      const bytes = await getBytes(ITEM, {
+        path: itemPath(id),
         signal,
         query: { release: release.release },
       });
@@ -105,7 +101,8 @@ export function useDraftPreview(id: ItemId, draft: Draft | undefined) {
     queryKey: ["configs", "draft", id.namespace, id.name, draft?.version],
     queryFn: async ({ signal }) => {
       if (draft === undefined) return null;
-      const response = await call<Difference>("POST", itemPath("diff", id), {
+      const response = await call("POST", "namespaces/{namespace}/diff/{item}", {
+        path: itemPath(id),
         signal,
         body: encode(draft.text, draft.base.lineBreak),
         headers: { "Content-Type": draft.contentType },
@@ -122,7 +119,12 @@ export function useDraftPreview(id: ItemId, draft: Draft | undefined) {
 export function useDifference(id: ItemId, from: number, to: number) {
   return useQuery({
     queryKey: ["configs", "difference", id.namespace, id.name, from, to],
-    queryFn: ({ signal }) => get<Difference>(itemPath("diff", id), { signal, query: { from, to } }),
+    queryFn: ({ signal }) =>
+      get("namespaces/{namespace}/diff/{item}", {
+        path: itemPath(id),
+        signal,
+        query: { from, to },
+      }),
     placeholderData: keepPreviousData,
   });
 }
@@ -141,25 +143,14 @@ function isConflict(problem: unknown): boolean {
 export function useItemWrites(id: ItemId) {
   const client = useQueryClient();
 
-  const write = async (
-    method: "PUT" | "POST" | "DELETE",
-    resource: string,
-    options: RequestOptions,
-  ): Promise<Schemas["ItemWritten"]> => {
-    const query = { author: AUTHOR.get(), ...options.query };
-    const { data } = await call<Schemas["ItemWritten"]>(method, itemPath(resource, id), {
-      ...options,
-      query,
-    });
+  const path = itemPath(id);
+  const write = async <T>(sent: Promise<{ data: T }>) => {
+    const { data } = await sent;
     showWarnings(data);
     return data;
   };
   const readReleases = () => client.invalidateQueries({ queryKey: releasesQuery(id).queryKey });
-  const writeAndRead = async (...parameters: Parameters<typeof write>) => {
-    const written = await write(...parameters);
-    await readReleases();
-    return written;
-  };
+  const writeAndRead = (sent: Promise<{ data: unknown }>) => write(sent).then(readReleases);
 
   return {
     /**
@@ -170,12 +161,15 @@ export function useItemWrites(id: ItemId) {
     publish: async (draft: Draft, isSecret = false): Promise<Content | undefined> => {
       const body = encode(draft.text, draft.base.lineBreak);
       const put = (ifRevision: number) =>
-        write("PUT", "configs", {
-          ifRevision,
-          query: { message: draft.message, secret: isSecret || undefined },
-          body,
-          headers: { "Content-Type": draft.contentType },
-        });
+        write(
+          call("PUT", ITEM, {
+            path,
+            ifRevision,
+            query: { author: AUTHOR.get(), message: draft.message, secret: isSecret || undefined },
+            body,
+            headers: { "Content-Type": draft.contentType },
+          }),
+        );
       let written: Schemas["ItemWritten"];
       try {
         written = await put(draft.base.revision);
@@ -197,10 +191,18 @@ export function useItemWrites(id: ItemId) {
     },
 
     saveMetadata: (metadata: Metadata, newest: Release) =>
-      writeAndRead("PUT", "metadata", { ifRevision: newest.revision, body: metadata }),
+      writeAndRead(
+        call("PUT", "namespaces/{namespace}/metadata/{item}", {
+          path,
+          query: { author: AUTHOR.get() },
+          ifRevision: newest.revision,
+          body: metadata,
+        }),
+      ),
 
     /** Deletes the item if it is still at this revision. */
-    remove: (revision: number) => writeAndRead("DELETE", "configs", { ifRevision: revision }),
+    remove: (ifRevision: number) =>
+      writeAndRead(call("DELETE", ITEM, { path, query: { author: AUTHOR.get() }, ifRevision })),
   };
 }
 

@@ -17,7 +17,11 @@ export function useListeners(id: ItemId, mode: "count" | "all") {
   return useQuery({
     queryKey: ["configs", "listeners", id.namespace, id.name, limit],
     queryFn: ({ signal }) =>
-      get<Listeners>(itemPath("listeners", id), { signal, query: { limit } }),
+      get("namespaces/{namespace}/listeners/{item}", {
+        path: itemPath(id),
+        signal,
+        query: { limit },
+      }),
     refetchInterval: pollEvery(pollMillis),
     staleTime: 0,
   });

@@ -22,8 +22,13 @@ export function useReports(id: ItemId, { revision, only }: ReportFilter) {
     queryFn: ({ signal, pageParam }) => {
       const failed = only === "failed" || undefined;
       const behind = only === "behind" || undefined;
-      const query = { revision, failed, behind, limit: PAGE_SIZE, cursor: pageParam };
-      return get<ReportPage>(itemPath("reports", id), { signal, query });
+      const query = { failed, behind, limit: PAGE_SIZE, cursor: pageParam };
+      return get("namespaces/{namespace}/reports/{item}", {
+        path: itemPath(id),
+        signal,
+        query,
+        userQuery: { revision },
+      });
     },
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (page) => page.next,

@@ -1,5 +1,5 @@
 import { queryOptions, useQuery, useQueryClient } from "@tanstack/react-query";
-import { ApiProblem, call, get, type RequestOptions, type Schemas } from "../../api/http";
+import { ApiProblem, call, get, type Query, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
 import type { CanaryTarget } from "../../ui/plan/canary";
 import { showWarnings } from "../../ui/warnings";
@@ -8,6 +8,8 @@ import { encode } from "./content";
 import type { Draft } from "./drafts";
 
 export type Rollout = Schemas["RolloutDetail"];
+
+const ROLLOUT = "namespaces/{namespace}/rollouts/{item}";
 
 /** The maximum number of failed clients to list. */
 const FAILURES_MAX = 20;
@@ -32,7 +34,7 @@ function rolloutQuery(id: ItemId) {
     queryKey: ["configs", "rollout", id.namespace, id.name],
     queryFn: async ({ signal }) => {
       try {
-        return await get<Rollout>(itemPath("rollouts", id), { signal });
+        return await get(ROLLOUT, { path: itemPath(id), signal });
       } catch (problem) {
         if (problem instanceof ApiProblem && problem.status === 404) return null;
         throw problem;
@@ -54,7 +56,7 @@ export function useTargeting(id: ItemId, client: TestClient) {
     queryFn: async ({ signal }) => {
       const labels = client.labels.replace(/\s*,\s*/g, ",").trim();
       const query = { ...client, labels };
-      const { given, why } = await get<Rollout>(itemPath("rollouts", id), { signal, query });
+      const { given, why } = await get(ROLLOUT, { path: itemPath(id), signal, query });
       return { given, why };
     },
     enabled: Object.values(client).some((value) => value !== ""),
@@ -69,7 +71,8 @@ export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
     queryFn: async ({ signal }) => {
       const { revision } = rollout;
       const query = { failed: true, revision, limit: FAILURES_MAX };
-      const { reports } = await get<Schemas["ReportPage"]>(itemPath("reports", id), {
+      const { reports } = await get("namespaces/{namespace}/reports/{item}", {
+        path: itemPath(id),
         signal,
         query,
       });
@@ -87,28 +90,32 @@ export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
 /** Returns the write operations on a rollout. */
 export function useRolloutWrites(id: ItemId) {
   const client = useQueryClient();
-  const write = async (method: "PUT" | "POST" | "DELETE", options: RequestOptions) => {
-    const { data } = await call(method, itemPath("rollouts", id), options);
+  const path = itemPath(id);
+  const write = async (sent: Promise<{ data: unknown }>) => {
+    const { data } = await sent;
     showWarnings(data);
     await client.invalidateQueries({ queryKey: rolloutQuery(id).queryKey });
   };
   return {
     /** Starts a canary rollout of the draft. */
     begin: (draft: Draft, { by, value, where, service }: CanaryTarget) =>
-      write("PUT", {
-        query: {
-          base: draft.base.revision,
-          where,
-          service,
-          [by]: value,
-          author: AUTHOR.get(),
-          message: draft.message,
-        },
-        body: encode(draft.text, draft.base.lineBreak),
-        headers: { "Content-Type": draft.contentType },
-      }),
-    change: (query: RequestOptions["query"]) =>
-      write("POST", { query: { author: AUTHOR.get(), ...query } }),
-    drop: () => write("DELETE", {}),
+      write(
+        call("PUT", ROLLOUT, {
+          path,
+          query: {
+            base: draft.base.revision,
+            where,
+            service,
+            author: AUTHOR.get(),
+            message: draft.message,
+          },
+          userQuery: { [by]: value },
+          body: encode(draft.text, draft.base.lineBreak),
+          headers: { "Content-Type": draft.contentType },
+        }),
+      ),
+    change: (query: Query<"POST", typeof ROLLOUT>) =>
+      write(call("POST", ROLLOUT, { path, query: { author: AUTHOR.get(), ...query } })),
+    drop: () => write(call("DELETE", ROLLOUT, { path })),
   };
 }

@@ -1,10 +1,10 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { call, getAll, getBytes, type Schemas } from "../../api/http";
-import { pathIn } from "../../api/namespaces";
-import { itemPath, type ItemId } from "../../api/items";
+import type { ItemId } from "../../api/items";
 
 export type SchemaSummary = Schemas["SchemaSummary"];
 
+const SCHEMA = "namespaces/{namespace}/schemas/{target}";
 const SCHEMAS_MAX = 10_000;
 
 export function covers(schema: SchemaSummary, name: string): boolean {
@@ -21,11 +21,8 @@ export function useSchemas({ namespace, name }: ItemId) {
   return useQuery({
     queryKey: ["configs", "schemas", namespace],
     queryFn: async ({ signal }) => {
-      const all = await getAll<SchemaSummary>(pathIn(namespace, "schemas"), "schemas", {
-        signal,
-        max: SCHEMAS_MAX,
-      });
-      return all.entries;
+      const options = { path: { namespace }, signal, max: SCHEMAS_MAX };
+      return (await getAll("namespaces/{namespace}/schemas", "schemas", options)).entries;
     },
     select: (schemas) => schemas.filter((schema) => covers(schema, name)),
     meta: { watches: [`/muster/schemas/${namespace}`] },
@@ -38,8 +35,8 @@ export function useSchema(namespace: string, schema: SchemaSummary | undefined) 
     queryKey: ["configs", "schema", namespace, schema?.target, schema?.revision],
     queryFn: async ({ signal }) => {
       if (schema === undefined) return "";
-      const id = { namespace, name: schema.target };
-      return new TextDecoder().decode((await getBytes(itemPath("schemas", id), { signal })).data);
+      const path = { namespace, target: schema.target };
+      return new TextDecoder().decode((await getBytes(SCHEMA, { path, signal })).data);
     },
     staleTime: Infinity,
   });
@@ -56,16 +53,19 @@ export function useSchemaWrites(namespace: string) {
       ifRevision: number,
       existing: "check" | "allow",
     ): Promise<void> => {
-      await call("PUT", itemPath("schemas", { namespace, name: target }), {
+      await call("PUT", SCHEMA, {
+        path: { namespace, target },
         ifRevision,
-        query: { scope, existing },
-        body: text,
+        query: { existing },
+        userQuery: { scope },
+        body: new Blob([text]),
         headers: { "Content-Type": "application/schema+json" },
       });
       await refetch();
     },
     remove: async (schema: SchemaSummary): Promise<void> => {
-      await call("DELETE", itemPath("schemas", { namespace, name: schema.target }), {
+      await call("DELETE", SCHEMA, {
+        path: { namespace, target: schema.target },
         ifRevision: schema.revision,
       });
       await refetch();

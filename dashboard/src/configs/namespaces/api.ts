@@ -1,6 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
-import { call, encodePath, getAll, type Schemas } from "../../api/http";
-import { pathIn } from "../../api/namespaces";
+import { call, getAll, type Schemas } from "../../api/http";
 import { pollEvery } from "../../api/queries";
 import { AUTHOR } from "../../ui/stored";
 
@@ -11,12 +10,18 @@ const POLL_MILLIS = 5_000;
 const NAMESPACES_MAX = 10_000;
 
 async function countNamespaces(signal?: AbortSignal) {
-  const all = await getAll<CountedNamespace>("namespaces", "namespaces", {
+  const all = await getAll("namespaces", "namespaces", {
     query: { counts: true },
-    ...(signal && { signal }),
+    signal,
     max: NAMESPACES_MAX,
   });
-  return all.entries;
+  // The schema has the counts as optional, but `counts` makes the server send them.
+  return all.entries.map((each): CountedNamespace => ({
+    items: 0,
+    services: 0,
+    bytes: 0,
+    ...each,
+  }));
 }
 
 export function useCountedNamespaces() {
@@ -38,22 +43,27 @@ export async function countNamespace(name: string, signal?: AbortSignal) {
  * Creates the namespace if `revision` is 0. Otherwise updates it if it is still at that revision.
  */
 export function saveNamespace(name: string, revision: number, settings?: Schemas["NamespaceBody"]) {
-  return call("PUT", `namespaces/${encodeURIComponent(name)}`, {
+  return call("PUT", "namespaces/{namespace}", {
+    path: { namespace: name },
     ifRevision: revision,
-    ...(settings && { body: settings }),
+    body: settings,
   });
 }
 
 /** Deletes a namespace and its contents. */
 export function deleteNamespace(name: string) {
-  return call("DELETE", `namespaces/${encodeURIComponent(name)}`, { query: { force: true } });
+  return call("DELETE", "namespaces/{namespace}", {
+    path: { namespace: name },
+    query: { force: true },
+  });
 }
 
 export const SAMPLE = { item: "checkout/application.yaml", content: "payment: card\n" } as const;
 export const INSTANCE = { address: "10.0.0.1", port: 8080, ttlSeconds: 60 } as const;
 
 export function publishSample(namespace: string) {
-  return call("PUT", pathIn(namespace, `configs/${encodePath(SAMPLE.item)}`), {
+  return call("PUT", "namespaces/{namespace}/configs/{item}", {
+    path: { namespace, item: SAMPLE.item },
     query: { author: AUTHOR.get(), message: "first steps" },
     headers: { "Content-Type": "application/yaml" },
     body: SAMPLE.content,
@@ -61,5 +71,8 @@ export function publishSample(namespace: string) {
 }
 
 export function registerSample(namespace: string) {
-  return call("PUT", pathIn(namespace, "services/cart/instances/cart-1"), { body: INSTANCE });
+  return call("PUT", "namespaces/{namespace}/services/{service}/instances/{id}", {
+    path: { namespace, service: "cart", id: "cart-1" },
+    body: INSTANCE,
+  });
 }

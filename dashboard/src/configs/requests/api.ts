@@ -1,6 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
 import { get, type Schemas } from "../../api/http";
-import { pathIn } from "../../api/namespaces";
 import { useMe } from "../../api/me";
 import { AUTHOR, useStored } from "../../ui/stored";
 import { getRequest, requestsKey } from "../../ui/changeRequests";
@@ -24,7 +23,8 @@ export function useRequests(namespace: string, open: boolean) {
   return useQuery({
     queryKey: [...requestsKey(namespace), { open }],
     queryFn: ({ signal }) =>
-      get<Schemas["RequestPage"]>(pathIn(namespace, "change-requests"), {
+      get("namespaces/{namespace}/change-requests", {
+        path: { namespace },
         signal,
         query: { limit: REQUESTS_MAX, open: open || undefined },
       }),

@@ -12,7 +12,8 @@ export function useProposeRelease(id: ItemId) {
     base: number,
     message: string,
   ): Promise<void> => {
-    const { data } = await getBytes(itemPath("configs", id), {
+    const { data } = await getBytes("namespaces/{namespace}/configs/{item}", {
+      path: itemPath(id),
       query: { release: release.release },
     });
     const contentBase64 = btoa(Array.from(data, (byte) => String.fromCharCode(byte)).join(""));

@@ -1,7 +1,7 @@
 import { FormGroup, FormSelect, FormSelectOption, Switch, TextInput } from "@patternfly/react-core";
 import { useState } from "react";
-import { pathIn } from "../../api/namespaces";
 import { PlanDialog } from "../../ui/plan/PlanDialog";
+import type { PlanRequest } from "../../ui/plan/api";
 import { useDebounced } from "../../ui/useDebounced";
 import { prefixOf } from "../names";
 import { useFolderActions } from "../permissions";
@@ -21,12 +21,12 @@ export function CopyDialog({
   const [mirror, setMirror] = useState(false);
   const debouncedPrefix = useDebounced(prefix, 400);
   const { copyTargets } = useFolderActions(namespace, folder);
-  const request =
+  const request: PlanRequest | undefined =
     target === ""
       ? undefined
       : {
-          namespace: target,
-          path: pathIn(target, "copy"),
+          route: "namespaces/{namespace}/copy",
+          path: { namespace: target },
           query: { from: namespace, prefix: debouncedPrefix, mode: mirror ? "mirror" : undefined },
         };
   return (

@@ -7,8 +7,8 @@ import {
   TextInput,
 } from "@patternfly/react-core";
 import { useState } from "react";
-import { pathIn } from "../../api/namespaces";
 import { PlanDialog } from "../../ui/plan/PlanDialog";
+import type { PlanRequest } from "../../ui/plan/api";
 import { useDebounced } from "../../ui/useDebounced";
 
 const FORMATS = [
@@ -43,16 +43,12 @@ export function ImportDialog({
   const [mirror, setMirror] = useState(false);
   const debounced = useDebounced(fields, 400);
   const mayBeApollo = format === "auto" || format === "apollo";
-  const request = file && {
-    namespace,
-    path: pathIn(namespace, "import"),
-    query: {
-      format: format === "auto" ? undefined : format,
-      ...debounced,
-      charset: debounced.charset || undefined,
-      mode: mirror ? "mirror" : undefined,
-    },
-    file,
+  const request: PlanRequest | undefined = file && {
+    route: "namespaces/{namespace}/import",
+    path: { namespace },
+    query: { ...debounced, mode: mirror ? "mirror" : undefined },
+    userQuery: { format: format === "auto" ? undefined : format },
+    body: file,
   };
   return (
     <PlanDialog title={`Import into ${namespace}`} request={request} onClose={onClose}>

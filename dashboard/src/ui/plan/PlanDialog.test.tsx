@@ -11,9 +11,9 @@ afterEach(() => {
 });
 
 function preview(status: number, body: object) {
-  vi.stubGlobal("fetch", (url: URL) =>
+  vi.stubGlobal("fetch", ({ url }: Request) =>
     Promise.resolve(
-      url.pathname.endsWith("/import")
+      new URL(url).pathname.endsWith("/import")
         ? Response.json(body, { status })
         : Response.json({ namespaces: [] }),
     ),
@@ -24,7 +24,11 @@ function preview(status: number, body: object) {
       <MemoryRouter>
         <PlanDialog
           title="Import"
-          request={{ namespace: "shop", path: "namespaces/shop/import", query: {} }}
+          request={{
+            route: "namespaces/{namespace}/import",
+            path: { namespace: "shop" },
+            body: "",
+          }}
           onClose={vi.fn()}
         />
       </MemoryRouter>

@@ -23,7 +23,7 @@ import { notify } from "../notices";
 import { formatCount } from "../numbers";
 import { useDebounced } from "../useDebounced";
 import { showWarnings } from "../warnings";
-import { apply, countChanges, usePreview, type PlanRequest, type Transfer } from "./api";
+import { apply, countChanges, usePreview, withQuery, type PlanRequest, type Transfer } from "./api";
 import { fieldErrorOf, planOf, type CanaryTarget } from "./canary";
 import { CanaryFields } from "./CanaryFields";
 import { TransferView } from "./TransferView";
@@ -58,13 +58,15 @@ export function PlanDialog({
   const [wantsReview, setWantsReview] = useState(false);
   const [canary, setCanary] = useState<CanaryTarget>();
   const settledCanary = useDebounced(canary, DEBOUNCE_MILLIS);
-  const requiresReview = useApprovals(request?.namespace ?? "") > 0;
+  const requiresReview = useApprovals(request?.path.namespace ?? "") > 0;
   const isChangeRequest = wantsReview || requiresReview || canary !== undefined;
-  const options = {
-    review: isChangeRequest ? "always" : "auto",
-    ...(settledCanary && planOf(settledCanary)),
-  };
-  const preview = usePreview(request && { ...request, query: { ...request.query, ...options } });
+  const preview = usePreview(
+    request &&
+      withQuery(request, {
+        review: isChangeRequest ? "always" : "auto",
+        ...(settledCanary && planOf(settledCanary)),
+      }),
+  );
   const mutation = useMutation<Transfer, ApiProblem, Parameters<typeof apply>[0]>({
     mutationFn: (previewed) => apply(previewed, message),
     onSuccess: async (done) => {

@@ -1,13 +1,15 @@
-import { Blob } from "node:buffer";
+import { Blob, File } from "node:buffer";
 import { afterEach, expect, test, vi } from "vitest";
-import { dryRun } from "./api";
+import { dryRun, type PlanRequest } from "./api";
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** Uses a Blob, because jsdom's File cannot be read. */
-function importOf(content: string) {
-  const file = Object.assign(new Blob([content]), { name: "items.zip" }) as unknown as File;
-  return { namespace: "shop", path: "namespaces/shop/import", query: {}, file };
+/** Uses Node's File, because jsdom's cannot be read. */
+function importOf(content: string): PlanRequest {
+  vi.stubGlobal("Blob", Blob);
+  vi.stubGlobal("File", File);
+  const body = new globalThis.File([content], "items.zip");
+  return { route: "namespaces/{namespace}/import", path: { namespace: "shop" }, body };
 }
 
 test("rejects a file that is neither zip nor JSON without sending it", async () => {

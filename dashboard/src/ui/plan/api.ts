@@ -1,20 +1,21 @@
 import { keepPreviousData, skipToken, useQuery } from "@tanstack/react-query";
-import { ApiProblem, call, type Schemas } from "../../api/http";
+import { ApiProblem, call, type Input, type Query, type Schemas } from "../../api/http";
 import { AUTHOR } from "../stored";
 
 export type Transfer = Schemas["Transfer"];
 
-/** A POST that supports dry runs and reviews: an import, copy, promotion or rollback. */
-export interface PlanRequest {
-  /** The namespace that changes. */
-  readonly namespace: string;
-  readonly path: string;
-  readonly query: Readonly<Record<string, string | undefined>>;
-  readonly body?: object;
-  readonly file?: File;
+type PlanRoute = `namespaces/{namespace}/${"import" | "copy" | "promote" | "rollback/{item}"}`;
+
+/** A POST that supports dry runs and reviews. The namespace in its path is the one that changes. */
+export type PlanRequest = {
+  [R in PlanRoute]: { readonly route: R } & Input<"POST", R>;
+}[PlanRoute] & {
   /** The revision that a single item must have. It replaces the preview's ETag. */
-  readonly ifRevision?: number;
-}
+  readonly revision?: number;
+};
+
+/** The query parameters that all of these routes have. */
+type PlanQuery = Pick<Query<"POST", PlanRoute>, keyof Query<"POST", PlanRoute>>;
 
 export interface Preview {
   readonly request: PlanRequest;
@@ -27,16 +28,19 @@ export function countChanges({ created, replaced, deleted }: Transfer): number {
   return created + replaced + deleted;
 }
 
-function send(
-  request: PlanRequest,
-  query: PlanRequest["query"],
-  headers: Record<string, string> = {},
-) {
-  const { file, body } = request;
-  return call<Transfer>("POST", request.path, {
-    query: { ...request.query, ...query },
-    headers: { ...headers, ...(file && { "Content-Type": typeOf(file) }) },
-    body: file ?? body,
+export function withQuery<T extends PlanRequest>(request: T, query: PlanQuery): T {
+  return { ...request, query: { ...request.query, ...query } };
+}
+
+function fileOf(request: PlanRequest | undefined): File | undefined {
+  return request?.body instanceof File ? request.body : undefined;
+}
+
+function send(request: PlanRequest, query: PlanQuery, expected?: string) {
+  const file = fileOf(request);
+  return call("POST", request.route, {
+    ...withQuery(request, query),
+    headers: { "If-Match": expected, "Content-Type": file && typeOf(file) },
   });
 }
 
@@ -61,14 +65,15 @@ async function checkFileType(file: File): Promise<void> {
 
 /** Performs a dry run. */
 export async function dryRun(request: PlanRequest): Promise<Preview> {
-  if (request.file) await checkFileType(request.file);
-  const { data, headers } = await send(request, { dryRun: "true", diff: "true" });
+  const file = fileOf(request);
+  if (file) await checkFileType(file);
+  const { data, headers } = await send(request, { dryRun: true, diff: true });
   return { request, transfer: data, tag: headers.get("ETag") ?? "" };
 }
 
 /** The dry run of a request. It is not refreshed, so that the user applies the plan that they read. */
 export function usePreview(request: PlanRequest | undefined) {
-  const file = request?.file;
+  const file = fileOf(request);
   return useQuery({
     queryKey: ["plan", { ...request, file: file && [file.name, file.size, file.lastModified] }],
     queryFn: request ? () => dryRun(request) : skipToken,
@@ -80,6 +85,6 @@ export function usePreview(request: PlanRequest | undefined) {
 
 /** Applies a previewed request. Fails with 412 if the items changed since the preview. */
 export async function apply({ request, tag }: Preview, message: string): Promise<Transfer> {
-  const expected = request.ifRevision === undefined ? tag : `"${request.ifRevision}"`;
-  return (await send(request, { author: AUTHOR.get(), message }, { "If-Match": expected })).data;
+  const expected = request.revision === undefined ? tag : `"${request.revision}"`;
+  return (await send(request, { author: AUTHOR.get(), message }, expected)).data;
 }
