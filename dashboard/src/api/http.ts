@@ -20,7 +20,6 @@ type ParamsOf<O> = O extends { parameters: infer P extends { path?: object; quer
   ? Pick<P, "path" | "query">
   : never;
 type QueryOf<O> = NonNullable<ParamsOf<O>["query"]>;
-type BodyOf<O> = O extends unknown ? OrBlob<RequestBodyOption<O>> : never;
 type OrBlob<T> = { [K in keyof T]: T[K] extends undefined ? never : T[K] | Blob };
 
 /** The query parameters of an operation. */
@@ -30,14 +29,19 @@ export type Query<M extends Method, R extends Route<M>> = QueryOf<Operation<M, R
  * The `path`, `query` and `body` of an operation. Empty query parameters are omitted. The body is
  * sent as JSON, except that a string or Blob is sent unchanged.
  */
-export type Input<M extends Method, R extends Route<M>> = ParamsOf<Operation<M, R>> &
-  BodyOf<Operation<M, R>> & {
-    /** Query parameters that a user typed. They are sent as text, and the server validates them. */
-    readonly userQuery?: { readonly [K in keyof Query<M, R>]?: string };
-  };
+export type Input<M extends Method, R extends Route<M>> = InputOf<Operation<M, R>>;
+
+// The condition splits a union of operations first. Intersecting whole unions is very slow to check.
+type InputOf<O> = O extends unknown
+  ? ParamsOf<O> &
+      OrBlob<RequestBodyOption<O>> & {
+        /** Query parameters that a user typed. They are sent as text, and the server validates them. */
+        readonly userQuery?: { readonly [K in keyof QueryOf<O>]?: string };
+      }
+  : never;
 
 /** Makes the last argument optional if all of its fields are. */
-type LastArgument<T> = Partial<T> extends T ? [options?: T] : [options: T];
+type LastArgument<T> = object extends T ? [options?: T] : [options: T];
 type Options<M extends Method, R extends Route<M>> = LastArgument<Input<M, R> & RequestOptions>;
 
 /** The base URL of the API. It is relative to the page, so it works behind a path prefix. */
@@ -298,13 +302,13 @@ export async function getAll<R extends Route<"GET">, F extends FieldOf<Data<"GET
 ) {
   type Entry = EntryOf<Data<"GET", R>, F>;
   type Page = Record<F, Entry[]> & { next?: string; silentNodes?: string[] };
-  const { query }: UncheckedOptions = options;
+  const unchecked: UncheckedOptions = options;
   const entries: Entry[] = [];
   let cursor: string | undefined;
   let hasUnresponsiveNodes = false;
   do {
-    const paged = { ...options, query: { limit: 1000, ...query, cursor } };
-    const page: Page = (await exchange<Page>("GET", route, paged)).data;
+    const paged = { ...unchecked, query: { limit: 1000, ...unchecked.query, cursor } };
+    const page = (await exchange<Page>("GET", route, paged)).data;
     entries.push(...page[field]);
     cursor = page.next;
     // The listing lacks the entries of nodes that did not respond.
