@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and changes one bridge, and describes its status. */
+/** Reads and changes one bridge through the REST API, and formats its status for the terminal. */
 final class BridgeClient {
   private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(2);
   private static final long POLL_MILLIS = 200;
@@ -50,7 +50,7 @@ final class BridgeClient {
     }
   }
 
-  /** Returns the body of a PUT that leaves a bridge as it is. */
+  /** Returns a bridge's settings, as the body of a PUT that would leave the bridge unchanged. */
   static ObjectNode spec(JsonNode bridge) {
     return bridge.<ObjectNode>deepCopy().retain(SPEC_FIELDS);
   }
@@ -72,13 +72,17 @@ final class BridgeClient {
     return api.json(request("DELETE").param("force", force));
   }
 
-  /** Reads the old server's configuration now, and returns the bridge with the result. */
+  /** Triggers a sync of the configuration, waits for its result, and returns the bridge. */
   JsonNode sync(boolean force) {
     api.json(request("POST").appendPath("sync").param("force", force));
     return awaitResult();
   }
 
-  /** Returns the bridge once its current settings and triggers have a result. */
+  /**
+   * Polls until the leader has a result for the bridge's current settings and latest trigger, and
+   * returns the bridge. Keeps polling after transient errors, and fails after {@link
+   * #SYNC_TIMEOUT}.
+   */
   JsonNode awaitResult() {
     long startNanos = System.nanoTime();
     String last = "";
@@ -111,7 +115,9 @@ final class BridgeClient {
     return bridge.at("/status/state").asText();
   }
 
-  /** Returns an empty string if the bridge follows no configuration. */
+  /**
+   * Returns the state of the followed configuration, or an empty string if the bridge follows none.
+   */
   static String configState(JsonNode bridge) {
     return bridge.at("/status/config/state").asText("");
   }
@@ -145,7 +151,7 @@ final class BridgeClient {
                   problem.path("id").asText(),
                   problem.path("detail").asText()));
     }
-    addRest(lines, status.path("problemsTotal").asInt() - status.path("problems").size());
+    addOmittedCount(lines, status.path("problemsTotal").asInt() - status.path("problems").size());
     if (status.hasNonNull("config")) {
       lines.add(describeConfig(status.path("config")));
     } else if (!bridge.path("type").asText().equals("eureka")) {
@@ -173,11 +179,12 @@ final class BridgeClient {
     for (JsonNode problem : status.path("problems")) {
       lines.add("  " + problem.path("item").asText() + ": " + problem.path("reason").asText());
     }
-    addRest(lines, status.path("problemCount").asInt() - status.path("problems").size());
+    addOmittedCount(lines, status.path("problemCount").asInt() - status.path("problems").size());
     return String.join("\n", lines);
   }
 
-  static void addRest(List<String> lines, int count) {
+  /** Ends a shortened list with the number of entries that it omits, if there are any. */
+  static void addOmittedCount(List<String> lines, int count) {
     if (count > 0) {
       lines.add("  and " + count + " more");
     }

@@ -122,12 +122,13 @@ record MigrateCommands(ConnectionOptions connection, Terminal terminal) {
     return ApiClient.JSON.createObjectNode();
   }
 
-  /** Returns the URL at which clients reach the namespace. */
+  /** Returns the URL at which clients reach a protocol's path in the current namespace. */
   private String base(String path) {
     String namespace = connection.namespace();
     return server() + (namespace.equals("default") ? "" : "/ns/" + namespace) + path;
   }
 
+  /** Returns the URL of the first Muster server, without credentials or a trailing slash. */
   private String server() {
     return connection
         .servers()

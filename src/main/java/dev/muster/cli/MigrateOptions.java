@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that {@code migrate} has for every protocol with an old server to read. */
+/** The options of every {@code migrate} command that reads an old server. */
 final class MigrateOptions {
   @Option(
       names = "--from",
@@ -41,7 +41,10 @@ final class MigrateOptions {
     return options;
   }
 
-  /** The options for a protocol that has a bridge. An omitted one keeps the bridge's setting. */
+  /**
+   * The options for a protocol that has a bridge. If the bridge exists, an omitted option keeps its
+   * setting.
+   */
   static final class BridgeOptions {
     @Option(
         names = "--name",

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One run of {@code muster migrate}, which collects its output and prints it at the end. */
+/**
+ * One run of {@code muster migrate}. It collects its findings and the next steps, and prints them
+ * in {@link #finish}.
+ */
 final class Migration {
   private final String protocol;
   private final ConnectionOptions connection;
@@ -24,10 +27,14 @@ final class Migration {
   private final ObjectNode json = ApiClient.JSON.createObjectNode();
   private final List<String> paragraphs = new ArrayList<>();
 
-  /** The steps before and after the clients move. */
-  private final List<String> before = new ArrayList<>();
+  /**
+   * The steps that must be taken before any client moves. If there are any, the command exits with
+   * 3.
+   */
+  private final List<String> stepsBeforeMove = new ArrayList<>();
 
-  private final List<String> after = new ArrayList<>();
+  /** The steps that follow the move. */
+  private final List<String> stepsAfterMove = new ArrayList<>();
 
   Migration(
       String protocol, ConnectionOptions connection, Terminal terminal, MigrateOptions options) {
@@ -42,10 +49,14 @@ final class Migration {
   }
 
   /**
-   * Creates or updates the bridge, waits for its first result and compares the servers.
+   * Creates or updates the bridge, waits for its first result, and compares the two servers. A dry
+   * run only previews the bridge. Fails without changing anything if Muster cannot read the old
+   * server.
    *
-   * @param given the protocol's own fields of the bridge, which are null if omitted
-   * @param follow null if the protocol has no configuration
+   * @param given the bridge settings that only this protocol has. A null field stands for an
+   *     omitted option.
+   * @param follow the options for following configuration, or null if the protocol has none
+   * @param planner returns the comparison to run, given the bridge's settings
    */
   void connect(
       ObjectNode given,
@@ -61,10 +72,11 @@ final class Migration {
         .set("services", ApiClient.JSON.valueToTree(options.services));
     ObjectNode spec = spec(name, existing, given.removeNulls());
     if (follow != null) {
-      follow(spec, follow, existing == null);
+      applyFollowOptions(spec, follow, existing == null);
     }
     boolean force = follow != null && follow.force;
-    // Also in a real run, so that a wrong address or credential leaves nothing behind.
+    // A real run also previews first, so that a wrong address or credential fails before anything
+    // has been created.
     JsonNode preview = client.preview(spec, force);
     if (dryRun) {
       boolean isSame = existing != null && BridgeClient.spec(existing).equals(spec);
@@ -72,13 +84,16 @@ final class Migration {
       checkSelection(spec, preview, existing);
       return;
     }
-    createNamespace();
+    if (!hasNamespace()) {
+      createNamespace();
+    }
     client.put(spec);
     JsonNode bridge = force ? client.sync(true) : client.awaitResult();
     json.set("bridge", bridge);
     paragraphs.add(BridgeClient.describe(bridge));
     if (!BridgeClient.isSynced(bridge)) {
-      before.add("Resolve what is not synced. Check with: " + command("bridge status " + name));
+      stepsBeforeMove.add(
+          "Resolve what is not synced. Check with: " + command("bridge status " + name));
     }
     checkSelection(spec, preview, bridge);
     selectBridged(spec);
@@ -86,17 +101,20 @@ final class Migration {
     if (follow != null && !spec.hasNonNull("config")) {
       paragraphs.add("The configuration is not followed, so it was not compared.");
     }
-    after.add(
+    stepsAfterMove.add(
         "Check each move on the dashboard's Migration page. To go back, restore the old address.");
     if (spec.hasNonNull("config")) {
-      after.add(
+      stepsAfterMove.add(
           "Keep editing the configuration on the old server. When its last reader has moved: "
               + command("bridge cut-over " + name));
     }
-    after.add("When every service has moved: " + command("bridge delete " + name));
+    stepsAfterMove.add("When every service has moved: " + command("bridge delete " + name));
   }
 
-  /** Returns the bridge's settings with the given changes. */
+  /**
+   * Returns the settings of the existing bridge, or of a new one, with the given fields replaced.
+   * Fails if the existing bridge connects to another server.
+   */
   private ObjectNode spec(String name, @Nullable JsonNode existing, ObjectNode given)
       throws IOException {
     String url = comparison.baseUrl().toString().replaceFirst("/+$", "");
@@ -125,8 +143,11 @@ final class Migration {
         : spec.put("credential", credential).setAll(given);
   }
 
-  /** A bridge that has been cut over follows the configuration again only if asked to. */
-  private static void follow(ObjectNode spec, FollowOptions options, boolean isNew) {
+  /**
+   * Sets or removes the setting {@code config}. A new bridge follows the configuration by default.
+   * A bridge that has been cut over follows it again only with {@code --config}.
+   */
+  private static void applyFollowOptions(ObjectNode spec, FollowOptions options, boolean isNew) {
     if (Objects.requireNonNullElse(options.follow, isNew || spec.hasNonNull("config"))) {
       ObjectNode config = spec.withObjectProperty("config");
       if (options.prefixes != null) {
@@ -151,44 +172,49 @@ final class Migration {
       for (JsonNode change : preview.path("changes")) {
         lines.add("  " + change.path("action").asText() + " " + change.path("item").asText());
       }
-      BridgeClient.addRest(lines, config.path("pending").asInt() - preview.path("changes").size());
+      BridgeClient.addOmittedCount(
+          lines, config.path("pending").asInt() - preview.path("changes").size());
       lines.add("The result would be:\n" + BridgeClient.describeConfig(config));
       if (!config.path("state").asText().equals("synced")) {
-        before.add("Resolve what would not be synced, now or after the real run.");
+        stepsBeforeMove.add("Resolve what would not be synced, now or after the real run.");
       }
     }
     paragraphs.add(String.join("\n", lines));
   }
 
-  /** Reports prefixes or service names that select nothing, which suggests a typing error. */
+  /**
+   * Adds a step if the prefixes or the service names select nothing, which suggests a typing error.
+   * Services that have already moved to Muster are expected to have no instances on the old server.
+   */
   private void checkSelection(JsonNode spec, JsonNode preview, @Nullable JsonNode bridge) {
     JsonNode prefixes = spec.at("/config/prefixes");
     if (!prefixes.isEmpty() && preview.at("/config/keys").asInt() == 0) {
-      before.add("Check --prefix: the old server has no key to follow in " + prefixes + ".");
+      stepsBeforeMove.add(
+          "Check --prefix: the old server has no key to follow in " + prefixes + ".");
     }
     JsonNode services = spec.path("services");
     boolean hasMoved =
         bridge != null
             && bridge.path("services").equals(services)
             && bridge.at("/status/exported").asInt() > 0;
-    if (!texts(services, "*").contains("*")
+    if (!textsOr(services, "*").contains("*")
         && !spec.path("direction").asText().equals("export")
         && preview.path("instances").asInt() == 0
         && !hasMoved) {
-      before.add("Check --service: the old server has no instance of " + services + ".");
+      stepsBeforeMove.add("Check --service: the old server has no instance of " + services + ".");
     }
   }
 
   /** Limits the comparison to the keys and services that the bridge copies. */
   private void selectBridged(JsonNode spec) {
     if (spec.hasNonNull("config")) {
-      for (String prefix : texts(spec.at("/config/prefixes"), "")) {
+      for (String prefix : textsOr(spec.at("/config/prefixes"), "")) {
         List.of("key ", "config ", "config DEFAULT_GROUP/")
             .forEach(kind -> comparison.only.add(kind + prefix + "*"));
       }
     }
     String group = spec.path("group").asText("");
-    for (String service : texts(spec.path("services"), "*")) {
+    for (String service : textsOr(spec.path("services"), "*")) {
       if (service.equals("*") && !group.isEmpty()) {
         comparison.only.add("service " + group + "@@*");
         continue;
@@ -199,29 +225,36 @@ final class Migration {
     }
   }
 
-  private static List<String> texts(JsonNode array, String ifEmpty) {
+  private static List<String> textsOr(JsonNode array, String ifEmpty) {
     return array.isEmpty() ? List.of(ifEmpty) : array.valueStream().map(JsonNode::asText).toList();
   }
 
-  /** Compares the servers if the namespace has items, and otherwise says how to import them. */
+  /**
+   * Compares the servers, for a protocol that has no bridge. If the namespace has no items yet,
+   * adds {@code importStep} to the next steps instead. Creates a missing namespace, except in a dry
+   * run.
+   */
   void compareImported(String importStep, CompareOptions.Planner planner) throws IOException {
     var unused = comparison.baseUrl(); // Rejects a malformed URL.
-    boolean hasNamespace = dryRun ? hasNamespace() : createNamespace();
-    if (!hasNamespace
+    boolean isNewNamespace = !hasNamespace();
+    if (isNewNamespace && !dryRun) {
+      createNamespace();
+    }
+    if (isNewNamespace
         || connection
             .open()
             .json(connection.request("GET", "configs").param("limit", 1).linearizable())
             .path("items")
             .isEmpty()) {
       paragraphs.add("Namespace " + connection.namespace() + " has no configuration yet.");
-      before.add(importStep);
-      before.add("Run this command again to compare the servers.");
+      stepsBeforeMove.add(importStep);
+      stepsBeforeMove.add("Run this command again to compare the servers.");
     } else if (dryRun) {
       paragraphs.add("Would compare namespace " + connection.namespace() + " with the old server.");
     } else {
       compare(planner);
     }
-    after.add(
+    stepsAfterMove.add(
         "Until all have moved, both servers need each change. To go back, restore the address.");
   }
 
@@ -237,14 +270,9 @@ final class Migration {
     }
   }
 
-  /** Creates the namespace unless it exists, and returns whether it did exist. */
-  private boolean createNamespace() throws IOException {
-    boolean exists = hasNamespace();
-    if (!exists) {
-      connection.open().json(connection.request("PUT").header("If-None-Match", "*"));
-      terminal.note("Created namespace " + connection.namespace() + ".");
-    }
-    return exists;
+  private void createNamespace() throws IOException {
+    connection.open().json(connection.request("PUT").header("If-None-Match", "*"));
+    terminal.note("Created namespace " + connection.namespace() + ".");
   }
 
   private void compare(CompareOptions.Planner planner) throws IOException {
@@ -257,7 +285,7 @@ final class Migration {
               ? "There was nothing to compare."
               : CompareOutput.text(report));
       if (!isEqual) {
-        before.add(
+        stepsBeforeMove.add(
             "Resolve the differences, and run this command again."
                 + (json.has("bridge")
                     ? " A new instance differs until the old server's cache has it."
@@ -265,31 +293,32 @@ final class Migration {
       }
     } catch (ReadException failure) {
       paragraphs.add("Cannot compare the servers: " + failure.getMessage());
-      before.add("Run this command again to compare the servers.");
+      stepsBeforeMove.add("Run this command again to compare the servers.");
     }
   }
 
+  /** Returns a {@code muster} command line for the current namespace. */
   String command(String arguments) {
     String namespace = connection.namespace();
     return "muster " + (namespace.equals("default") ? "" : "-n " + namespace + " ") + arguments;
   }
 
   /**
-   * Prints the result and returns the exit code.
+   * Prints the findings and the next steps, and returns the exit code.
    *
-   * @param move how to point a client at Muster
+   * @param move the instruction that points a client at Muster
    */
   int finish(String move) {
-    List<String> steps = new ArrayList<>(before);
+    List<String> steps = new ArrayList<>(stepsBeforeMove);
     if (dryRun) {
       paragraphs.add("Dry run: nothing was changed.");
       steps.add("Run the command without --dry-run.");
     } else {
       steps.add("Move one service at a time. " + move);
-      steps.addAll(after);
+      steps.addAll(stepsAfterMove);
     }
-    print(terminal, json.put("ready", before.isEmpty()), paragraphs, steps);
-    return before.isEmpty() ? 0 : Cli.EXIT_CHECK_FAILED;
+    print(terminal, json.put("ready", stepsBeforeMove.isEmpty()), paragraphs, steps);
+    return stepsBeforeMove.isEmpty() ? 0 : Cli.EXIT_CHECK_FAILED;
   }
 
   static void print(

@@ -11,7 +11,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/** Exports the replicated status of all bridges, so every node reports the same values. */
+/**
+ * Registers the gauges for bridges. They read the replicated status, so every node reports the same
+ * values.
+ */
 public final class BridgeMetrics {
   private BridgeMetrics() {}
 

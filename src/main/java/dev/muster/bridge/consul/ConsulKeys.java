@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads Consul's KV store. Each prefix is one snapshot, and its index shows later changes. */
+/**
+ * Reads the keys of Consul's KV store. Each prefix is read in one request, and so is a single
+ * snapshot. A later change shows in the prefix's index, which can be read without the values.
+ */
 public final class ConsulKeys implements RemoteKeys {
   private static final String INDEX = "X-Consul-Index";
 
@@ -80,13 +83,18 @@ public final class ConsulKeys implements RemoteKeys {
     return prefixes.stream().anyMatch(KeyNames.key(item)::startsWith);
   }
 
-  /** A list leaves out the keys that the token may not read, but a read of one is forbidden. */
+  /**
+   * Reads the single key. A list silently omits a key that the token may not read, but this request
+   * gets 403 for it, so only a deleted key gets 404.
+   */
   @Override
   public boolean isDeleted(String item) {
     return isMissing(get(KeyNames.key(item), "consistent"));
   }
 
-  /** A proxy's or another product's 404 has no index. */
+  /**
+   * Returns whether Consul itself answered 404. A 404 from a proxy or another product has no index.
+   */
   private static boolean isMissing(RemoteResponse response) {
     return response.isMissing() && !response.header(INDEX).isEmpty();
   }

@@ -18,8 +18,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A bridge's client for Consul. Each copy has a catalog node of its own. No agent owns that node,
- * so anti-entropy leaves it alone, and no write can reach an instance that registered itself.
+ * Reads and writes instances through Consul's catalog API.
+ *
+ * <p>Each copy is registered on a catalog node of its own. No agent owns that node, so Consul's
+ * anti-entropy does not remove the copy, and no write of the bridge can affect an original.
  */
 final class ConsulRemote implements RemoteRegistry {
   private static final Pattern META_KEY = Pattern.compile("(?!consul-)[A-Za-z0-9_-]{1,128}");
@@ -30,6 +32,11 @@ final class ConsulRemote implements RemoteRegistry {
   private final BridgeSettings settings;
   private final RemoteCatalog catalog;
 
+  /**
+   * Creates a client without connecting.
+   *
+   * @param anonymous whether the bridge has no ACL token
+   */
   ConsulRemote(RemoteServer server, BridgeSettings settings, boolean anonymous) {
     this.server = server;
     this.settings = settings;
@@ -52,7 +59,7 @@ final class ConsulRemote implements RemoteRegistry {
     }
     ObjectNode definition = service.definition();
     definition.set("Meta", acceptedMeta(service.meta()));
-    // Consul requires a positive weight. An instance without one is critical.
+    // Consul requires a positive weight. A copy with weight 0 is critical, so it gets no traffic.
     definition.withObjectProperty("Weights").put("Passing", Math.max(1, service.weight()));
     ObjectNode request = node(copy).put("Address", copy.instance().address());
     request
@@ -71,6 +78,9 @@ final class ConsulRemote implements RemoteRegistry {
     write("register", request);
   }
 
+  /**
+   * Converts a registration as if Consul had listed it, and rejects it if the mark would be lost.
+   */
   private static void requireRecognizable(ObjectNode request, RemoteInstance copy) {
     ObjectNode entry = JsonNodeFactory.instance.objectNode();
     entry.set("Node", request);
@@ -94,15 +104,24 @@ final class ConsulRemote implements RemoteRegistry {
     CopyWrites.requireAccepted(server.send("PUT", "/v1/catalog/" + operation, request.toString()));
   }
 
+  /**
+   * Returns a request that names the copy's node. The name depends only on the bridge's id and the
+   * copy's service and id, so every leader computes the same one.
+   */
   private ObjectNode node(RemoteInstance copy) {
-    String bridge = CopyWrites.mark(copy).bridgeId();
+    String bridgeId = CopyWrites.mark(copy).bridgeId();
     return JsonNodeFactory.instance
         .objectNode()
         .put("Datacenter", settings.datacenter())
-        .put("Node", "muster-" + InstanceIds.uuid(bridge + "/" + copy.service() + "/" + copy.id()));
+        .put(
+            "Node",
+            "muster-" + InstanceIds.uuid(bridgeId + "/" + copy.service() + "/" + copy.id()));
   }
 
-  /** Keeps the mark, and leaves out the entries for which Consul would reject the whole copy. */
+  /**
+   * Returns the metadata without the entries that would make Consul reject the whole copy. The mark
+   * is added first, so the limit on the number of entries never drops it.
+   */
   private static ObjectNode acceptedMeta(Map<String, String> meta) {
     ObjectNode accepted =
         JsonNodeFactory.instance.objectNode().put(OriginMark.KEY, meta.get(OriginMark.KEY));

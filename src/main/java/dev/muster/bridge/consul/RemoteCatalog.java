@@ -35,16 +35,21 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Reads another Consul's instances. A listing takes four requests while nothing changes. A service
- * is read again if the catalog's index has moved, or if the failing checks contradict its health.
- * No index shows which service has changed, so they are read in parallel.
+ * Lists the instances of a Consul cluster, and caches them by service.
+ *
+ * <p>While nothing changes, a listing takes four requests: two for the names of the services and
+ * two for the failing checks. A cached service is read again if the failing checks contradict its
+ * cached health. If the catalog's index has changed, all services are read again, in parallel,
+ * because the index does not show which one changed.
  */
 final class RemoteCatalog {
+  /** The service under which Consul lists its own servers. It is never copied. */
   static final String OWN_SERVICE = "consul";
 
-  /** The node metadata of a copy: {@code true}, and the id of its original. */
+  /** The node metadata key that has the value {@code true} on the node of each copy. */
   static final String COPY_KEY = "muster-copy";
 
+  /** The node metadata key that holds the id under which the bridge put the copy. */
   static final String ID_KEY = "muster-id";
 
   static final String UNREADABLE_DETAIL =
@@ -52,16 +57,28 @@ final class RemoteCatalog {
 
   private static final int READS_IN_FLIGHT_MAX = 8;
 
-  /** A bridge's deletion and its new settings wait for the listing in progress. */
+  /**
+   * How long a listing keeps starting requests. The limit is needed because a bridge's deletion or
+   * new settings take effect only after the listing in progress has ended.
+   */
   private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Consul redirects a path with empty or dot segments, and rejects unprintable characters. */
+  /**
+   * Matches a service name that cannot be part of a request's path. Consul redirects a path with
+   * empty or dot segments, and rejects one with unprintable characters.
+   */
   private static final Pattern UNREADABLE =
       Pattern.compile("^/|//|(^|/)\\.\\.?(/|$)|[^\\p{L}\\p{M}\\p{N}\\p{P}\\p{S} ]");
 
-  /** What a check applies to. The service ID is empty for a whole node. */
+  /** The instance that a check applies to, or the whole node if the service ID is empty. */
   private record Subject(String node, String serviceId) {}
 
+  /**
+   * The cached instances of one service.
+   *
+   * @param catalogIndex the catalog's index before the service was read
+   * @param bytes the size of Consul's response
+   */
   private record Service(
       String catalogIndex, Listing listing, Map<Subject, Health> health, long bytes) {}
 
@@ -76,7 +93,7 @@ final class RemoteCatalog {
     this.anonymous = anonymous;
   }
 
-  /** Returns whether Consul can serve the instances of a service with this name. */
+  /** Returns whether Consul can serve a service with this name, and Muster can store the name. */
   static boolean isReadable(String name) {
     return !UNREADABLE.matcher(name).find() && DiscoveryLimits.isName(ForeignNames.escape(name));
   }
@@ -85,10 +102,14 @@ final class RemoteCatalog {
     return list(LISTING_TIMEOUT, RemoteServer.RESPONSE_BYTES_MAX);
   }
 
-  /** Fails unless the services are read in time, and their responses fit into the size together. */
+  /**
+   * Lists the selected services and all services that have copies. Fails if a read would start
+   * after the timeout, or if the responses for all services together exceed {@code bytesMax}.
+   */
   synchronized Listing list(Duration timeout, long bytesMax) {
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
-    // With a node filter, the index covers nodes as well as services.
+    // This request finds the services with copies. Because it filters by node, its index also
+    // changes when a node does, not only when a service does.
     RemoteResponse copied = get("/v1/catalog/services?dc=%s&node-meta=" + COPY_KEY + ":true");
     String index = copied.header("X-Consul-Index");
     if (index.isEmpty()) {
@@ -102,7 +123,8 @@ final class RemoteCatalog {
     Map<Subject, Health> failing = failingChecks();
     services
         .values()
-        .removeIf(known -> !known.catalogIndex.equals(index) || !agrees(known, failing));
+        .removeIf(
+            cached -> !cached.catalogIndex.equals(index) || !hasCurrentHealth(cached, failing));
     var bytes = new AtomicLong(services.values().stream().mapToLong(Service::bytes).sum());
     readAll(
         names.stream().filter(name -> !services.containsKey(name)).toList(),
@@ -126,6 +148,10 @@ final class RemoteCatalog {
         "Reading Consul's services takes more than " + limit + ": select fewer in 'services'");
   }
 
+  /**
+   * Reads the services in parallel and waits for them. Throws the first failure in the order of the
+   * names.
+   */
   private static void readAll(List<String> names, Consumer<String> read) {
     ExecutorService threads = Threads.fixedPool("muster-bridge-read", READS_IN_FLIGHT_MAX);
     try {
@@ -144,7 +170,8 @@ final class RemoteCatalog {
     Set<String> names = new TreeSet<>();
     get("/v1/catalog/services?dc=%s").json("").fieldNames().forEachRemaining(names::add);
     if (names.isEmpty() && anonymous) {
-      // ACLs filter a list instead of failing it. Without a token, the catalog would seem empty.
+      // Consul hides what a client may not read, so a protected catalog looks empty without a
+      // token. This request fails in that case.
       server.get("/v1/agent/self").requireSuccess();
     }
     names.removeIf(
@@ -152,6 +179,7 @@ final class RemoteCatalog {
     return names;
   }
 
+  /** Returns the worst status of each instance and node that has a check that is not passing. */
   private Map<Subject, Health> failingChecks() {
     Map<Subject, Health> failing = new HashMap<>();
     for (Health health : List.of(Health.WARNING, Health.CRITICAL)) {
@@ -163,18 +191,18 @@ final class RemoteCatalog {
     return failing;
   }
 
-  private static boolean agrees(Service service, Map<Subject, Health> failing) {
+  private static boolean hasCurrentHealth(Service service, Map<Subject, Health> failing) {
     return service.health.entrySet().stream()
-        .allMatch(
-            known ->
-                known.getValue()
-                    == failing
-                        .getOrDefault(known.getKey(), Health.PASSING)
-                        .worse(
-                            failing.getOrDefault(
-                                new Subject(known.getKey().node, ""), Health.PASSING)));
+        .allMatch(cached -> cached.getValue() == health(cached.getKey(), failing));
   }
 
+  /** Returns the worst status among an instance's own checks and those of its node. */
+  private static Health health(Subject instance, Map<Subject, Health> failing) {
+    Health ofNode = failing.getOrDefault(new Subject(instance.node, ""), Health.PASSING);
+    return failing.getOrDefault(instance, Health.PASSING).worse(ofNode);
+  }
+
+  /** Reads a service's instances with their health. An unreadable name yields a problem instead. */
   private Service read(String name, String catalogIndex) {
     var listing = new ListingBuilder();
     Map<Subject, Health> healthBySubject = new HashMap<>();
@@ -187,7 +215,7 @@ final class RemoteCatalog {
         server.get("/v1/health/service/%s?dc=%s", name, settings.datacenter());
     for (JsonNode entry : response.json("")) {
       if (!entry.at("/Service/Service").asText().equals(name)) {
-        continue; // Consul ignores the case of the name.
+        continue; // Consul also returns services whose names differ only in case.
       }
       var subject = new Subject(entry.at("/Node/Node").asText(), entry.at("/Service/ID").asText());
       Health health =
@@ -205,14 +233,18 @@ final class RemoteCatalog {
     return new Service(catalogIndex, listing.build(), healthBySubject, response.bytes().length);
   }
 
-  /** Returns what a catalog registration of the entry would store. */
+  /**
+   * Converts an entry of Consul's health API to the instance that Muster's own catalog API would
+   * store for it.
+   */
   static Instance instance(JsonNode entry) {
     JsonNode node = entry.path("Node");
     String address = node.path("Address").asText();
     Instance instance =
         GoJson.decode(GoJson.encode(entry.path("Service")), ServiceDefinition.class)
             .toInstance(node.path("Node").asText(), address);
-    // The conversion replaces port 0, which would invalidate the mark of a copy without a port.
+    // The conversion stores a placeholder instead of port 0. A copy's mark includes the port, so a
+    // copy without a port must keep 0 to be recognized.
     if (entry.at("/Service/Port").asInt() == 0) {
       Instance portless = Instance.of(instance.address(), 0).withMetadata(instance.metadata());
       instance = OriginMark.of(portless) == null ? instance : portless;

@@ -1,4 +1,4 @@
-/** A bridge's client for a Consul cluster. */
+/** A bridge's clients for the catalog and the KV store of a Consul cluster. */
 @NullMarked
 package dev.muster.bridge.consul;
 

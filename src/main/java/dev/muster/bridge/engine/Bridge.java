@@ -19,9 +19,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bridge in one state. The node {@code /muster/bridges/{namespace}/{name}} holds the {@link
- * Definition}. Its children are {@code status}, and {@code retired-{generation}} for each {@link
- * Retired} target.
+ * A bridge as it is stored at one revision.
+ *
+ * <p>The node {@code /muster/bridges/{namespace}/{name}} holds the {@link Definition}. Its child
+ * {@code status} holds the {@link BridgeStatus}, and a child {@code retired-{generation}} holds
+ * each {@link Retired} target.
  */
 public record Bridge(String namespace, String name, Node node, Definition definition) {
   private static final String MUSTER = "muster";
@@ -34,32 +36,42 @@ public record Bridge(String namespace, String name, Node node, Definition defini
   /**
    * A registry that the bridge connects to.
    *
-   * @param credential encrypted under {@link #credentialOwner}, or empty
-   * @param generation increases when the bridge is pointed at another registry
+   * @param credential the credential, encrypted under {@link #credentialOwner}, or empty if there
+   *     is none
+   * @param generation a number that increases when the bridge is pointed at another registry. Each
+   *     copy's mark records it, so a cleanup can tell the copies of an earlier target from current
+   *     ones.
    */
   public record Target(BridgeSettings settings, String credential, int generation) {}
 
   /**
-   * An earlier target that may still have copies.
+   * A target that the bridge no longer uses, but that may still hold exported copies.
    *
-   * @param error why they could not be removed yet; empty before the first attempt has failed
+   * @param sinceMillis when the target was retired
+   * @param error why the first failed attempt could not remove the copies, or empty if no attempt
+   *     has failed
    */
   public record Retired(Target target, long sinceMillis, String error) {}
 
   /**
-   * The stored definition.
+   * The part of a bridge that the API writes.
    *
-   * @param id the random id in the marks of the bridge's copies
-   * @param deleted whether the bridge exists only until its copies are removed
+   * @param id a random id, by which the bridge recognizes its copies in the other registry
+   * @param deleted whether the bridge has been deleted, and remains only until its copies are
+   *     removed
    */
   public record Definition(String id, Target target, boolean deleted) {}
 
+  /** Returns the bridge, even if it is being deleted, or null if it does not exist. */
   public static @Nullable Bridge find(State state, String namespace, String name) {
     Node node = state.tree().find(path(namespace, name));
     return node == null ? null : of(namespace, name, node);
   }
 
-  /** Returns a namespace's bridges by name, including those that are being deleted. */
+  /**
+   * Returns a namespace's bridges in the order of their names, including those that are being
+   * deleted.
+   */
   public static List<Bridge> list(State state, String namespace) {
     Node all = state.tree().find(NamespaceNodes.bridges(namespace));
     return all == null
@@ -99,13 +111,18 @@ public record Bridge(String namespace, String name, Node node, Definition defini
     return node.stat().modifiedRevision();
   }
 
+  /**
+   * Returns a guard that fails once the definition changes. A change of the status does not fail
+   * it.
+   */
   public Guard definitionUnchanged() {
     return new Guard.Modified(path(), revision());
   }
 
   /**
-   * Returns whether the definition comes from a backup. The cluster that made the backup may still
-   * maintain the exported copies, so such a bridge never writes to the other registry.
+   * Returns whether the definition was restored from a backup and has not been stored again since.
+   * The cluster that made the backup may still maintain the exported copies, so a restored bridge
+   * never writes to the other registry.
    */
   public boolean isRestored(State state) {
     return revision() < state.restoredRevision();
@@ -145,18 +162,22 @@ public record Bridge(String namespace, String name, Node node, Definition defini
     return all == null ? Map.of() : all.children();
   }
 
+  /** Returns the mark for the copy in Muster of an original in the other registry. */
   OriginMark importMark(Entry original) {
     return mark(settings().type().text(), original);
   }
 
+  /** Returns the mark for the copy in the other registry of an original in Muster. */
   OriginMark exportMark(Entry original) {
     return mark(MUSTER, original);
   }
 
+  /** Returns whether this bridge exported the copy with this mark, in any generation. */
   boolean hasExported(OriginMark mark) {
     return mark.origin().equals(MUSTER) && mark.bridgeId().equals(definition.id);
   }
 
+  /** Returns a mark whose digest changes with any field of the original, and with its health. */
   private OriginMark mark(String origin, Entry original) {
     byte[] content =
         StoredInstance.encode(original.instance(), null, List.of(), original.health().text())

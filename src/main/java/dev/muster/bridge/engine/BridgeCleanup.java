@@ -6,7 +6,6 @@ import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,9 +14,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** Removes the copies of a deleted bridge, and those in a registry that a bridge has left. */
+/**
+ * Removes the copies that a bridge no longer maintains: the imports of a deleted bridge, and the
+ * exports in a retired registry. The scheduler repeats each method until its work is done. All
+ * methods block.
+ */
 final class BridgeCleanup {
-  /** After this long, the copies in a registry that still fails are abandoned. */
+  /** How long after its retirement a registry may still fail before its copies are abandoned. */
   static final long ABANDON_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private static final Logger LOG = Logger.getLogger(BridgeCleanup.class);
@@ -33,63 +36,85 @@ final class BridgeCleanup {
   }
 
   /**
-   * Removes a deleted bridge's copies from Muster, and the bridge once it has none on either side.
-   * Returns whether work is left for the next pass.
+   * Removes a deleted bridge's copies from Muster. Deletes the bridge itself once those copies are
+   * gone and no retired registry is left.
+   *
+   * @return whether the next pass should start at once, because copies remain or a write conflicted
    */
   boolean removeImports() {
     SyncResult result =
         new ImportWriter(context, bridge)
             .write(Set.of(), (service, local) -> CopyPlan.retaining(local, copy -> false));
+    if (result.hasBacklog || !result.problems.isEmpty()) {
+      return result.hasBacklog;
+    }
     State state = context.store().local();
     Bridge current = Bridge.find(state, bridge.namespace(), bridge.name());
-    if (!result.hasBacklog
-        && result.problems.isEmpty()
-        && current != null
-        && current.retired().isEmpty()) {
-      List<Change> changes = new ArrayList<>(List.of(new Change.DeleteSubtree(bridge.path())));
-      Path parent = bridge.path().parent();
-      if (Bridge.list(state, bridge.namespace()).size() == 1) {
-        changes.add(new Change.Delete(parent));
-      } else {
-        // Of two bridges that are deleted together, the second must see that it is the last.
-        changes.add(0, new Change.Require(new Guard.Unchanged(parent, state.revision())));
-      }
-      return !context.commit(bridge, changes);
+    if (current == null || !current.retired().isEmpty()) {
+      return false;
     }
-    return result.hasBacklog;
+    boolean isDeleted = context.commit(bridge, deleteBridge(state));
+    return !isDeleted;
+  }
+
+  /** Returns the changes that delete the bridge, and its parent node if it is the last bridge. */
+  private List<Change> deleteBridge(State state) {
+    Path parent = bridge.path().parent();
+    Change delete = new Change.DeleteSubtree(bridge.path());
+    if (Bridge.list(state, bridge.namespace()).size() == 1) {
+      return List.of(delete, new Change.Delete(parent));
+    }
+    // If the last two bridges are deleted at once, this guard makes the second one try again and
+    // delete the parent. A parent that remained would prevent the deletion of the namespace.
+    return List.of(new Change.Require(new Guard.Unchanged(parent, state.revision())), delete);
   }
 
   /**
-   * Removes the copies from a retired registry, and then its record. Returns whether work is left
-   * for the next pass.
+   * Removes the bridge's copies from a retired registry, and deletes the registry's record once
+   * none can be left. If the registry fails, the error is stored in the record and a later pass
+   * tries again. Does nothing if the leader has been deposed or the definition has changed.
    *
-   * @param lastPutMillis no copy was put later. The registry's listing may not show the last yet
+   * @param lastExportMillis when the bridge last exported a copy. The registry caches its listing,
+   *     so that copy may be missing from it. The record is kept until the cache has expired.
+   * @return whether the next pass should start at once, because this one left removals unsent
    */
-  boolean removeExports(Retired retired, long lastPutMillis) {
+  boolean removeExports(Retired retired, long lastExportMillis) {
     State state = context.store().local();
     Node record = state.tree().find(bridge.retiredPath(retired.target()));
     if (record == null || !context.isCurrent(bridge)) {
       return false;
     }
     if (record.stat().createdRevision() < state.restoredRevision()) {
-      return forget(retired); // The cluster that made the backup is responsible for them.
+      // The record comes from a backup. The cluster that made the backup removes these copies.
+      deleteRecord(retired);
+      return false;
     }
     try {
       RemoteRegistry remote = context.connector().registry(state, bridge, retired.target());
-      boolean isComplete = context.nowMillis() - lastPutMillis >= remote.staleMillis();
+      boolean listsAllCopies = context.nowMillis() - lastExportMillis >= remote.staleMillis();
       SyncResult result =
-          new ExportWriter(context, remote, cancelled).write(plan(remote, retired), List.of());
+          new ExportWriter(context, remote, cancelled)
+              .write(planRemovals(remote, retired), List.of());
       if (result.error != null) {
-        return fail(retired, result.error);
+        handleFailure(retired, result.error);
+        return false;
       }
-      return result.hasBacklog || (isComplete && forget(retired));
+      if (listsAllCopies && !result.hasBacklog) {
+        deleteRecord(retired);
+      }
+      return result.hasBacklog;
     } catch (RuntimeException failure) {
-      return fail(retired, SyncContext.describe(failure));
+      handleFailure(retired, SyncContext.describe(failure));
+      return false;
     }
   }
 
-  /** Keeps later generations, because the new URL may lead to the same registry. */
-  private Map<String, CopyPlan> plan(RemoteRegistry remote, Retired retired) {
+  /**
+   * Lists the registry, and plans the removal of the copies of the retired generation and of
+   * earlier ones. Copies of later generations stay, because the bridge's new URL may lead to the
+   * same registry.
+   */
+  private Map<String, CopyPlan> planRemovals(RemoteRegistry remote, Retired retired) {
     int generation = retired.target().generation();
     return remote.list().instances().stream()
         .collect(
@@ -100,23 +125,21 @@ final class BridgeCleanup {
                     all -> CopyPlan.retaining(all, copy -> copy.generation() > generation))));
   }
 
-  private boolean fail(Retired retired, String error) {
+  /** Stores the first error in the record, or gives up after {@link #ABANDON_MILLIS}. */
+  private void handleFailure(Retired retired, String error) {
     if (context.nowMillis() - retired.sinceMillis() >= ABANDON_MILLIS) {
       LOG.warnf(
           "Namespace '%s': the bridge %s abandons its copies at %s: %s",
           bridge.namespace(), bridge.name(), retired.target().settings().url(), error);
-      return forget(retired);
-    }
-    if (retired.error().isEmpty()) {
+      deleteRecord(retired);
+    } else if (retired.error().isEmpty()) {
       Retired failed = new Retired(retired.target(), retired.sinceMillis(), error);
       context.commit(bridge, List.of(bridge.putRetired(failed)));
     }
-    return false;
   }
 
   /** Deletes the record, and returns false because no work is left. */
-  private boolean forget(Retired retired) {
+  private void deleteRecord(Retired retired) {
     context.commit(bridge, List.of(new Change.Delete(bridge.retiredPath(retired.target()))));
-    return false;
   }
 }

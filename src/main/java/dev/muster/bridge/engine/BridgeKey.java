@@ -8,9 +8,12 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import org.jspecify.annotations.Nullable;
 
-/** Identifies a bridge. The constructor validates the names. */
+/** Identifies a bridge. The constructor fails if either name is invalid. */
 public record BridgeKey(String namespace, String name) {
-  /** The name is part of a copy's mark, and Consul limits a metadata value to 512 characters. */
+  /**
+   * The name is part of each copy's mark, which must fit Consul's limit of 512 bytes for a metadata
+   * value.
+   */
   public static final int NAME_CHARS_MAX = 63;
 
   public BridgeKey {
@@ -28,6 +31,7 @@ public record BridgeKey(String namespace, String name) {
     return Bridge.path(namespace, name);
   }
 
+  /** Returns the bridge, even if it is being deleted, or null if it does not exist. */
   public @Nullable Bridge find(State state) {
     return Bridge.find(state, namespace, name);
   }
@@ -38,7 +42,9 @@ public record BridgeKey(String namespace, String name) {
     return bridge == null || bridge.definition().deleted() ? null : bridge;
   }
 
-  /** Returns the bridge, or fails with {@link ErrorCode#UNKNOWN_BRIDGE}. */
+  /**
+   * Returns the bridge, even if it is being deleted. Fails if it or its namespace does not exist.
+   */
   public Bridge require(State state) {
     NamespaceChecks.requireExists(state, namespace);
     Bridge bridge = find(state);

@@ -21,16 +21,18 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
- * The leader task that runs the bridges. Every pass has its own thread, so a slow registry delays
- * neither another bridge nor the registry that replaces it.
+ * The leader task that repeats the passes of all bridges. Each pass runs on a thread of its own, so
+ * a slow registry delays neither other bridges nor the registry that replaces it.
  */
 public final class BridgeScheduler implements LeaderTask {
-  /** The pause between two passes. */
+  /** The pause between the end of one pass and the start of the next, unless work is left. */
   static final long INTERVAL_MILLIS = 1_000;
 
   private static final Logger LOG = Logger.getLogger(BridgeScheduler.class);
 
-  /** Creates the client for one of a bridge's targets. May block, to decrypt the credential. */
+  /**
+   * Creates the client for one of a bridge's targets. May block while it decrypts the credential.
+   */
   public interface Connector {
     RemoteRegistry registry(State state, Bridge bridge, Bridge.Target target);
   }
@@ -78,63 +80,80 @@ public final class BridgeScheduler implements LeaderTask {
     for (Bridge bridge : bridges) {
       Schedule schedule = schedules.get(bridge.path());
       if (schedule == null) {
-        // The previous leader may have put a copy just now.
+        // The previous leader may have exported a copy just now.
         schedule = new Schedule(bridge, context.nowMillis());
       } else if (schedule.revision != bridge.revision()) {
-        // The old definition's requests must end first, or they could undo the new one's.
+        // The pass for the old definition must end before the first pass for the new one starts.
+        // Otherwise one of its late requests could undo a newer write.
         schedule.cancelled = true;
         if (schedule.sync.running) {
           continue;
         }
-        schedule = new Schedule(bridge, schedule.lastPutMillis);
+        schedule = new Schedule(bridge, schedule.lastExportMillis);
       }
       schedules.put(bridge.path(), schedule);
       schedule.tick(bridge, termMillis);
     }
   }
 
-  /** The passes for one definition of a bridge. */
+  /**
+   * The jobs for one revision of a bridge's definition: the sync, and a cleanup for each retired
+   * registry. If the bridge has been deleted, the sync job removes its imports instead.
+   */
   private final class Schedule {
     private final long revision;
     private final BooleanSupplier pass;
     private final BridgeCleanup cleanup;
     private final Job sync = new Job();
+
+    /** The cleanups by the generation of their retired registry. */
     private final Map<Integer, Job> cleanups = new HashMap<>();
-    private final long lastRetiredPutMillis;
-    private volatile long lastPutMillis;
+
+    /** When an earlier definition or an earlier leader may last have exported a copy. */
+    private final long earlierExportMillis;
+
+    /** When this or any earlier definition may last have exported a copy, for the next schedule. */
+    private volatile long lastExportMillis;
+
     private volatile boolean cancelled;
 
-    Schedule(Bridge bridge, long earlierPutMillis) {
+    Schedule(Bridge bridge, long earlierExportMillis) {
       revision = bridge.revision();
-      lastRetiredPutMillis = earlierPutMillis;
-      lastPutMillis = earlierPutMillis;
+      this.earlierExportMillis = earlierExportMillis;
+      lastExportMillis = earlierExportMillis;
       cleanup = new BridgeCleanup(context, bridge, () -> cancelled);
-      Runnable afterPut = () -> lastPutMillis = context.nowMillis();
+      Runnable afterExport = () -> lastExportMillis = context.nowMillis();
       pass =
           bridge.definition().deleted()
               ? cleanup::removeImports
-              : new BridgeSync(context, bridge, () -> cancelled, afterPut)::pass;
+              : new BridgeSync(context, bridge, () -> cancelled, afterExport)::pass;
     }
 
     void tick(Bridge bridge, long termMillis) {
       sync.startIfDue(bridge, termMillis, pass);
-      // If the new URL leads to the same registry, the copies are taken over instead of removed.
+      // Cleanups wait until the sync has caught up. If the new URL leads to the same registry, the
+      // sync has then taken over the copies, and the cleanup leaves them in place.
       if (sync.hasCaughtUp) {
         for (Retired retired : bridge.retired()) {
           cleanups
               .computeIfAbsent(retired.target().generation(), generation -> new Job())
               .startIfDue(
-                  bridge, termMillis, () -> cleanup.removeExports(retired, lastRetiredPutMillis));
+                  bridge, termMillis, () -> cleanup.removeExports(retired, earlierExportMillis));
         }
       }
     }
   }
 
-  /** Repeats a pass, which returns whether the next one should start without a pause. */
+  /**
+   * Repeats a pass, never running two at once. The pass returns whether it has left work, in which
+   * case the next one starts without a pause.
+   */
   private final class Job {
     private long lastBusyMillis = -INTERVAL_MILLIS;
     private volatile boolean running;
     private volatile boolean hasBacklog;
+
+    /** Whether any pass has ended without leaving work. */
     private volatile boolean hasCaughtUp;
 
     void startIfDue(Bridge bridge, long termMillis, BooleanSupplier pass) {
@@ -155,7 +174,7 @@ public final class BridgeScheduler implements LeaderTask {
           hasCaughtUp = true;
         }
       } catch (RuntimeException failure) {
-        // A store that is unavailable reports that itself.
+        // A CompletionException comes from the store, which logs its own outages.
         LOG.logf(
             failure instanceof CompletionException ? Logger.Level.DEBUG : Logger.Level.WARN,
             failure,

@@ -8,15 +8,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a bridge connects, without the credential. Unused text fields are empty.
+ * The settings of a bridge, without its credential. A text setting that is not set is empty.
  *
- * @param url the registry's base URL, without a final slash
- * @param services names as Muster lists them, in which {@code *} matches any text
- * @param retainSeconds how long copies stay when the two sides cannot reach each other
- * @param datacenter Consul's datacenter
- * @param remoteNamespace the id of Nacos's namespace
- * @param group the only Nacos group to copy
- * @param config how configuration is followed, or null if it is not
+ * @param url the registry's base URL, without a trailing slash
+ * @param services the services to copy, named as Muster lists them. {@code *} matches any text.
+ * @param retainSeconds how long copies are kept while the two sides cannot reach each other
+ * @param datacenter the Consul datacenter, or empty for that of the agent
+ * @param remoteNamespace the id of the Nacos namespace, or empty for {@code public}
+ * @param group the only Nacos group to copy, or empty for all groups
+ * @param config the configuration to follow, or null to follow none
  */
 public record BridgeSettings(
     Type type,
@@ -80,7 +80,7 @@ public record BridgeSettings(
     services = List.copyOf(services);
   }
 
-  /** Returns the default settings: all services, in both directions. */
+  /** Returns the default settings, which copy all services in both directions. */
   public static BridgeSettings of(Type type, String url) {
     return new BridgeSettings(
         type, url, Direction.BOTH, List.of("*"), RETAIN_SECONDS_DEFAULT, "", "", "", null);
@@ -94,7 +94,10 @@ public record BridgeSettings(
     return direction != Direction.IMPORT;
   }
 
-  /** Returns whether the bridge copies a service. Case is ignored, as Eureka changes it. */
+  /**
+   * Returns whether the bridge copies a service. The patterns ignore case, because Eureka changes
+   * the case of names. The internal service that stores Consul's nodes is never copied.
+   */
   public boolean selects(String service) {
     String name = service.toLowerCase(Locale.ROOT);
     return !service.equals(AgentOptions.NODES_SERVICE)
@@ -102,7 +105,10 @@ public record BridgeSettings(
         && services.stream().anyMatch(glob -> matches(glob.toLowerCase(Locale.ROOT), name));
   }
 
-  /** Returns whether both settings refer to the same part of a registry, at the same URL. */
+  /**
+   * Returns whether both settings address the same instances: the same type and URL, and the same
+   * datacenter or remote namespace.
+   */
   public boolean hasSameRemote(BridgeSettings other) {
     return type == other.type
         && url.equals(other.url)
@@ -110,12 +116,19 @@ public record BridgeSettings(
         && remoteNamespace.equals(other.remoteNamespace);
   }
 
+  /**
+   * Returns the Nacos group of a service, whose name is {@code group@@name} outside the default
+   * group.
+   */
   private static String groupOf(String service) {
     int end = service.indexOf("@@");
     return end < 0 ? "DEFAULT_GROUP" : service.substring(0, end);
   }
 
-  /** Matches without backtracking, so that no pattern is slow. */
+  /**
+   * Returns whether a name matches a pattern. The text between two asterisks is matched at its
+   * first occurrence. That needs no backtracking, so no pattern can make the match slow.
+   */
   private static boolean matches(String glob, String name) {
     String[] parts = glob.split("\\*", -1);
     if (parts.length == 1 || !name.startsWith(parts[0])) {

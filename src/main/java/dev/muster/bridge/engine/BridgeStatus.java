@@ -8,13 +8,16 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader has recorded about a bridge. It changes only when a pass has a new result.
+ * The result of a bridge's latest pass. The leader stores it only when it differs from the previous
+ * result, so an idle bridge writes nothing to the Raft log.
  *
- * @param revision of the definition that the pass used
- * @param sinceMillis when the bridge began to work or to fail
- * @param failure null if the last pass succeeded
- * @param problems the first {@link #PROBLEMS_MAX} instances that are not copied
- * @param exportGeneration the last generation whose registry may have received copies, or 0
+ * @param revision the revision of the definition that the pass used, or 0 before the first pass
+ * @param sinceMillis when the bridge began to work, or began to fail
+ * @param failure the current failure, or null if the pass succeeded
+ * @param imported the number of copies in Muster
+ * @param exported the number of copies in the other registry
+ * @param problems the first {@link #PROBLEMS_MAX} instances that cannot be copied
+ * @param exportGeneration the latest generation whose registry may have received a copy, or 0
  */
 public record BridgeStatus(
     long revision,
@@ -30,12 +33,13 @@ public record BridgeStatus(
   static final BridgeStatus NEW = new BridgeStatus(0, 0, null, 0, 0, List.of(), 0, 0);
 
   /**
-   * A failure that lasts.
+   * A failure that has lasted for one or more consecutive passes.
    *
-   * @param lastSuccessMillis when a pass last succeeded, or null if that is unknown
-   * @param retainedSinceMillis since when the copies are kept without a listing, or null if only
-   *     writes fail
-   * @param notified whether webhooks have been sent
+   * @param lastSuccessMillis when a pass last succeeded, or null if the leader that first saw the
+   *     failure had seen no success
+   * @param retainedSinceMillis since when the registry has been unreadable and the imported copies
+   *     have been kept in their last state, or null if only writes fail
+   * @param notified whether the event {@code bridge.failed} has been emitted
    */
   public record Failure(
       String error,
@@ -43,12 +47,13 @@ public record BridgeStatus(
       @Nullable Long retainedSinceMillis,
       boolean notified) {}
 
+  /** The state of a bridge as the API and the metrics report it. */
   public enum Phase {
     /** No pass has ended since the definition changed. */
     STARTING,
     SYNCED,
     FAILING,
-    /** Exports are stopped, because the definition comes from a backup. */
+    /** The bridge exports nothing, because its definition was restored from a backup. */
     PAUSED,
     DELETING;
 

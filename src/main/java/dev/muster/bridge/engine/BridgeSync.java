@@ -19,27 +19,47 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The passes of one definition of a bridge. A pass lists both sides and writes the differences. */
+/**
+ * Runs the passes for one revision of a bridge's definition. A pass lists both sides and writes the
+ * differences. Passes must not overlap.
+ */
 final class BridgeSync {
-  /** How long plans are reused while both sides stay the same. A quota may have been raised. */
+  /**
+   * How long a plan is reused while neither side changes. It is then made again, because a copy
+   * that was rejected may fit now, for example under a raised quota.
+   */
   static final long REPLAN_MILLIS = 15_000;
 
-  /** How many instances that are listed on both sides a pass looks up in the other registry. */
-  static final int MOVED_CHECKS_MAX = 100;
+  /** The most instances that one pass looks up individually, in {@link #withoutMoved}. */
+  static final int LOOKUPS_MAX = 100;
 
   private final SyncContext context;
   private final Bridge bridge;
   private final BridgeSettings settings;
   private final BooleanSupplier cancelled;
-  private final Runnable afterPut;
+  private final Runnable afterExport;
   private final StatusRecorder status;
   private @Nullable Connection connection;
   private @Nullable Planned planned;
-  private int movedChecks;
+
+  /**
+   * How many originals the latest plan found on both sides, in a registry whose listing can be
+   * stale.
+   */
+  private int listedOnBothSides;
 
   private record Connection(RemoteRegistry remote, ExportWriter writer) {}
 
-  /** The result of the imports and the plans for the exports, with the inputs that led to them. */
+  /**
+   * The result of the imports and the plans for the exports. Later passes reuse both while the
+   * inputs stay the same.
+   *
+   * @param remoteInput a value that stands for what was known about the other registry. It is only
+   *     compared for equality.
+   * @param servicesRevision the revision that had last changed the namespace's services
+   * @param exports the plans by the other registry's service names
+   * @param ownCopies the listed copies that this bridge has exported
+   */
   private record Planned(
       Object remoteInput,
       long servicesRevision,
@@ -49,20 +69,26 @@ final class BridgeSync {
       List<RemoteInstance> ownCopies) {}
 
   /**
-   * Creates the passes.
+   * Prepares the passes without connecting to the registry.
    *
-   * @param afterPut called after each pass that may have put a copy into the other registry
+   * @param cancelled returns true once the definition has changed or the leader's term has ended
+   * @param afterExport is called after each pass that may have written to the other registry
    */
-  BridgeSync(SyncContext context, Bridge bridge, BooleanSupplier cancelled, Runnable afterPut) {
+  BridgeSync(SyncContext context, Bridge bridge, BooleanSupplier cancelled, Runnable afterExport) {
     this.context = context;
     this.bridge = bridge;
     this.settings = bridge.settings();
     this.cancelled = cancelled;
-    this.afterPut = afterPut;
+    this.afterExport = afterExport;
     this.status = new StatusRecorder(context, bridge);
   }
 
-  /** Runs a pass, and returns whether it has left work for the next one. Blocks. */
+  /**
+   * Runs one pass and records its result in the bridge's status. Blocks. A failure of the registry
+   * becomes part of the status, and a failure of the store is thrown.
+   *
+   * @return whether the pass has left work, so that the next one should start at once
+   */
   boolean pass() {
     Connection open;
     Listing listing;
@@ -71,11 +97,11 @@ final class BridgeSync {
       open = connect();
       listing = open.remote.list();
       Object inputs = List.of(listing, open.writer.sentVersion());
-      current = reuseOr(inputs, () -> plan(open, listing, inputs));
+      current = reuseOrReplan(inputs, () -> importAndPlanExports(open, listing, inputs));
     } catch (CompletionException storeFailure) {
-      throw storeFailure;
+      throw storeFailure; // The store failed, not the registry, so the status stays as it is.
     } catch (RuntimeException failure) {
-      return retain(SyncContext.describe(failure));
+      return retainImports(SyncContext.describe(failure));
     }
     SyncResult exports = export(open, current);
     List<Problem> problems = new ArrayList<>(current.imports.problems);
@@ -98,8 +124,14 @@ final class BridgeSync {
     return connection;
   }
 
-  /** Keeps the imported copies that the settings still cover, until the retention ends. */
-  private boolean retain(String error) {
+  /**
+   * Finishes a pass that could not read the registry, and records the error. The imported copies
+   * keep their last state for {@code retainSeconds} after the first such pass, and are then
+   * removed. The start of that period is stored, so a new leader keeps the deadline.
+   *
+   * @return whether copies remain to be removed
+   */
+  private boolean retainImports(String error) {
     if (connection != null) {
       connection.writer.reset();
     }
@@ -110,15 +142,19 @@ final class BridgeSync {
         failure == null || failure.retainedSinceMillis() == null
             ? now
             : failure.retainedSinceMillis();
-    boolean retains =
+    boolean isRetaining =
         settings.imports() && now - since < TimeUnit.SECONDS.toMillis(settings.retainSeconds());
-    SyncResult imports = reuseOr(retains, () -> prune(retains)).imports;
+    SyncResult imports = reuseOrReplan(isRetaining, () -> pruneImports(isRetaining)).imports;
     boolean sameRemote = before.exportGeneration() == bridge.definition().target().generation();
     status.record(imports.copies, sameRemote ? before.exported() : 0, List.of(), error, since);
     return imports.hasBacklog;
   }
 
-  private Planned prune(boolean retains) {
+  /**
+   * Removes all imported copies or, while they are being retained, only those that the settings no
+   * longer cover: the copies of unselected services and of earlier registries.
+   */
+  private Planned pruneImports(boolean isRetaining) {
     long revision = servicesRevision();
     int generation = bridge.definition().target().generation();
     SyncResult imports =
@@ -126,41 +162,49 @@ final class BridgeSync {
             .write(
                 Set.of(),
                 (service, local) -> {
-                  boolean covered = retains && settings.selects(service);
+                  boolean covered = isRetaining && settings.selects(service);
                   return CopyPlan.retaining(
                       local, copy -> covered && copy.generation() == generation);
                 });
-    return new Planned(retains, revision, context.nowMillis(), imports, Map.of(), List.of());
+    return new Planned(isRetaining, revision, context.nowMillis(), imports, Map.of(), List.of());
   }
 
-  private Planned reuseOr(Object remoteInput, Supplier<Planned> plan) {
+  /**
+   * Returns the previous plan if it is complete and its inputs are unchanged, or else a new one.
+   */
+  private Planned reuseOrReplan(Object remoteInput, Supplier<Planned> plan) {
+    // The result of a lookup can change while the listing stays the same, so a plan with lookups is
+    // made again. A plan that exceeded the limit is reused, to avoid that many lookups per pass.
+    boolean repeatsLookups = listedOnBothSides > 0 && listedOnBothSides <= LOOKUPS_MAX;
     if (planned == null
         || planned.imports.hasBacklog
-        || (movedChecks > 0 && movedChecks <= MOVED_CHECKS_MAX)
+        || repeatsLookups
         || planned.servicesRevision != servicesRevision()
         || context.nowMillis() - planned.atMillis >= REPLAN_MILLIS
         || !planned.remoteInput.equals(remoteInput)) {
-      movedChecks = 0;
+      listedOnBothSides = 0;
       planned = plan.get();
     }
     return planned;
   }
 
-  private Planned plan(Connection open, Listing listing, Object inputs) {
+  /** Writes the imports for a listing, and then plans the exports from the resulting state. */
+  private Planned importAndPlanExports(Connection open, Listing listing, Object inputs) {
     long revision = servicesRevision();
-    Map<String, List<Entry>> theirs = new HashMap<>();
+    Map<String, List<Entry>> remoteEntries = new HashMap<>();
     List<RemoteInstance> ownCopies = new ArrayList<>();
     for (RemoteInstance listed : listing.instances()) {
       Entry entry = Entry.of(bridge, listed);
       if (entry.role() == Role.OWN_COPY) {
         ownCopies.add(listed);
-        // Otherwise an instance that restarts would seem to have its copy, and be missing later.
+        // A stale listing can show a copy that has been removed. If its original has registered
+        // again since, the plan must put the copy again instead of counting it as up to date.
         entry = open.writer.isOutdated(listed) ? entry.outdated() : entry;
       }
-      theirs.computeIfAbsent(listed.service(), name -> new ArrayList<>()).add(entry);
+      remoteEntries.computeIfAbsent(listed.service(), name -> new ArrayList<>()).add(entry);
     }
     Set<String> imported =
-        theirs.keySet().stream()
+        remoteEntries.keySet().stream()
             .filter(service -> settings.imports() && settings.selects(service))
             .collect(Collectors.toSet());
     SyncResult imports =
@@ -170,7 +214,7 @@ final class BridgeSync {
                 (service, local) ->
                     CopyPlan.of(
                         imported.contains(service)
-                            ? theirs.getOrDefault(service, List.of())
+                            ? remoteEntries.getOrDefault(service, List.of())
                             : List.of(),
                         local,
                         bridge::importMark,
@@ -180,69 +224,95 @@ final class BridgeSync {
         revision,
         context.nowMillis(),
         imports,
-        planExports(open.remote, theirs),
+        planExports(open.remote, remoteEntries),
         ownCopies);
   }
 
+  /**
+   * Plans the exports of each selected service in Muster, and of each service in the listing. The
+   * latter have no source unless they are selected, so their plans remove any leftover copies.
+   */
   private Map<String, CopyPlan> planExports(
-      RemoteRegistry remote, Map<String, List<Entry>> theirs) {
+      RemoteRegistry remote, Map<String, List<Entry>> remoteEntries) {
     State state = context.store().local();
-    Map<String, List<Entry>> ours = new HashMap<>();
-    theirs.keySet().forEach(service -> ours.put(service, new ArrayList<>()));
+    Map<String, List<Entry>> localEntries = new HashMap<>();
+    remoteEntries.keySet().forEach(service -> localEntries.put(service, new ArrayList<>()));
     bridge
         .services(state)
         .forEach(
             (name, service) -> {
               if (settings.exports() && settings.selects(name)) {
-                ours.computeIfAbsent(remote.serviceName(name), key -> new ArrayList<>())
+                localEntries
+                    .computeIfAbsent(remote.serviceName(name), key -> new ArrayList<>())
                     .addAll(Entry.of(bridge, service));
               }
             });
     Map<String, CopyPlan> plans = new TreeMap<>();
-    ours.forEach(
+    localEntries.forEach(
         (service, source) ->
             plans.put(
                 service,
                 CopyPlan.of(
                     source,
-                    withoutMoved(remote, service, source, theirs.getOrDefault(service, List.of())),
+                    withoutMoved(
+                        remote, service, source, remoteEntries.getOrDefault(service, List.of())),
                     bridge::exportMark,
                     remote::copyIds)));
     return plans;
   }
 
   /**
-   * Drops the originals that have moved to Muster but are still in a stale listing. If their copies
-   * waited for the listing, the registry's clients would miss them until its next refresh.
+   * Returns a service's listed instances without the originals that have moved to Muster.
+   *
+   * <p>A stale listing still shows such an original, which would keep the bridge from exporting the
+   * moved instance until the listing is refreshed. The registry's clients would then miss the
+   * instance for another refresh. So each original that is listed on both sides is looked up
+   * individually, which bypasses the registry's cache.
    */
   private List<Entry> withoutMoved(
-      RemoteRegistry remote, String service, List<Entry> ours, List<Entry> theirs) {
+      RemoteRegistry remote, String service, List<Entry> localEntries, List<Entry> remoteEntries) {
     Set<String> endpoints =
-        ours.stream().filter(Entry::isOriginal).map(Entry::endpoint).collect(Collectors.toSet());
+        localEntries.stream()
+            .filter(Entry::isOriginal)
+            .map(Entry::endpoint)
+            .collect(Collectors.toSet());
     List<Entry> remaining = new ArrayList<>();
-    for (Entry entry : theirs) {
+    for (Entry entry : remoteEntries) {
       boolean isOnBothSides =
           remote.staleMillis() > 0 && entry.isOriginal() && endpoints.contains(entry.endpoint());
-      if (!isOnBothSides
-          || ++movedChecks > MOVED_CHECKS_MAX
-          || !remote.isGone(entry.toRemote(service))) {
-        remaining.add(entry);
+      if (isOnBothSides) {
+        listedOnBothSides++;
+        if (listedOnBothSides <= LOOKUPS_MAX && remote.isGone(entry.toRemote(service))) {
+          continue;
+        }
       }
+      remaining.add(entry);
     }
     return remaining;
   }
 
+  /**
+   * Sends the planned writes and the renewals that are due. A restored bridge sends nothing.
+   *
+   * <p>Before it changes any copy, the pass records that the registry may hold copies, and confirms
+   * that its leader and its definition are still current. It sends nothing if either step fails.
+   */
   private SyncResult export(Connection open, Planned current) {
-    boolean hasWrites = current.exports.values().stream().anyMatch(CopyPlan::hasWrites);
-    if (bridge.isRestored(context.store().local())
-        || (hasWrites && !(status.recordExport() && context.isCurrent(bridge)))) {
+    if (bridge.isRestored(context.store().local())) {
       return new SyncResult();
+    }
+    boolean hasWrites = current.exports.values().stream().anyMatch(CopyPlan::hasWrites);
+    if (hasWrites) {
+      boolean isRecorded = status.recordExport();
+      if (!isRecorded || !context.isCurrent(bridge)) {
+        return new SyncResult();
+      }
     }
     SyncResult result =
         open.writer.write(
             current.exports, open.remote.renewMillis() > 0 ? current.ownCopies : List.of());
     if (hasWrites) {
-      afterPut.run();
+      afterExport.run();
     }
     return result;
   }

@@ -29,13 +29,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Stores and deletes the definitions of bridges, on any node. The leader does the rest. */
+/**
+ * Stores the definitions of bridges and marks them as deleted. It runs on any node and never
+ * contacts the other registry. The leader notices each change, and then writes or removes the
+ * copies.
+ */
 @Singleton
 public class BridgeWriter {
   public static final int PER_NAMESPACE_MAX = 8;
   public static final int PER_CLUSTER_MAX = 128;
 
-  /** The earlier registries of a bridge that may await the removal of its copies. */
+  /** How many retired registries of one bridge may be waiting for the removal of their copies. */
   public static final int RETIRED_MAX = 4;
 
   private final OptimisticWriter writer;
@@ -46,16 +50,21 @@ public class BridgeWriter {
     this.credentials = credentials;
   }
 
-  /** The revision of the definition, and whether the bridge is new. */
+  /** The revision of a stored definition, and whether the write created the bridge. */
   public record Written(long revision, boolean created) {}
 
-  /** The revision of a deletion, and the URLs at which copies are left behind. */
+  /** The revision of a deletion, and the URLs of the registries in which it abandons copies. */
   public record Deletion(long revision, List<String> abandoned) {}
 
   /**
-   * Stores valid settings.
+   * Creates a bridge or replaces its settings, which the caller must have validated. If the
+   * settings address another registry, the current one is retired, and the leader removes the
+   * copies from it.
    *
-   * @param credential null to keep the stored one, or empty for none
+   * <p>Fails if the namespace does not exist, a member of the cluster does not support bridges, a
+   * limit is reached, or the credential cannot be kept or encrypted.
+   *
+   * @param credential null to keep the stored credential, or empty for none
    */
   public CompletableFuture<Written> put(
       BridgeKey key, BridgeSettings settings, @Nullable String credential) {
@@ -101,7 +110,8 @@ public class BridgeWriter {
       }
       changes.addAll(retirement);
       if (before.isRestored(state)) {
-        id = newId(); // The old one belongs to the cluster that made the backup.
+        // The old id belongs to the cluster that made the backup, which may still be running.
+        id = newId();
       }
     }
     var definition = new Definition(id, new Target(settings, encrypted, generation), false);
@@ -135,7 +145,11 @@ public class BridgeWriter {
     return credential;
   }
 
-  /** Otherwise an administrator could read a credential by pointing the bridge at their server. */
+  /**
+   * Returns the stored, encrypted credential for a write that omits it. Fails if the URL or the
+   * type changes, because an administrator could otherwise obtain the credential by pointing the
+   * bridge at their own server.
+   */
   private static String keptCredential(@Nullable Bridge before, BridgeSettings settings) {
     if (before == null || before.definition().target().credential().isEmpty()) {
       return "";
@@ -159,9 +173,11 @@ public class BridgeWriter {
   }
 
   /**
-   * Marks a bridge as deleted. The leader removes its copies and then the bridge.
+   * Marks a bridge as deleted. The leader then removes its copies, and finally the bridge itself.
+   * Fails if the bridge does not exist.
    *
-   * @param abandon whether to leave the copies in other registries alone
+   * @param abandon whether to leave the exported copies in the other registries. A restored bridge
+   *     always leaves them.
    */
   public CompletableFuture<Deletion> delete(BridgeKey key, boolean abandon) {
     return write(state -> delete(state, key, abandon));
@@ -177,7 +193,7 @@ public class BridgeWriter {
         changes.add(new Change.Delete(bridge.retiredPath(retired.target())));
         abandoned.add(retired.target().settings().url());
       }
-      if (hasExports(bridge)) {
+      if (mayHaveExports(bridge)) {
         abandoned.add(bridge.settings().url());
       }
     } else if (before.deleted()) {
@@ -193,20 +209,26 @@ public class BridgeWriter {
         done -> new Deletion(done.revision(), abandoned));
   }
 
-  /** Returns the change that makes the leader remove the copies from the current registry. */
+  /**
+   * Returns the change that makes the leader remove the copies from the bridge's current registry.
+   * Returns no change if the bridge has exported nothing there, or was restored from a backup.
+   */
   private static List<Change> retire(State state, Bridge bridge) {
     Retired retired = new Retired(bridge.definition().target(), System.currentTimeMillis(), "");
-    return hasExports(bridge) && !bridge.isRestored(state)
+    return mayHaveExports(bridge) && !bridge.isRestored(state)
         ? List.of(bridge.putRetired(retired))
         : List.of();
   }
 
-  private static boolean hasExports(Bridge bridge) {
+  private static boolean mayHaveExports(Bridge bridge) {
     return !bridge.definition().deleted()
         && bridge.status().exportGeneration() == bridge.definition().target().generation();
   }
 
-  /** A new bridge counts against the limits, so its guard covers all others. */
+  /**
+   * Returns a guard against concurrent changes of the bridge. For a new bridge, the guard covers
+   * all bridges of the cluster, so that concurrent creations cannot exceed a limit together.
+   */
   private static Guard unchanged(State state, BridgeKey key, @Nullable Bridge bridge) {
     return bridge == null && state.tree().find(NamespaceNodes.BRIDGES) == null
         ? new Guard.Absent(NamespaceNodes.BRIDGES)

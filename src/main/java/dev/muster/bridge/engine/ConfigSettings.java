@@ -3,9 +3,10 @@ package dev.muster.bridge.engine;
 import java.util.List;
 
 /**
- * Which of the other server's configuration a bridge follows.
+ * Selects the keys of the other server that a bridge follows.
  *
- * @param prefixes empty for all keys
+ * @param prefixes the prefixes of the keys, or an empty list for all keys
+ * @param intervalSeconds how often the leader asks the server for changes
  */
 public record ConfigSettings(List<String> prefixes, int intervalSeconds) {
   public static final int PREFIXES_MAX = 16;

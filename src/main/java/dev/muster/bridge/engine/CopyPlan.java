@@ -17,12 +17,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes that make one side's copies of a service match the other side's originals. Both
- * directions use this pure function of two lists, so a new leader needs nothing from the old one.
+ * The writes that make the copies of one service on the target side match the originals on the
+ * source side. A plan is a pure function of the two sides' instances, so it serves both directions,
+ * and a new leader needs no state from the previous one.
  *
- * @param updates of copies that keep their address and port
- * @param additions the other copies to put
- * @param unplaced the originals for whose copies no id is free
+ * @param updates the copies that keep their id, address and port, but are out of date
+ * @param removals the copies that no original needs
+ * @param additions the copies that are new, or that reuse the id of a copy at another address or
+ *     port
+ * @param unplaced the originals that get no copy, because all their possible ids are taken
  * @param unchanged the number of copies that are up to date
  */
 record CopyPlan(
@@ -35,20 +38,25 @@ record CopyPlan(
   /**
    * A copy to write.
    *
-   * @param replaced the bridge's copy that has the id now, if any
+   * @param replaced the bridge's own copy that has this id now, or null if there is none
    */
   record Put(String id, Entry original, OriginMark mark, @Nullable Entry replaced) {
-    /** Returns the copy. Throws if the mark does not fit into the metadata. */
+    /**
+     * Returns the original with the copy's id and mark. Fails if the mark makes the metadata exceed
+     * a limit.
+     */
     Entry copy() {
       return new Entry(id, mark.addTo(original.instance()), original.health(), Role.OWN_COPY, "");
     }
   }
 
   /**
-   * Plans the copies on the target side.
+   * Plans a copy of each original on the source side, unless the target side already has an
+   * instance at that address and port. Copies are never copied again, so bridges cannot form a
+   * loop.
    *
    * @param mark returns the mark for an original's copy
-   * @param ids returns the ids that an original's copy may have, best first
+   * @param ids returns the ids that an original's copy may have, in order of preference
    */
   static CopyPlan of(
       List<Entry> source,
@@ -61,7 +69,7 @@ record CopyPlan(
             .sorted(Comparator.comparing(Entry::id).thenComparing(Entry::endpoint))
             .toList();
     Planner planner = new Planner(target, mark, ids);
-    // Serving instances choose their ids first.
+    // Originals that receive traffic are placed first, so that they win a contested id.
     planner.place(originals.stream().filter(Entry::isServing).toList());
     planner.place(originals.stream().filter(original -> !original.isServing()).toList());
     return new CopyPlan(
@@ -72,7 +80,10 @@ record CopyPlan(
         planner.unchanged);
   }
 
-  /** Plans without the source side: keeps the copies that pass a test, and removes the others. */
+  /**
+   * Plans without knowing the source side. The plan keeps the bridge's own copies that match the
+   * predicate, and removes its other copies.
+   */
   static CopyPlan retaining(List<Entry> target, Predicate<Entry> retain) {
     List<Entry> copies = target.stream().filter(entry -> entry.role() == Role.OWN_COPY).toList();
     List<Entry> removals = copies.stream().filter(retain.negate()).toList();
@@ -83,15 +94,21 @@ record CopyPlan(
     return !updates.isEmpty() || !removals.isEmpty() || !additions.isEmpty();
   }
 
+  /**
+   * Assigns originals to copies. The copies that no original has claimed in the end are removed.
+   */
   private static final class Planner {
     private final Function<Entry, OriginMark> mark;
     private final BiFunction<String, Instance, List<String>> ids;
 
-    /** The bridge's copies, by id, that no original has claimed yet. */
+    /** The bridge's own copies that no original has claimed yet, by id. */
     private final Map<String, Entry> unclaimed = new LinkedHashMap<>();
 
     private final Set<String> takenIds = new HashSet<>();
+
+    /** The target side's originals and other bridges' copies, by address and port. */
     private final Map<String, List<Entry>> othersByEndpoint = new HashMap<>();
+
     private final List<Put> updates = new ArrayList<>();
     private final List<Put> additions = new ArrayList<>();
     private final List<Entry> unplaced = new ArrayList<>();
@@ -113,14 +130,26 @@ record CopyPlan(
       }
     }
 
+    /**
+     * Gives each of these originals its existing copy, or else a new one, unless it needs none.
+     * They claim their existing copies first, so that a new copy cannot take an id that one of them
+     * uses.
+     */
     void place(List<Entry> originals) {
       List<Entry> withoutCopy = new ArrayList<>();
       for (Entry original : originals) {
-        if (!isOnTarget(original, other -> hides(other, original)) && !keepCopy(original)) {
+        if (isOnTarget(original, other -> makesCopyRedundant(other, original))) {
+          continue;
+        }
+        Entry copy = findCopy(original);
+        if (copy == null) {
           withoutCopy.add(original);
+        } else {
+          keepCopy(copy, original);
         }
       }
-      // Another bridge's copy only prevents a new one. Otherwise both bridges could give way.
+      // Another bridge's copy prevents a new copy, unless only the new one would receive traffic.
+      // It never displaces an existing copy, because both bridges could then remove theirs at once.
       for (Entry original : withoutCopy) {
         if (!isOnTarget(original, other -> other.isServing() || !original.isServing())) {
           addCopy(original);
@@ -128,34 +157,57 @@ record CopyPlan(
       }
     }
 
-    private static boolean hides(Entry other, Entry original) {
+    /**
+     * Returns whether an instance at the original's address and port stands for the same process on
+     * the target side. A dead registration does not stand for an original that receives traffic.
+     */
+    private static boolean makesCopyRedundant(Entry other, Entry original) {
       return other.role() == Role.ORIGINAL
           || (other.role() == Role.DEAD_ORIGINAL && !original.isServing());
     }
 
+    /**
+     * Returns whether an instance at the original's address and port, other than an own copy,
+     * matches.
+     */
     private boolean isOnTarget(Entry original, Predicate<Entry> test) {
       return othersByEndpoint.getOrDefault(original.endpoint(), List.of()).stream().anyMatch(test);
     }
 
-    private boolean keepCopy(Entry original) {
+    /**
+     * Returns the unclaimed copy with one of the original's ids and its address and port, or null.
+     */
+    private @Nullable Entry findCopy(Entry original) {
       for (String id : ids.apply(original.id(), original.instance())) {
         Entry copy = unclaimed.get(id);
         if (copy != null && copy.endpoint().equals(original.endpoint())) {
-          unclaimed.remove(id);
-          takenIds.add(id);
-          OriginMark wanted = mark.apply(original);
-          if (wanted.equals(OriginMark.of(copy.instance()))
-              && copy.isServing() == original.isServing()) {
-            unchanged++;
-          } else {
-            updates.add(new Put(id, original, wanted, copy));
-          }
-          return true;
+          return copy;
         }
       }
-      return false;
+      return null;
     }
 
+    /**
+     * Claims an existing copy, and plans an update if its mark differs or if only one of the two
+     * receives traffic. Other fields are not compared, because registries drop some of them. The
+     * digest in the mark shows whether the original has changed.
+     */
+    private void keepCopy(Entry copy, Entry original) {
+      unclaimed.remove(copy.id());
+      takenIds.add(copy.id());
+      OriginMark wanted = mark.apply(original);
+      if (wanted.equals(OriginMark.of(copy.instance()))
+          && copy.isServing() == original.isServing()) {
+        unchanged++;
+      } else {
+        updates.add(new Put(copy.id(), original, wanted, copy));
+      }
+    }
+
+    /**
+     * Plans a new copy under the first id that is not taken. It replaces an unclaimed copy with
+     * that id.
+     */
     private void addCopy(Entry original) {
       for (String id : ids.apply(original.id(), original.instance())) {
         if (takenIds.add(id)) {

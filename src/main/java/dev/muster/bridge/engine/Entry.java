@@ -14,23 +14,27 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance of one service on either side, as one bridge sees it.
+ * An instance of a service on either side of a bridge, with its role for that bridge.
  *
- * @param health critical if the instance receives no traffic
- * @param handle see {@link RemoteInstance}; empty in Muster
+ * @param health the health for a copy to show. It is critical if the instance receives no traffic.
+ * @param handle the {@link RemoteInstance#handle} of a listed instance, or empty for one in Muster
  */
 record Entry(String id, Instance instance, Health health, Role role, String handle) {
   enum Role {
+    /** An instance that registered itself. */
     ORIGINAL,
     /**
-     * An original that may be a leftover of a process which is now registered on the other side.
+     * An original that shows no sign of life. Its process may have moved to the other side and left
+     * this registration behind.
      */
     DEAD_ORIGINAL,
+    /** A copy that this bridge made. */
     OWN_COPY,
     /** A copy that another bridge made, in this cluster or another. */
     OTHER_COPY
   }
 
+  /** Classifies an instance of the other registry. Any critical original there counts as dead. */
   static Entry of(Bridge bridge, RemoteInstance listed) {
     OriginMark mark = OriginMark.of(listed.instance());
     Role role;
@@ -42,7 +46,9 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
     return new Entry(listed.id(), listed.instance(), listed.health(), role, listed.handle());
   }
 
-  /** Returns the instances of a service in Muster. */
+  /**
+   * Classifies the instances of a service in Muster. Returns an empty list if the service is null.
+   */
   static List<Entry> of(Bridge bridge, @Nullable Node service) {
     if (service == null) {
       return List.of();
@@ -53,6 +59,10 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
         .toList();
   }
 
+  /**
+   * Classifies an instance in Muster. An original gets the weight and the health by which Muster
+   * routes to it, so that its copy receives traffic exactly when the original does.
+   */
   private static Entry of(Bridge bridge, ServiceSettings settings, String id, Node node) {
     Instance instance = StoredInstance.of(node).instance();
     if (bridge.name().equals(Copies.bridgeOf(node))) {
@@ -60,7 +70,8 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
     }
     int weight = settings.weight(id, instance);
     Health health = InstanceStatus.isProtected(node) ? Health.PASSING : InstanceStatus.health(node);
-    // Another cluster's bridge registers its copies like any client, so only the mark shows them.
+    // Another cluster's bridge registers its copies here as any client would. They lack the
+    // attributes of a local copy, so only their mark identifies them.
     OriginMark mark = OriginMark.of(instance);
     boolean isCopy =
         Copies.isCopy(node) || (mark != null && !mark.bridgeId().equals(bridge.definition().id()));
@@ -74,7 +85,11 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
         "");
   }
 
-  /** A critical instance is not dead while it sends heartbeats or awaits its first check. */
+  /**
+   * Returns whether a critical instance is dead. An instance with a lease is dead once the lease
+   * has expired. An instance without one is dead unless it still awaits the first result of a
+   * check.
+   */
   private static boolean isDead(Node critical) {
     InstanceStatus status = InstanceStatus.of(critical);
     return critical.stat().lifetime().isEphemeral()
@@ -86,6 +101,7 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
     return role == Role.ORIGINAL || role == Role.DEAD_ORIGINAL;
   }
 
+  /** Returns whether the instance receives traffic. */
   boolean isServing() {
     return health != Health.CRITICAL;
   }
@@ -94,13 +110,16 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
     return OriginMark.endpoint(instance);
   }
 
-  /** Returns the generation in the mark, or 0 if there is none. */
+  /** Returns the generation in the instance's mark, or 0 if it has no mark. */
   int generation() {
     OriginMark mark = OriginMark.of(instance);
     return mark == null ? 0 : mark.generation();
   }
 
-  /** Returns this copy with a digest that no original has, so that a plan puts or removes it. */
+  /**
+   * Returns this copy with a digest that matches no original, so that a plan rewrites or removes
+   * it.
+   */
   Entry outdated() {
     OriginMark mark = Objects.requireNonNull(OriginMark.of(instance));
     var unknown =

@@ -22,27 +22,38 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a bridge's writes to the other registry. It remembers recent ones to avoid repeating them
- * in every pass, and to correct a stale listing. Blocks.
+ * Sends a bridge's writes to the other registry, and blocks until they have been answered.
+ *
+ * <p>The registry's listing can lag behind the writes, so the writer remembers two things between
+ * passes. The outcome of each request keeps it from repeating the request in every pass. The latest
+ * change of each copy tells it which listed copies are out of date.
  */
 final class ExportWriter {
   static final int REQUESTS_IN_FLIGHT_MAX = 8;
 
-  /** A pass starts no request after this long, so that a backlog does not delay the imports. */
+  /**
+   * How long a pass keeps starting requests. The limit keeps a large export from delaying imports.
+   */
   static final long PASS_MILLIS_MAX = 1_500;
 
+  /** The delay before a request is repeated after the registry has failed. */
   static final long FAILED_RETRY_MILLIS = 2_000;
+
+  /** The delay before a copy that the registry has rejected is put again. */
   static final long REJECTED_RETRY_MILLIS = 30_000;
 
   private final SyncContext context;
   private final RemoteRegistry remote;
   private final BooleanSupplier cancelled;
-  private final Map<Write, Outcome> recent = new ConcurrentHashMap<>();
+  private final Map<Write, Outcome> outcomes = new ConcurrentHashMap<>();
   private final Map<CopyId, Sent> sent = new ConcurrentHashMap<>();
   private final AtomicLong sentVersion = new AtomicLong();
 
-  /** Until then, a listing may miss the writes of an earlier leader or of earlier settings. */
-  private final long earlierListedMillis;
+  /**
+   * Until this time, the listing may not show writes that this writer does not know: those of an
+   * earlier leader or an earlier definition.
+   */
+  private final long distrustUntilMillis;
 
   private enum Kind {
     PUT,
@@ -50,51 +61,76 @@ final class ExportWriter {
     RENEW
   }
 
-  /** Identifies a request. The version is a put's mark, or else the copy's handle. */
+  /**
+   * Identifies a request across passes.
+   *
+   * @param version the mark of a copy to put, or the handle of a copy to remove or renew. A changed
+   *     original has a new mark, so its put is not mistaken for a repetition.
+   */
   private record Write(Kind kind, String service, String id, Object version) {}
 
-  /** The result of a write, which is not repeated before {@code repeatMillis}. */
+  /**
+   * The result of a request. It succeeded if it has neither a problem nor an error.
+   *
+   * @param repeatMillis the earliest time at which the same request is sent again
+   * @param problem why the registry rejected this copy
+   * @param error why the request failed
+   */
   private record Outcome(long repeatMillis, @Nullable Problem problem, @Nullable String error) {}
 
   private record CopyId(String service, String id) {}
 
   /**
-   * The latest change of a copy, which a listing may miss until {@code listedMillis}.
+   * The latest change that was sent for a copy.
    *
-   * @param mark null after a removal or a failure
+   * @param mark the mark that the copy has now, or null if it was removed or its put has not
+   *     succeeded
+   * @param listedByMillis the time by which the listing shows the change
    */
-  private record Sent(@Nullable OriginMark mark, long listedMillis) {}
+  private record Sent(@Nullable OriginMark mark, long listedByMillis) {}
 
   ExportWriter(SyncContext context, RemoteRegistry remote, BooleanSupplier cancelled) {
     this.context = context;
     this.remote = remote;
     this.cancelled = cancelled;
-    this.earlierListedMillis = context.nowMillis() + remote.staleMillis();
+    this.distrustUntilMillis = context.nowMillis() + remote.staleMillis();
   }
 
-  /** Forgets the recent writes, which a registry that was down may have lost. */
+  /**
+   * Forgets all outcomes, so that the next pass repeats writes that the registry may have lost in
+   * an outage.
+   */
   void reset() {
-    recent.clear();
+    outcomes.clear();
   }
 
-  /** Returns whether a listed copy may have been removed or replaced since the listing was made. */
+  /**
+   * Returns whether a listed copy may already have been removed or replaced. That is so if this
+   * writer's latest change of the copy differs from the listing, or if the listing may still be
+   * missing another writer's changes.
+   */
   boolean isOutdated(RemoteInstance listed) {
     Sent last = sent.get(new CopyId(listed.service(), listed.id()));
     return last == null
-        ? remote.staleMillis() > 0 && context.nowMillis() < earlierListedMillis
+        ? remote.staleMillis() > 0 && context.nowMillis() < distrustUntilMillis
         : !Objects.equals(last.mark, OriginMark.of(listed.instance()));
   }
 
-  /** Returns a number that changes with each write that affects {@link #isOutdated}. */
+  /**
+   * Returns a counter that increases with each write that can change the result of {@link
+   * #isOutdated}.
+   */
   long sentVersion() {
     return sentVersion.get();
   }
 
   /**
-   * Sends the writes that are due: changes of existing copies, renewals, and then new copies.
+   * Sends the requests that are due, and returns the number of copies, the problems and any error.
+   * Updates and removals go first, then renewals, then new copies, so that a large export does not
+   * delay a change of health or let a lease expire.
    *
-   * @param plans by the other registry's service names
-   * @param leased the listed copies that need renewals
+   * @param plans the plans by the other registry's service names
+   * @param leased the listed copies whose leases must be renewed
    */
   SyncResult write(Map<String, CopyPlan> plans, Collection<RemoteInstance> leased) {
     SyncResult result = new SyncResult();
@@ -118,15 +154,19 @@ final class ExportWriter {
           new Write(Kind.RENEW, copy.service(), copy.id(), copy.handle()), () -> renew(copy));
     }
     plans.forEach((service, plan) -> plan.additions().forEach(put -> addPut.accept(service, put)));
-    recent.keySet().retainAll(writes.keySet());
-    sent.values().removeIf(last -> last.listedMillis <= context.nowMillis());
-    result.hasBacklog = !sendDue(writes);
+    outcomes.keySet().retainAll(writes.keySet());
+    sent.values().removeIf(last -> last.listedByMillis <= context.nowMillis());
+    int unsent = sendDue(writes);
+    result.hasBacklog = unsent > 0;
     writes.keySet().forEach(write -> report(write, result));
     return result;
   }
 
-  /** Returns whether all writes that were due have been sent. */
-  private boolean sendDue(Map<Write, Supplier<Outcome>> writes) {
+  /**
+   * Sends the due requests in parallel, until the time is up or the pass is cancelled. Returns the
+   * number of due requests that it did not send.
+   */
+  private int sendDue(Map<Write, Supplier<Outcome>> writes) {
     long now = context.nowMillis();
     Queue<Map.Entry<Write, Supplier<Outcome>>> due =
         writes.entrySet().stream()
@@ -139,18 +179,18 @@ final class ExportWriter {
             if (write == null) {
               return;
             }
-            recent.put(write.getKey(), send(write.getValue()));
+            outcomes.put(write.getKey(), send(write.getValue()));
           }
         };
     Stream.generate(() -> CompletableFuture.runAsync(sender, context.threads()))
         .limit(Math.min(due.size(), REQUESTS_IN_FLIGHT_MAX))
         .toList()
         .forEach(CompletableFuture::join);
-    return due.isEmpty();
+    return due.size();
   }
 
   private boolean isDue(Write write, long nowMillis) {
-    Outcome last = recent.get(write);
+    Outcome last = outcomes.get(write);
     return last == null || nowMillis >= last.repeatMillis;
   }
 
@@ -163,7 +203,7 @@ final class ExportWriter {
   }
 
   private Outcome remove(RemoteInstance copy) {
-    markSent(copy, null);
+    rememberSent(copy, null);
     remote.remove(copy);
     return outcome(remote.staleMillis(), null, null);
   }
@@ -176,13 +216,14 @@ final class ExportWriter {
   private Outcome put(String service, Put put) {
     try {
       RemoteInstance copy = put.copy().toRemote(service);
-      markSent(copy, null);
+      rememberSent(copy, null); // If the request fails, the state of the copy is unknown.
       remote.put(copy);
-      markSent(copy, put.mark());
+      rememberSent(copy, put.mark());
       return outcome(remote.staleMillis(), null, null);
     } catch (RejectedCopyException | LimitExceededException rejected) {
       if (put.replaced() != null) {
-        remote.remove(put.replaced().toRemote(service)); // It would keep its old health.
+        // The old copy can no longer follow the original's health, so it must not stay.
+        remote.remove(put.replaced().toRemote(service));
       }
       var problem =
           new Problem(service, put.original().id(), String.valueOf(rejected.getMessage()));
@@ -190,7 +231,7 @@ final class ExportWriter {
     }
   }
 
-  private void markSent(RemoteInstance copy, @Nullable OriginMark mark) {
+  private void rememberSent(RemoteInstance copy, @Nullable OriginMark mark) {
     if (remote.staleMillis() > 0) {
       sentVersion.incrementAndGet();
       sent.put(
@@ -203,8 +244,9 @@ final class ExportWriter {
     return new Outcome(context.nowMillis() + delayMillis, problem, error);
   }
 
+  /** Adds a request's latest outcome to the result, even if an earlier pass sent the request. */
   private void report(Write write, SyncResult result) {
-    Outcome outcome = recent.get(write);
+    Outcome outcome = outcomes.get(write);
     if (outcome == null) {
       return;
     }

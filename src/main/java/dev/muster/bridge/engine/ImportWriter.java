@@ -33,16 +33,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** Writes a bridge's copies in Muster for one pass, with a transaction per service. Blocks. */
+/**
+ * Writes a bridge's copies in Muster, with one transaction per service, and blocks until they are
+ * applied. A writer serves a single pass.
+ */
 final class ImportWriter {
   private static final int TRANSACTION_COPIES_MAX = 2_000;
   private static final int TRANSACTION_BYTES_MAX = 1 << 20;
   private static final int TRANSACTIONS_IN_FLIGHT_MAX = 32;
 
-  /** An estimate of what a copy adds to a transaction besides its data and paths. */
+  /** The estimated size that a copy adds to a transaction, apart from its data and its paths. */
   private static final int COPY_OVERHEAD_BYTES = 1_024;
 
   private final SyncContext context;
@@ -51,6 +55,8 @@ final class ImportWriter {
   private final InstanceLimits limits;
   private final SyncResult result = new SyncResult();
   private long instancesMax;
+
+  /** The instances in the namespace, including the copies that this pass adds. */
   private long instances;
 
   ImportWriter(SyncContext context, Bridge bridge) {
@@ -61,9 +67,11 @@ final class ImportWriter {
   }
 
   /**
-   * Plans and writes the given services, and those that have copies.
+   * Plans and writes the given services, and every other service in which the bridge has a copy. A
+   * copy that is invalid or exceeds a quota becomes a problem in the result. Writes that conflict
+   * or do not fit into their transaction are left to the next pass.
    *
-   * @param planner receives a service's name and its instances in Muster
+   * @param planner returns the plan for a service, given its name and its instances in Muster
    */
   SyncResult write(Set<String> remoteServices, BiFunction<String, List<Entry>, CopyPlan> planner) {
     State state = store.local();
@@ -82,7 +90,9 @@ final class ImportWriter {
     List<ServiceWrite> inFlight = new ArrayList<>();
     for (String name : names) {
       ServiceWrite write = new ServiceWrite(store.local(), name);
-      if (write.start(planner.apply(name, Entry.of(bridge, write.service)))) {
+      write.add(planner.apply(name, Entry.of(bridge, write.service)));
+      if (write.hasChanges()) {
+        write.start();
         inFlight.add(write);
       }
       if (inFlight.size() == TRANSACTIONS_IN_FLIGHT_MAX) {
@@ -98,19 +108,23 @@ final class ImportWriter {
     return bridge.name().equals(Copies.bridgeOf(instance));
   }
 
+  /** The transaction for one service. */
   private final class ServiceWrite {
     private final State state;
     private final String name;
     private final @Nullable Node service;
 
-    /** Removals and updates, which depend only on the copies that they change. */
+    /** The removals and updates. They do not conflict with registrations of other instances. */
     private final List<Change> changes = new ArrayList<>();
 
-    /** New copies, which must not appear beside an instance that has just registered. */
+    /**
+     * The new copies. They require the whole service to be unchanged, so that no copy appears
+     * beside an instance that has just registered at the same address and port.
+     */
     private final List<Change> additions = new ArrayList<>();
 
     private final List<String> addedIds = new ArrayList<>();
-    private int copies;
+    private int changedCopies;
     private long bytes;
     private CompletableFuture<Reply> reply = new CompletableFuture<>();
 
@@ -120,24 +134,33 @@ final class ImportWriter {
       this.service = bridge.services(state).get(name);
     }
 
-    /** Submits as much of the plan as fits into a transaction. Returns false if that is nothing. */
-    boolean start(CopyPlan plan) {
+    /**
+     * Adds as much of the plan as fits into the transaction, and leaves the rest to the next pass.
+     */
+    void add(CopyPlan plan) {
       result.addUnplaced(name, plan);
       result.copies += plan.unchanged();
-      plan.removals().stream().takeWhile(copy -> hasSpace()).forEach(this::remove);
-      plan.updates().stream().takeWhile(put -> hasSpace()).forEach(put -> put(put, false));
-      plan.additions().stream().takeWhile(put -> hasSpace()).forEach(put -> put(put, true));
-      if (changes.isEmpty() && additions.isEmpty()) {
-        return false;
-      }
-      reply = submit(!additions.isEmpty());
-      return true;
+      addUntilFull(plan.removals(), this::remove);
+      addUntilFull(plan.updates(), put -> put(put, false));
+      addUntilFull(plan.additions(), put -> put(put, true));
     }
 
-    private boolean hasSpace() {
-      boolean isFull = copies == TRANSACTION_COPIES_MAX || bytes >= TRANSACTION_BYTES_MAX;
-      result.hasBacklog |= isFull;
-      return !isFull;
+    private <T> void addUntilFull(List<T> planned, Consumer<T> add) {
+      for (T each : planned) {
+        if (changedCopies == TRANSACTION_COPIES_MAX || bytes >= TRANSACTION_BYTES_MAX) {
+          result.hasBacklog = true;
+          return;
+        }
+        add.accept(each);
+      }
+    }
+
+    boolean hasChanges() {
+      return !changes.isEmpty() || !additions.isEmpty();
+    }
+
+    void start() {
+      reply = submit(!additions.isEmpty());
     }
 
     private void remove(Entry copy) {
@@ -147,6 +170,7 @@ final class ImportWriter {
       count(path, 0);
     }
 
+    /** Adds the changes for a copy, or reports a problem if Muster does not accept the copy. */
     private void put(Put put, boolean isAddition) {
       try {
         InstanceKey key = new InstanceKey(bridge.namespace(), name, put.id());
@@ -159,12 +183,16 @@ final class ImportWriter {
         result.problems.add(
             new Problem(name, put.original().id(), String.valueOf(invalid.getMessage())));
         if (put.replaced() != null) {
-          remove(put.replaced()); // Its health would no longer follow the original's.
+          // The old copy can no longer follow the original's health, so it must not stay.
+          remove(put.replaced());
         }
       }
     }
 
-    /** Returns the changes that store a copy. An updated copy keeps its drain and its history. */
+    /**
+     * Returns the changes that store a copy, which keeps its drain and its health history if it
+     * exists. Fails if the copy exceeds a limit or a quota.
+     */
     private List<Change> store(InstanceKey key, Entry copy) {
       limits.check(key, copy.instance(), state);
       Bytes data = new Registration(copy.instance(), new Presence.Persistent()).encode();
@@ -191,6 +219,9 @@ final class ImportWriter {
               Copies.writeTo(status.writeTo(TreePMap.empty()), bridge.name(), copy.instance())));
     }
 
+    /**
+     * Counts a new copy against the namespace's quota. Fails if no instance or no new service fits.
+     */
     private void reserveQuota() {
       Node services = state.tree().find(NamespaceNodes.services(bridge.namespace()));
       if (service == null && services != null) {
@@ -202,13 +233,15 @@ final class ImportWriter {
       instances++;
     }
 
+    /** Counts a written or removed copy against the limits of the transaction. */
     private void count(Path path, long dataBytes) {
-      copies++;
+      changedCopies++;
       bytes += dataBytes + 2L * path.toString().length() + COPY_OVERHEAD_BYTES;
     }
 
     private CompletableFuture<Reply> submit(boolean withAdditions) {
-      // As a guard, the leader's fence would let copies fill the data budget's reserve.
+      // A transaction with the leader's fence among its guards may use the reserve of the data
+      // budget. Copies must not use it, so the guards are sent as Require changes.
       List<Change> all = new ArrayList<>();
       context.guards(bridge).forEach(guard -> all.add(new Change.Require(guard)));
       if (withAdditions) {
@@ -225,7 +258,11 @@ final class ImportWriter {
       return store.submit(new Command.Transact(List.of(), all));
     }
 
-    /** Awaits the transaction. Rejected additions do not hold up the other changes. */
+    /**
+     * Waits for the transaction. If it is rejected, the removals and updates are submitted again
+     * without the additions, which must not delay them. A conflict leaves work for the next pass,
+     * and any other rejection is reported as a problem.
+     */
     void finish() {
       if (!(reply.join() instanceof Reply.Rejected rejected)) {
         return;

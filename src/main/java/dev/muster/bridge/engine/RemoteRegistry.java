@@ -5,13 +5,18 @@ import dev.muster.discovery.instance.OriginMark;
 import java.util.List;
 
 /**
- * A bridge's client for another registry. It only translates; the bridge decides what to copy.
+ * A bridge's client for the instances of another registry. The client only translates requests and
+ * responses, and the bridge decides what to copy.
  *
- * <p>Methods block, time out, and are called from several threads. They throw a {@code
- * RemoteException} if the registry is unusable for now.
+ * <p>Methods that contact the registry block until it responds or a timeout expires. They throw a
+ * {@code RemoteException} if the registry cannot be used at the moment. Implementations must be
+ * thread-safe.
  */
 public interface RemoteRegistry {
-  /** The registry does not accept one copy. The bridge reports that and goes on with the others. */
+  /**
+   * Thrown if the registry does not accept one particular copy. After a rejected put, the bridge
+   * reports a problem and continues with the other copies.
+   */
   final class RejectedCopyException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -20,26 +25,36 @@ public interface RemoteRegistry {
     }
   }
 
-  /** Why an instance is not copied. */
+  /** An instance that cannot be copied, and the reason. */
   record Problem(String service, String id, String detail) {}
 
-  /** All instances, and the problems of those that cannot be expressed in Muster's terms. */
+  /** The registry's instances, and a problem for each one that does not fit Muster's model. */
   record Listing(List<RemoteInstance> instances, List<Problem> problems) {}
 
   /**
-   * Lists the originals and copies of at least the selected services, and every copy that a bridge
-   * has put for any other service. Fails rather than return a part.
+   * Lists the originals and copies of at least the selected services. The listing also has the
+   * copies in all other services, so that the bridge can remove those it no longer needs.
+   *
+   * <p>Fails instead of returning a partial listing, which the bridge would take for
+   * deregistrations.
    */
   Listing list();
 
   /**
-   * Creates or replaces a copy. {@link #list} must then return the same service, id, address, port
-   * and {@link OriginMark}, and critical health exactly if the copy has it. The rest may be lossy.
-   * Leaves an instance alone that has registered itself under the id since the last listing.
+   * Creates or replaces a copy. Does nothing if an instance has registered itself under the copy's
+   * id since the last listing.
+   *
+   * <p>{@link #list} must afterwards return the copy with the same service, id, address, port and
+   * {@link OriginMark}, and as critical exactly if it was put as critical. The registry may drop
+   * other fields.
+   *
+   * @throws RejectedCopyException if the registry cannot store this copy
    */
   void put(RemoteInstance copy);
 
-  /** Removes a listed copy, unless it is gone or no longer has the listed mark. */
+  /**
+   * Removes a listed copy. Does nothing if the copy is gone, or an original has taken its place.
+   */
   void remove(RemoteInstance copy);
 
   /** Renews the lease of a listed copy. Does nothing if the copy is gone. */
@@ -50,29 +65,36 @@ public interface RemoteRegistry {
     return 0;
   }
 
-  /** Returns for how long {@link #list} may miss a write. The bridge does not repeat it earlier. */
+  /**
+   * Returns how long {@link #list} may take to show a write, or 0 if it shows writes at once. The
+   * bridge waits this long before it repeats a write that the listing does not show.
+   */
   default long staleMillis() {
     return 0;
   }
 
-  /** Returns whether a listed instance has deregistered, which a stale listing does not show. */
+  /**
+   * Returns whether a listed original has deregistered, by a request that bypasses the cache of the
+   * listing. A client that cannot tell returns false.
+   */
   default boolean isGone(RemoteInstance listed) {
     return false;
   }
 
-  /** Returns the name under which {@link #list} reports copies of one of Muster's services. */
+  /** Returns the name under which {@link #list} reports the copies of a service in Muster. */
   default String serviceName(String service) {
     return service;
   }
 
   /**
-   * Returns the ids that a copy may have, best first. The bridge uses a later one if an earlier one
-   * is taken, for example by a dead original.
+   * Returns the ids that an instance's copy may have, in order of preference. The bridge uses the
+   * first one that is not taken, for example by a dead original.
    */
   default List<String> copyIds(String id, Instance instance) {
     return defaultCopyIds(id, instance);
   }
 
+  /** Returns the original's own id, and {@code id@address:port} as the alternative. */
   static List<String> defaultCopyIds(String id, Instance instance) {
     return List.of(id, id + "@" + OriginMark.endpoint(instance));
   }

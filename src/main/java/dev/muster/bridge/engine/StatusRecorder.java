@@ -13,12 +13,18 @@ import java.util.Map;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Stores a bridge's status when it changes, and notifies webhooks of failures that last. */
+/**
+ * Stores a bridge's status when it changes. Emits {@code bridge.failed} once a failure has lasted
+ * for some time, and {@code bridge.recovered} when that failure ends. Writes block.
+ */
 final class StatusRecorder {
   /** How long a bridge must fail before webhooks are notified. */
   static final long NOTIFY_MILLIS = 10_000;
 
-  /** How often the text of a lasting error is replaced. It may differ in every pass. */
+  /**
+   * How often the stored message of a continuing failure is replaced. The message may differ in
+   * every pass, and storing each one would write to the Raft log every second.
+   */
   static final long ERROR_REFRESH_MILLIS = 60_000;
 
   private static final Logger LOG = Logger.getLogger(StatusRecorder.class);
@@ -26,32 +32,43 @@ final class StatusRecorder {
   private final SyncContext context;
   private final Bridge bridge;
   private @Nullable Long lastSuccessMillis;
-  private long errorMillis;
+  private long errorStoredMillis;
 
   StatusRecorder(SyncContext context, Bridge bridge) {
     this.context = context;
     this.bridge = bridge;
   }
 
+  /** Returns the status in this node's latest state. */
   BridgeStatus stored() {
     Bridge current = Bridge.find(context.store().local(), bridge.namespace(), bridge.name());
     return current == null ? BridgeStatus.NEW : current.status();
   }
 
-  /** Records that the registry may have copies, so that they are removed when it is retired. */
+  /**
+   * Records that the current registry may hold copies, so that they are removed when the registry
+   * is retired. This must succeed before the first export.
+   *
+   * @return false if the leader has been deposed or the definition has changed
+   */
   boolean recordExport() {
     BridgeStatus before = stored();
     int generation = bridge.definition().target().generation();
-    return before.exportGeneration() == generation
-        || context.commit(
-            bridge, List.of(bridge.putStatus(before.withExportGeneration(generation))));
+    if (before.exportGeneration() == generation) {
+      return true;
+    }
+    return context.commit(
+        bridge, List.of(bridge.putStatus(before.withExportGeneration(generation))));
   }
 
   /**
-   * Records the result of a pass.
+   * Stores the result of a pass unless it equals the stored status. An event for webhooks commits
+   * together with the status. Has no effect if the leader has been deposed or the definition has
+   * changed.
    *
-   * @param error null if the pass succeeded
-   * @param retainedSinceMillis null if the registry was listed
+   * @param error why the pass failed, or null if it succeeded
+   * @param retainedSinceMillis since when the registry has been unreadable, or null if the pass
+   *     read it
    */
   void record(
       int imported,
@@ -65,11 +82,11 @@ final class StatusRecorder {
     if (error == null) {
       lastSuccessMillis = now;
     }
-    boolean turned = before.revision() == 0 || (before.failure() == null) != (failure == null);
+    boolean isNewPhase = before.revision() == 0 || (before.failure() == null) != (failure == null);
     BridgeStatus after =
         new BridgeStatus(
             bridge.revision(),
-            turned ? now : before.sinceMillis(),
+            isNewPhase ? now : before.sinceMillis(),
             failure,
             imported,
             exported,
@@ -88,22 +105,26 @@ final class StatusRecorder {
     if (event != null) {
       changes.addAll(Outbox.emit(context.store().local(), event));
     }
-    if (context.commit(bridge, changes) && event != null) {
+    boolean isStored = context.commit(bridge, changes);
+    if (isStored && event != null) {
       LOG.warnf("Namespace '%s': %s", bridge.namespace(), event.summary());
     }
   }
 
+  /**
+   * Returns a new failure, or the stored one brought up to date if the bridge was already failing.
+   */
   private Failure failure(BridgeStatus status, String error, @Nullable Long retainedSinceMillis) {
     long now = context.nowMillis();
     Failure before = status.failure();
     if (before == null) {
-      errorMillis = now;
+      errorStoredMillis = now;
       return new Failure(error, lastSuccessMillis, retainedSinceMillis, false);
     }
     boolean refresh =
-        status.revision() != bridge.revision() || now - errorMillis >= ERROR_REFRESH_MILLIS;
+        status.revision() != bridge.revision() || now - errorStoredMillis >= ERROR_REFRESH_MILLIS;
     if (refresh) {
-      errorMillis = now;
+      errorStoredMillis = now;
     }
     return new Failure(
         refresh ? error : before.error(),

@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
-/** What the bridges' passes share during one leader term. */
+/** The dependencies that the passes of all bridges share during one leader term. */
 record SyncContext(
     ReplicatedStore store,
     LeaderTerm term,
@@ -37,19 +37,23 @@ record SyncContext(
     return clockMillis.getAsLong();
   }
 
-  /** Returns the guards that reject a write of a deposed leader, or for an old definition. */
+  /**
+   * Returns the guards that reject a write once the leader is deposed or the definition has
+   * changed.
+   */
   List<Guard> guards(Bridge bridge) {
     return List.of(term.fence(), bridge.definitionUnchanged());
   }
 
-  /** Commits changes under {@link #guards}, and returns whether they were applied. */
+  /** Commits changes under the {@link #guards}, and returns whether they were applied. Blocks. */
   boolean commit(Bridge bridge, List<Change> changes) {
     return store.submit(new Command.Transact(guards(bridge), changes)).join() instanceof Reply.Done;
   }
 
   /**
    * Returns whether the {@link #guards} hold in a linearizable read. The other registry cannot
-   * check them, so a pass does before it writes there.
+   * check guards, so a pass calls this before it writes there. A write can still arrive after the
+   * leader is deposed, in which case the next leader corrects it.
    */
   boolean isCurrent(Bridge bridge) {
     State state = store.linearizable().join();
@@ -59,7 +63,10 @@ record SyncContext(
         && node.stat().modifiedRevision() == bridge.revision();
   }
 
-  /** Describes a failure for the status. An unexpected message could quote the credential. */
+  /**
+   * Returns the message to show in the status for a failure. An unexpected exception is named only
+   * by its class, because its message could contain the credential.
+   */
   static String describe(RuntimeException failure) {
     if (failure instanceof RemoteException
         || failure instanceof RejectedCopyException

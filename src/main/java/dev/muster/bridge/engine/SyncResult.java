@@ -5,17 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one pass has achieved in one direction. */
+/** Collects the result of one pass in one direction. */
 final class SyncResult {
   final List<Problem> problems = new ArrayList<>();
+
+  /** The number of copies that are up to date or have been written. */
   int copies;
 
-  /** Whether the pass has left work for the next one, which then starts at once. */
+  /** Whether the pass has left work, so that the next one should start at once. */
   boolean hasBacklog;
 
-  /** Why the other registry does not accept writes, if so. */
+  /** Why a request to the other registry failed, or null if none did. */
   @Nullable String error;
 
+  /** Reports each original for which the plan found no free id. */
   void addUnplaced(String service, CopyPlan plan) {
     for (Entry original : plan.unplaced()) {
       problems.add(new Problem(service, original.id(), "Other instances have its id."));

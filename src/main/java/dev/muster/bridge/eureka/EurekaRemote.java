@@ -25,18 +25,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A bridge's client for Eureka. An instance that registers under a copy's id must replace the copy
- * entirely. Eureka keeps the registration with the later {@code lastDirtyTimestamp}, an override
- * and the status {@code OUT_OF_SERVICE}, so a copy has the earliest timestamp and is only ever
- * {@code UP} or {@code DOWN}.
+ * Reads and writes instances through Eureka's REST API.
+ *
+ * <p>An instance that registers under a copy's id must replace the copy entirely. However, Eureka
+ * keeps the existing registration if its {@code lastDirtyTimestamp} is later, and it carries over
+ * an override and the status {@code OUT_OF_SERVICE}. A copy therefore has the earliest possible
+ * timestamp and no override, and is only ever {@code UP} or {@code DOWN}.
  */
 final class EurekaRemote implements RemoteRegistry {
   private static final long COPY_DIRTY_MILLIS = 1;
 
-  /** Self-preservation expects this interval from every instance, whatever its lease says. */
+  /**
+   * How often a copy is renewed. Eureka's self-preservation expects this interval from every
+   * instance, whatever the instance's own lease says.
+   */
   private static final int RENEWAL_SECONDS = 30;
 
-  /** Eureka's response cache is refreshed every 30 seconds by default. */
+  /** Eureka refreshes its response cache every 30 seconds by default. The rest is a margin. */
   private static final long STALE_MILLIS = 35_000;
 
   private static final Pattern MARKED_PORT = Pattern.compile(":([0-9]{1,5})$");
@@ -61,7 +66,9 @@ final class EurekaRemote implements RemoteRegistry {
                     .toList()));
   }
 
-  /** Old servers write a list of one element as that element. */
+  /**
+   * Returns the elements of a list. Old servers write a list of one element as that element alone.
+   */
   private static List<JsonNode> elements(JsonNode json) {
     return json.isObject() ? List.of(json) : json.valueStream().toList();
   }
@@ -87,7 +94,8 @@ final class EurekaRemote implements RemoteRegistry {
     String eurekaId = info.text(EurekaField.INSTANCE_ID);
     String id = InstanceMapping.id(eurekaId);
     Instance instance = InstanceMapping.toMuster(service, id, info, null);
-    // Eureka shows the named ports http and https, which need not include the original's main port.
+    // Eureka stores only the ports named http and https, and the original's main port may be
+    // neither. A copy's mark is valid only with that port, so the port is read from the mark.
     Matcher marked = MARKED_PORT.matcher(info.metadata().getOrDefault(OriginMark.KEY, ""));
     if (info.dirtyMillis() == COPY_DIRTY_MILLIS && marked.find()) {
       instance =
@@ -136,6 +144,7 @@ final class EurekaRemote implements RemoteRegistry {
     sendUnlessGone("PUT", path(copy, copy.handle()) + "?lastDirtyTimestamp=" + COPY_DIRTY_MILLIS);
   }
 
+  /** Returns whether Eureka no longer has the instance, or now has a copy under its id. */
   @Override
   public boolean isGone(RemoteInstance listed) {
     RemoteResponse current = server.send("GET", path(listed, listed.handle()), "");
@@ -152,7 +161,10 @@ final class EurekaRemote implements RemoteRegistry {
     }
   }
 
-  /** Examines a single instance, which Eureka serves without its response cache. */
+  /**
+   * Returns whether the response for a single instance shows this bridge's copy. Eureka serves such
+   * a response without its cache, so it is current.
+   */
   private static boolean isCopy(RemoteResponse current, RemoteInstance copy) {
     return CopyWrites.contains(
         convert(List.of(CopyWrites.requireAccepted(current).json("/instance"))), copy);

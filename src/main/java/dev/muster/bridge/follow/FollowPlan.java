@@ -31,11 +31,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which of the old server's changes to apply. An item is changed only if nobody has edited
- * it on Muster since it last matched its key. Planning writes nothing, so it is also the dry run.
+ * Decides which of the old server's changes a sync applies. Planning writes nothing, so a plan also
+ * serves as the dry run.
+ *
+ * <p>An item is changed only if nobody has edited it on Muster since it last matched its key. The
+ * {@link FollowRecord} has a mark for each followed item, with the item's {@link #version} at such
+ * a match. The item is unedited if it still has that version, or if the bridge wrote its latest
+ * release.
  */
 public final class FollowPlan {
-  /** From this many on, deletions wait for confirmation if they affect most followed keys. */
+  /**
+   * Deletions need confirmation if they affect at least this many keys and more than half of the
+   * followed keys. They also need it if they affect all followed keys, however few.
+   */
   static final int MASS_DELETION_KEYS_MIN = 5;
 
   private static final int BATCH_BYTES_MAX = ConfigLimits.REQUEST_BYTES_MAX / 2;
@@ -52,11 +60,11 @@ public final class FollowPlan {
   private final List<Step> steps = new ArrayList<>();
 
   /**
-   * Where keys are followed to.
+   * The namespace that receives the keys, and the bridge that follows them.
    *
    * @param bridge the name of the bridge
    * @param recordId the {@link FollowRecord#id}
-   * @param settingsRevision the revision that last changed the bridge
+   * @param settingsRevision the revision that last changed the bridge's definition
    */
   public record Target(String namespace, String bridge, String recordId, long settingsRevision) {
     /** Returns the author of releases and change requests. No user or token can have this name. */
@@ -65,17 +73,10 @@ public final class FollowPlan {
     }
   }
 
-  /**
-   * Plans a sync. Blocks.
-   *
-   * @param forcedRevision edits up to this revision are overwritten, and if it is not 0, a mass
-   *     deletion is confirmed
-   */
-  public FollowPlan(
+  private FollowPlan(
       ChangePipeline pipeline,
       State state,
       Target target,
-      RemoteKeys remote,
       RemoteKeys.Listing listing,
       long forcedRevision) {
     this.pipeline = pipeline;
@@ -85,11 +86,35 @@ public final class FollowPlan {
     this.listing = listing;
     this.forcedRevision = forcedRevision;
     this.marks = record.marks();
+  }
+
+  /**
+   * Plans a sync from a listing of the old server's keys. A key that cannot be applied becomes a
+   * problem, and does not affect the others. Blocks, because it asks the old server to confirm each
+   * deletion, and fails if that server fails.
+   *
+   * @param forcedRevision 0 for an ordinary sync. Any other value confirms a mass deletion, and
+   *     overwrites the edits made on Muster before that revision.
+   */
+  public static FollowPlan of(
+      ChangePipeline pipeline,
+      State state,
+      Target target,
+      RemoteKeys remote,
+      RemoteKeys.Listing listing,
+      long forcedRevision) {
+    var plan = new FollowPlan(pipeline, state, target, listing, forcedRevision);
+    plan.planChanges(remote);
+    return plan;
+  }
+
+  /** Fills in the steps, the changes of the marks and the problems. */
+  private void planChanges(RemoteKeys remote) {
     listing.rejected().forEach(problem -> reject(problem.item(), problem.reason()));
     List<ItemChange> changes = new ArrayList<>(listing.changes());
-    confirmDeletions(remote).forEach(item -> changes.add(new ItemChange(item, ItemEdits.DELETE)));
+    planDeletions(remote).forEach(item -> changes.add(new ItemChange(item, ItemEdits.DELETE)));
     Plan plan = prepare(changes, 0).plan();
-    plan.steps().forEach(this::add);
+    plan.steps().forEach(this::addUnlessEdited);
     for (Blocker blocker : plan.withSteps(steps).blockers()) {
       String item = blocker.item();
       if (item != null && blocker.error() instanceof RejectedWriteException) {
@@ -104,15 +129,22 @@ public final class FollowPlan {
     }
   }
 
-  /** Returns the followed items whose keys the old server has deleted. */
-  private List<String> confirmDeletions(RemoteKeys remote) {
+  /**
+   * Returns the followed items whose keys the old server confirms to be deleted.
+   *
+   * <p>A key may be missing from the listing only because the credential lacks a permission, or
+   * because the server has lost its data. So a missing key becomes a problem if its deletion is
+   * unconfirmed, or is part of a mass deletion. An item stops being followed, and loses its mark,
+   * if its key is no longer selected or has become a lock, or if the item is gone too.
+   */
+  private List<String> planDeletions(RemoteKeys remote) {
     Set<String> listed = new HashSet<>(problems.keySet());
     listing.changes().forEach(change -> listed.add(change.item()));
     List<String> missing = new ArrayList<>();
-    int followed = 0;
+    int stillListed = 0;
     for (String item : marks.keySet()) {
       if (listed.contains(item)) {
-        followed++;
+        stillListed++;
       } else if (!remote.selects(item) || listing.locks().contains(item) || find(item) == null) {
         markChanges.add(record.deleteMark(item));
       } else {
@@ -120,15 +152,16 @@ public final class FollowPlan {
       }
     }
     boolean isMassDeletion =
-        followed == 0 || (missing.size() >= MASS_DELETION_KEYS_MIN && missing.size() > followed);
-    // Where approvals are required, the reviewers confirm it.
-    boolean isHeld =
+        stillListed == 0
+            || (missing.size() >= MASS_DELETION_KEYS_MIN && missing.size() > stillListed);
+    // A forced sync confirms a mass deletion. So do the reviewers, if approvals are required.
+    boolean needsConfirmation =
         isMassDeletion
             && forcedRevision == 0
             && ChangeRule.of(state, target.namespace).approvals() == 0;
     List<String> deleted = new ArrayList<>();
     for (String item : missing) {
-      if (isHeld) {
+      if (needsConfirmation) {
         problems.put(
             item,
             "Not deleted, because most keys are missing on the old server. Check the server and"
@@ -144,12 +177,17 @@ public final class FollowPlan {
     return deleted;
   }
 
-  private void add(Step step) {
+  /**
+   * Adds a step that changes an item, and updates the item's mark. If the item has been edited on
+   * Muster and differs from its key, reports a problem instead, unless the sync is forced.
+   */
+  private void addUnlessEdited(Step step) {
     String item = step.item();
     long version = version(item);
     Long mark = marks.get(item);
-    boolean isMarked = mark != null && mark == version;
-    boolean isUnedited = isMarked || isUnedited(item, version, mark == null ? 0 : mark);
+    boolean isAtMark = mark != null && mark == version;
+    boolean hasNeverExisted = version == 0 && (mark == null || mark <= 0);
+    boolean isUnedited = isAtMark || hasNeverExisted || isWrittenByBridge(item, version);
     boolean isUnchanged = step.action() == Plan.Action.UNCHANGED;
     boolean isForced = forcedRevision > Math.abs(version);
     if (!isUnchanged && !isUnedited && !isForced) {
@@ -159,7 +197,9 @@ public final class FollowPlan {
               + " on Muster, so it is not followed. Make both sides equal, or force a sync.");
       return;
     }
-    // The history shows the bridge's own updates, so they need no new mark.
+    // The bridge's own updates need no new mark, because the history shows their author. An item
+    // that the bridge has created does need one. Otherwise it would seem never to have existed once
+    // it has been deleted on Muster and its history is gone.
     if (mark == null || !isUnedited || (mark <= 0 && version > 0)) {
       markChanges.add(record.putMark(item, version));
     }
@@ -168,17 +208,17 @@ public final class FollowPlan {
     }
   }
 
-  private boolean isUnedited(String item, long version, long mark) {
+  /** Returns whether this bridge published the release that gave an item its version. */
+  private boolean isWrittenByBridge(String item, long version) {
     Release latest = latestRelease(item);
-    return (version == 0 && mark <= 0)
-        || (latest != null
-            && latest.revision() == Math.abs(version)
-            && latest.publication().author().equals(target.author()));
+    return latest != null
+        && latest.revision() == Math.abs(version)
+        && latest.publication().author().equals(target.author());
   }
 
   /**
-   * Returns the revision that last changed an item. It is negated if that was a deletion, and 0 if
-   * the item has no history.
+   * Returns the revision that last changed an item. The result is negative if that change was a
+   * deletion, and 0 if the item neither exists nor has a history.
    */
   long version(String item) {
     Node node = find(item);
@@ -197,7 +237,10 @@ public final class FollowPlan {
     return Configs.find(state, target.namespace, item);
   }
 
-  /** Records a problem. A parser's or schema's message could quote a secret. */
+  /**
+   * Reports that a key's value was rejected. For a secret, a general message replaces the reason,
+   * because the message of a parser or a schema could quote the value.
+   */
   private void reject(String item, String reason) {
     boolean isSecret;
     try {
@@ -219,7 +262,7 @@ public final class FollowPlan {
     return markChanges;
   }
 
-  /** Splits the steps into parts that each fit in a change request. */
+  /** Splits the steps into batches that each fit into one change request. */
   List<List<Step>> batches() {
     List<List<Step>> batches = new ArrayList<>();
     List<Step> batch = new ArrayList<>();
@@ -239,7 +282,12 @@ public final class FollowPlan {
     return batches;
   }
 
-  /** Prepares a batch, as a new version of a request if that is open. */
+  /**
+   * Prepares a batch for publication or review, without writing it.
+   *
+   * @param request the change request that receives the batch as a new version if it is still open,
+   *     or 0
+   */
   Submission submission(List<Step> batch, long request) {
     return prepare(batch.stream().map(Step::change).toList(), request);
   }
@@ -252,7 +300,10 @@ public final class FollowPlan {
         new ChangePipeline.Route(ChangePipeline.ReviewMode.AUTO, null, target.author(), request));
   }
 
-  /** Returns the status that a sync would leave, with all steps as pending. */
+  /**
+   * Returns the status that a sync is expected to leave, but with all steps counted as pending.
+   * Only the first batch is checked for blockers.
+   */
   public FollowStatus preview() {
     if (steps.isEmpty()) {
       return publishedStatus();
@@ -274,6 +325,7 @@ public final class FollowPlan {
     return status(done, steps.size(), null);
   }
 
+  /** Returns the status after a sync has published the given number of steps. */
   FollowStatus status(FollowState result, int published, @Nullable Long request) {
     return new FollowStatus(
         result,

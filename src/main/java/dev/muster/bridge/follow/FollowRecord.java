@@ -21,12 +21,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is stored about following one server. The node {@code /muster/followed/{id}} has the
- * children {@code result}, {@code trigger}, whose change asks the leader to sync, and a mark for
- * each followed item. A mark holds the item's {@link FollowPlan#version} when it last matched its
- * key.
+ * The stored state for following one old server, as it is at one revision.
  *
- * @param id changes when another server is followed, so that no mark carries over
+ * <p>The node {@code /muster/followed/{id}} has three kinds of children. {@code result} holds the
+ * {@link SyncResult}. Each write of {@code trigger} asks the leader to sync. Every other child is
+ * the mark of a followed item, and holds the {@link FollowPlan#version} at which the item last
+ * matched its key.
+ *
+ * @param id the bridge's id and generation. It changes when the bridge is pointed at another
+ *     server, so no mark carries over.
+ * @param node the record's node, or null if nothing has been stored yet
  */
 public record FollowRecord(String id, @Nullable Node node) {
   public static final Path ALL = Path.of("/muster/followed");
@@ -44,17 +48,21 @@ public record FollowRecord(String id, @Nullable Node node) {
   /**
    * The stored result of a sync.
    *
-   * @param handledRevision the latest settings or trigger that the sync has seen
-   * @param proposal a digest of the changes in the status's change request, or empty
+   * @param handledRevision the revision of the latest definition or trigger that the sync took into
+   *     account
+   * @param proposal the digest of the changes in the status's change request, or empty if there is
+   *     none
    */
   record SyncResult(FollowStatus status, long handledRevision, String proposal) {}
 
+  /** Returns the record with this id, which is empty if nothing has been stored. */
   public static FollowRecord find(State state, String id) {
     return new FollowRecord(id, state.tree().find(ALL.child(id)));
   }
 
   /**
-   * Returns the status, which is {@code syncing} until a sync has seen the settings and trigger.
+   * Returns the stored status. Its state is {@code syncing} until a sync has handled the current
+   * definition and the latest trigger.
    */
   public FollowStatus status(long settingsRevision) {
     SyncResult result = result();
@@ -74,18 +82,22 @@ public record FollowRecord(String id, @Nullable Node node) {
     }
   }
 
+  /** Returns when the result was last stored, or 0 if there is none. */
   long resultMillis() {
     Node result = child(RESULT);
     return result == null ? 0 : result.stat().modifiedMillis();
   }
 
-  /** Returns the revision of the latest trigger, or 0. */
+  /** Returns the revision of the latest trigger, or 0 if there is none. */
   public long trigger() {
     Node trigger = child(TRIGGER);
     return trigger == null ? 0 : trigger.stat().modifiedRevision();
   }
 
-  /** Returns the revision of a forcing trigger that no sync has handled, or 0. */
+  /**
+   * Returns the revision of the latest trigger if it forces a sync and is not yet handled, or else
+   * 0.
+   */
   long forcedRevision() {
     Node trigger = child(TRIGGER);
     return trigger != null
@@ -95,7 +107,7 @@ public record FollowRecord(String id, @Nullable Node node) {
         : 0;
   }
 
-  /** Returns the marked version of each followed item. */
+  /** Returns the version in each mark, by the name of the item. */
   Map<String, Long> marks() {
     Map<String, Long> marks = new HashMap<>();
     for (Node child : node == null ? List.<Node>of() : node.children().values()) {
@@ -109,11 +121,11 @@ public record FollowRecord(String id, @Nullable Node node) {
 
   /** Returns the changes that ask the leader to sync. */
   List<Change> putTrigger(boolean force) {
-    return ensured(Stream.of(put(TRIGGER, "", force ? Map.of(FORCE, "") : Map.of())));
+    return withParents(Stream.of(put(TRIGGER, "", force ? Map.of(FORCE, "") : Map.of())));
   }
 
   List<Change> putResult(SyncResult result) {
-    return ensured(Stream.of(put(RESULT, JSON.valueToTree(result).toString(), Map.of())));
+    return withParents(Stream.of(put(RESULT, JSON.valueToTree(result).toString(), Map.of())));
   }
 
   Change putMark(String item, long version) {
@@ -124,14 +136,20 @@ public record FollowRecord(String id, @Nullable Node node) {
     return new Change.Delete(path().child(markName(item)));
   }
 
-  List<Change> ensured(Stream<Change> changes) {
+  /**
+   * Returns the given changes, preceded by those that create the record's node if it is missing.
+   */
+  List<Change> withParents(Stream<Change> changes) {
     return Stream.concat(
             Stream.of(ALL, path()).map(at -> new Change.Ensure(at, NodeLifetime.persistent())),
             changes)
         .toList();
   }
 
-  /** Returns the changes that delete the record, or some of its marks if it is large. */
+  /**
+   * Returns the changes that delete the record. For a record that is too large for one transaction,
+   * they delete only some of its children, and the caller must repeat the call.
+   */
   public List<Change> deleteSome() {
     return node == null || node.children().size() <= MARKS_PER_WRITE_MAX
         ? List.of(new Change.DeleteSubtree(path()))
@@ -153,7 +171,10 @@ public record FollowRecord(String id, @Nullable Node node) {
     return new Change.Put(path().child(child), Bytes.utf8(data), Change.attributes(attributes));
   }
 
-  /** An item's name can be too long for a path below the record. */
+  /**
+   * Returns the node name of a mark. It is a hash, because an item's name can be too long for a
+   * path.
+   */
   private static String markName(String item) {
     return Sha256.hex(item.getBytes(UTF_8)).substring(0, 32);
   }

@@ -22,11 +22,14 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * The leader task that polls the configuration of each bridge's server, on a thread per poll, and
- * deletes the records of bridges that no longer follow one.
+ * The leader task that polls the old server of each bridge that follows configuration. Each poll
+ * runs on a thread of its own. The task also deletes the records that no bridge uses any more.
  */
 public final class FollowScheduler implements LeaderTask {
-  /** The polls that run at once. Bridges whose last poll failed get only half of them. */
+  /**
+   * The most polls that run at once. A bridge whose last poll failed starts only while more than
+   * half of the slots are free, so unreachable servers cannot hold up the others.
+   */
   private static final int POLLS_MAX = 16;
 
   private static final Logger LOG = Logger.getLogger(FollowScheduler.class);
@@ -41,7 +44,7 @@ public final class FollowScheduler implements LeaderTask {
   private final Connector connector;
   private final Semaphore slots = new Semaphore(POLLS_MAX);
 
-  /** By the id of the record. */
+  /** The schedules by the id of their {@link FollowRecord}. */
   private Map<String, Schedule> schedules = Map.of();
 
   private long bridgesRevision = -1;
@@ -74,7 +77,7 @@ public final class FollowScheduler implements LeaderTask {
       bridgesRevision = revision;
       reschedule(state);
     }
-    // The longest wait goes first, or else slow servers could keep all slots.
+    // The bridge that has waited longest goes first. Otherwise slow servers could keep every slot.
     schedules.values().stream()
         .sorted(Comparator.comparingLong(schedule -> schedule.startedMillis))
         .forEachOrdered(schedule -> schedule.tick(state, termMillis));
@@ -90,6 +93,7 @@ public final class FollowScheduler implements LeaderTask {
     }
   }
 
+  /** Keeps the schedules of unchanged bridges, and creates new ones for the others. */
   private void reschedule(State state) {
     Map<String, Schedule> kept = new HashMap<>();
     for (Bridge bridge : Bridge.list(state)) {
@@ -104,7 +108,9 @@ public final class FollowScheduler implements LeaderTask {
     schedules = kept;
   }
 
-  /** When one version of a bridge's settings was last polled. */
+  /**
+   * Starts the polls for one revision of a bridge's definition, at its interval or after a trigger.
+   */
   private final class Schedule {
     private final FollowPlan.Target target;
     private final Follower follower;
@@ -131,7 +137,10 @@ public final class FollowScheduler implements LeaderTask {
       long trigger = FollowRecord.find(state, target.recordId()).trigger();
       boolean isDue = termMillis - startedMillis >= intervalMillis || trigger > startedTrigger;
       boolean mustYield = follower.hasFailed() && slots.availablePermits() <= POLLS_MAX / 2;
-      if (!running && isDue && !mustYield && slots.tryAcquire()) {
+      if (running || !isDue || mustYield) {
+        return;
+      }
+      if (slots.tryAcquire()) {
         running = true;
         startedMillis = termMillis;
         startedTrigger = trigger;

@@ -6,13 +6,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of the last sync.
+ * The result of a bridge's latest sync of its configuration.
  *
- * @param keys the old server's selected keys, without the locks
- * @param pending the changes that are ready, but not published
- * @param problems the first {@link #PROBLEMS_MAX}
- * @param request the change request with the pending changes
- * @param error why the sync failed or is blocked
+ * @param keys the number of selected keys on the old server, without the locks
+ * @param locks the number of selected keys that are used for locking, and so are not followed
+ * @param pending the number of changes that are planned but not published
+ * @param problems the first {@link #PROBLEMS_MAX} of the {@code problemCount} problems
+ * @param request the number of the change request that holds the pending changes, or null
+ * @param error why the sync failed or is blocked, or null
  */
 public record FollowStatus(
     FollowState state,
@@ -31,7 +32,7 @@ public record FollowStatus(
   public enum FollowState {
     SYNCING,
     SYNCED,
-    /** Everything but the problems is synced. */
+    /** All keys are synced except those with a problem. */
     INCOMPLETE,
     IN_REVIEW,
     REJECTED,
@@ -44,12 +45,15 @@ public record FollowStatus(
     }
   }
 
-  /** Returns whether a key stays unsynced until an operator acts, other than by reviewing it. */
+  /**
+   * Returns whether some key will stay unsynced until an operator acts. An ordinary wait for a
+   * review does not count.
+   */
   public boolean needsAttention() {
     return problemCount > 0 || error != null || state == FollowState.REJECTED;
   }
 
-  /** Returns this status for a caller that may not read the items. */
+  /** Returns this status without the list of problems, for a caller that may not read the items. */
   public FollowStatus withoutProblems() {
     return new FollowStatus(state, keys, locks, pending, problemCount, List.of(), request, error);
   }

@@ -4,10 +4,11 @@ import dev.muster.bridge.engine.Bridge;
 import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 
-/** Translates a bridge's definition for the package that follows keys. */
+/** Finds out whether and where a stored bridge follows configuration. */
 public final class FollowedServers {
   private FollowedServers() {}
 
+  /** Returns whether the bridge has the setting {@code config} and is not being deleted. */
   public static boolean follows(Bridge bridge) {
     return bridge.settings().config() != null && !bridge.definition().deleted();
   }

@@ -44,11 +44,15 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows one server for one leader term and one version of the settings. Everything that the next
- * leader needs is in the {@link FollowRecord} and the items' history. Not thread-safe.
+ * Follows one old server, for one leader term and one revision of the bridge's definition.
+ * Everything that a successor needs is stored in the {@link FollowRecord} and in the items'
+ * history. Polls must not overlap.
  */
 public final class Follower {
-  /** All keys are read this often anyway, because changed permissions go unnoticed otherwise. */
+  /**
+   * How often all keys are read even if no change was detected. The cheap check misses some
+   * changes, such as those of the credential's permissions.
+   */
   public static final long FULL_READ_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
   private static final int ERROR_CHARS_MAX = 600;
@@ -61,18 +65,25 @@ public final class Follower {
   private final Supplier<RemoteKeys> connect;
   private final LongSupplier clockMillis;
 
-  /** Keeps a proposal's digest from confirming a guess of a secret. It is never stored. */
+  /**
+   * Salts the digest of a proposal that contains a secret, so that the stored digest cannot confirm
+   * a guess of the secret. The salt is never stored, so a new follower proposes such changes again.
+   */
   private final String salt = UUID.randomUUID().toString();
 
   private @Nullable RemoteKeys remote;
+
+  /** The {@link #inputs} of the last poll, or an empty list if that poll failed. */
   private List<Object> syncedInputs = List.of();
+
   private long syncedMillis;
   private volatile boolean hasFailed;
 
   /**
-   * Creates a follower without connecting.
+   * Creates a follower. It connects to the old server in its first poll.
    *
-   * @param store must reject writes once the leader is deposed or the settings have changed
+   * @param store a store that rejects writes once the leader is deposed or the definition has
+   *     changed
    */
   public Follower(
       ReplicatedStore store,
@@ -88,21 +99,26 @@ public final class Follower {
     this.clockMillis = clockMillis;
   }
 
-  /** Syncs if either side has changed. Blocks, and throws only if it cannot record the result. */
+  /**
+   * Runs a sync if either side has changed or a full read is due, and stores the result. Blocks.
+   *
+   * <p>A failure is stored as the result. It is thrown instead if the cluster or a concurrent write
+   * interrupted the sync, or if the result cannot be stored.
+   */
   public void poll() {
     State before = store.local();
     FollowRecord record = FollowRecord.find(before, target.recordId());
     long revision = Math.max(target.settingsRevision(), record.trigger());
     long nowMillis = clockMillis.getAsLong();
     List<Object> inputs = inputs(before, revision, nowMillis);
-    boolean isCurrent =
+    boolean isMusterUnchanged =
         inputs.equals(syncedInputs) && Math.abs(nowMillis - syncedMillis) < FULL_READ_MILLIS;
-    syncedInputs = List.of();
+    syncedInputs = List.of(); // If this poll fails, the next one syncs in any case.
     try {
       if (remote == null) {
         remote = connect.get();
       }
-      if (!isCurrent || remote.hasChanged()) {
+      if (!isMusterUnchanged || remote.hasChanged()) {
         sync(remote, record, revision);
         syncedMillis = nowMillis;
       }
@@ -122,7 +138,9 @@ public final class Follower {
     return hasFailed;
   }
 
-  /** Returns a value that changes with everything on Muster that a sync's result depends on. */
+  /**
+   * Returns a value that changes whenever something on Muster changes that affects a sync's result.
+   */
   private List<Object> inputs(State state, long revision, long nowMillis) {
     return List.of(
         revision,
@@ -135,31 +153,39 @@ public final class Follower {
         Rollouts.lastChanged(state, namespace));
   }
 
+  /**
+   * Reads all keys, writes the marks, and publishes the planned changes in batches.
+   *
+   * <p>The sync stops at a batch that is blocked or needs a review. A bridge has at most one open
+   * change request, so later batches wait until that request is published.
+   */
   private void sync(RemoteKeys keys, FollowRecord record, long revision) {
     RemoteKeys.Listing listing = keys.list(store.local(), namespace);
     State state = store.local();
     var requests = new ChangeRequests(store, secrets);
     var plan =
-        new FollowPlan(
+        FollowPlan.of(
             new ChangePipeline(requests), state, target, keys, listing, record.forcedRevision());
     List<Change> marks = plan.markChanges();
     for (int i = 0; i < marks.size(); i += FollowRecord.MARKS_PER_WRITE_MAX) {
-      write(record.ensured(marks.stream().skip(i).limit(FollowRecord.MARKS_PER_WRITE_MAX)));
+      write(record.withParents(marks.stream().skip(i).limit(FollowRecord.MARKS_PER_WRITE_MAX)));
     }
-    Long number = record.result().status().request();
-    ChangeRequest request = number == null ? null : ChangeRequest.find(state, namespace, number);
+    Long requestNumber = record.result().status().request();
+    ChangeRequest request =
+        requestNumber == null ? null : ChangeRequest.find(state, namespace, requestNumber);
     int published = 0;
     for (List<Step> batch : plan.batches()) {
-      Submission submission = plan.submission(batch, number == null ? 0 : number);
+      Submission submission = plan.submission(batch, requestNumber == null ? 0 : requestNumber);
       String proposal = submission.opensRequest() ? digest(plan, batch) : "";
       if (request != null && proposal.equals(record.result().proposal())) {
+        // These changes have been proposed already. If they were rejected, they stay rejected.
         var result = request.resolution() == null ? FollowState.IN_REVIEW : FollowState.REJECTED;
-        save(record, new SyncResult(plan.status(result, 0, number), revision, proposal));
+        save(record, new SyncResult(plan.status(result, 0, requestNumber), revision, proposal));
         return;
       }
       List<Blocker> blockers = submission.blockers();
       if (!blockers.isEmpty()) {
-        FollowStatus blocked = plan.blockedStatus(blockers.get(0), published, number);
+        FollowStatus blocked = plan.blockedStatus(blockers.get(0), published, requestNumber);
         save(record, new SyncResult(blocked, revision, record.result().proposal()));
         return;
       }
@@ -168,7 +194,8 @@ public final class Follower {
               .run(
                   opened -> {
                     List<Change> changes = new ArrayList<>(audit(batch.size(), opened));
-                    if (opened != 0) { // The next leader must know of the request.
+                    // The result commits with the request, so a new leader knows of the request.
+                    if (opened != 0) {
                       FollowStatus status = plan.status(FollowState.IN_REVIEW, 0, opened);
                       changes.addAll(record.putResult(new SyncResult(status, revision, proposal)));
                     }
@@ -182,13 +209,18 @@ public final class Follower {
       published += batch.size();
     }
     if (request != null && request.resolution() == null) {
+      // Nothing is left to propose, so the open request is obsolete.
       var actor = new ChangeRequests.Actor(target.author(), any -> {});
       requests.withdraw(namespace, request.number(), actor).join();
     }
     save(record, new SyncResult(plan.publishedStatus(), revision, ""));
   }
 
-  /** Identifies proposed changes, also after their request is closed and has lost its contents. */
+  /**
+   * Returns a digest of a batch's changes and of the item versions that they replace. A closed
+   * request no longer has its contents, so only the digest shows whether a batch has been proposed
+   * before.
+   */
   private String digest(FollowPlan plan, List<Step> batch) {
     var text = new StringBuilder();
     for (Step step : batch) {
@@ -214,7 +246,11 @@ public final class Follower {
         new AuditedOperation("bridge.apply", subject, target.author(), "", "", facts));
   }
 
-  /** Records a failure. Its reason can vary with each attempt, so it is seldom updated. */
+  /**
+   * Stores a failure as the result. The message can differ in every attempt, so a continuing
+   * failure is stored again only after {@link #FULL_READ_MILLIS}, or for new settings or a new
+   * trigger.
+   */
   private void recordFailure(FollowRecord atStart, long revision, Throwable cause) {
     FollowRecord record = FollowRecord.find(store.local(), atStart.id());
     SyncResult last = record.result();
@@ -223,7 +259,7 @@ public final class Follower {
         && clockMillis.getAsLong() - record.resultMillis() < FULL_READ_MILLIS) {
       return;
     }
-    // Another exception's message could quote a secret.
+    // An unexpected exception is named only by its class. Its message could contain a secret.
     boolean isExpected =
         cause instanceof RemoteException
             || cause instanceof MusterException
@@ -237,7 +273,9 @@ public final class Follower {
     save(record, new SyncResult(failed, revision, last.proposal()));
   }
 
-  /** Writes a result unless it is the stored one, and logs new errors and problems. */
+  /**
+   * Stores a result unless it equals the stored one. Logs a new error, or an increase in problems.
+   */
   private void save(FollowRecord record, SyncResult result) {
     SyncResult last = record.result();
     if (result.equals(last)) {

@@ -6,32 +6,46 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The keys of an old server, by the names of their items. Methods block, and throw a {@link
- * dev.muster.outbound.RemoteException} if the server fails. Not thread-safe.
+ * A bridge's client for the keys of an old server. Each key is identified by the name of its item
+ * in Muster.
+ *
+ * <p>Methods that contact the server block, and throw a {@link dev.muster.outbound.RemoteException}
+ * if it fails. Implementations need not be thread-safe.
  */
 public interface RemoteKeys {
   int KEYS_MAX = 50_000;
 
   /**
-   * The selected keys.
+   * The selected keys of the old server.
    *
-   * @param changes give each item its key's value
-   * @param rejected the keys that cannot be stored
-   * @param locks the keys that are used for locking, which are not followed
-   * @param isPartial whether the server reports that it has hidden some keys
+   * @param changes a change for each key, which gives the key's value to its item
+   * @param rejected the keys that cannot be stored as items
+   * @param locks the items whose keys are used for locking, which are not followed
+   * @param isPartial whether the server reports that it has hidden some keys from the credential
    */
   record Listing(
       List<ItemChange> changes, List<KeyProblem> rejected, Set<String> locks, boolean isPartial) {}
 
-  /** Reads all selected keys. */
+  /**
+   * Reads all selected keys. Fails if there are more than {@link #KEYS_MAX}.
+   *
+   * @param state the state in which to look up the namespace's existing items, if the conversion
+   *     depends on them
+   */
   Listing list(State state, String namespace);
 
-  /** Returns whether a key may have changed since {@link #list}, without reading the values. */
+  /**
+   * Returns whether a key may have changed since the last {@link #list}, without reading any
+   * values.
+   */
   boolean hasChanged();
 
-  /** Returns whether an item's key is one of those to follow. */
+  /** Returns whether the bridge's prefixes select an item's key. */
   boolean selects(String item);
 
-  /** Returns whether the server confirms that a key does not exist, rather than hiding it. */
+  /**
+   * Returns whether the server confirms that an item's key does not exist. A key that the
+   * credential may not read does not count as deleted.
+   */
   boolean isDeleted(String item);
 }

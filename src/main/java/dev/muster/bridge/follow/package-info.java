@@ -1,4 +1,12 @@
-/** Follows another server's keys one way, without overwriting edits that were made on Muster. */
+/**
+ * Follows the configuration of the server that Muster replaces, here called the old server. Each of
+ * its keys becomes an item. Changes flow only towards Muster, and never overwrite an edit made
+ * there.
+ *
+ * <p>On the leader, {@code FollowScheduler} polls with one {@code Follower} per bridge. If either
+ * side has changed, the follower runs a <em>sync</em>: it reads all keys, lets {@code FollowPlan}
+ * select the changes, and publishes or proposes them. {@code FollowRecord} is its stored state.
+ */
 @NullMarked
 package dev.muster.bridge.follow;
 

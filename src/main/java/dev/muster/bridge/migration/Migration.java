@@ -6,9 +6,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a namespace's migration, with one page of its services.
+ * The progress of a namespace's migration to Muster, with one page of its services.
  *
- * @param registryConsumers the clients that read all services at once, as Eureka's do
+ * @param next the cursor of the next page, or null on the last page
+ * @param registryConsumers the clients that read all services at once, as Eureka's clients do
+ * @param notKept the number of requests that the nodes did not track, because a limit was reached
+ * @param silentNodes the nodes whose consumers are missing from the report
  */
 public record Migration(
     MigrationTotals totals,
@@ -19,14 +22,19 @@ public record Migration(
     int notKept,
     Set<String> silentNodes) {
 
-  /** Covers the whole namespace. A service has moved when none of its instances is a copy. */
+  /**
+   * The counts for the whole namespace, whatever the page and the search. A service has moved when
+   * none of its instances is a copy.
+   */
   public record MigrationTotals(
       int services, int servicesMoved, int onMuster, int onlyRemote, int consumers) {}
 
   /**
-   * One service's instances and consumers.
+   * The instances and consumers of one service.
    *
-   * @param onlyRemote the copies that bridges have imported, which {@code bridges} counts by name
+   * @param onMuster the number of instances that registered with Muster
+   * @param onlyRemote the number of instances that bridges have imported
+   * @param bridges the number of imported instances by the name of their bridge
    */
   public record MigratingService(
       String name,
@@ -43,8 +51,10 @@ public record Migration(
   /**
    * The consumers that belong to the same service and use the same protocol and library.
    *
-   * @param client the name or address of one of them
-   * @param service null if unknown, in which case only clients of that name are grouped
+   * @param client the name or address of one of the consumers
+   * @param service the service that the consumers belong to. If it is unknown, it is null, and the
+   *     group has only consumers with the same {@code client}.
+   * @param heardSecondsAgo how long ago any of the consumers was last heard from
    */
   public record ConsumerGroup(
       String client,

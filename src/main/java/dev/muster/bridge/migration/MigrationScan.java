@@ -29,19 +29,28 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link Migration}. Visits every instance of the namespace, so run it on a worker. */
+/**
+ * Builds a {@link Migration} report. It visits every instance of the namespace, so it must run on a
+ * worker thread.
+ */
 final class MigrationScan {
-  /** The groups of providers, and of consumers, that are listed for one service. */
+  /**
+   * The most groups of providers, and the most groups of consumers, that are listed for one
+   * service.
+   */
   static final int GROUPS_MAX = 50;
 
-  /** Marks an address at which several services run. */
+  /** The value in {@link #serviceByAddress} for an address at which several services run. */
   private static final String SEVERAL = "";
 
   private final NavigableMap<String, Node> services = new TreeMap<>();
   private final SubscriptionListing<ServiceConsumer> listing;
   private final Map<String, String> serviceByAddress = new HashMap<>();
 
-  /** By the name of the service that they read. Eureka and Consul ignore its case. */
+  /**
+   * The consumers by the name of the service that they read. The map ignores case, as Eureka and
+   * Consul do.
+   */
   private final Map<String, List<ConsumerGroup>> consumers =
       new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -61,7 +70,10 @@ final class MigrationScan {
     listing.entries().stream().filter(MigrationScan::isApplication).forEach(this::addConsumer);
   }
 
-  /** Leaves out the dashboard and {@code muster compare}, whose reads say nothing about a move. */
+  /**
+   * Returns false for browsers and {@code muster compare}, whose reads do not show that an
+   * application has moved.
+   */
   private static boolean isApplication(ServiceConsumer consumer) {
     String agent = consumer.identity().agent();
     return !agent.startsWith("Mozilla/") && !agent.startsWith("muster-compare");
@@ -107,7 +119,11 @@ final class MigrationScan {
     }
   }
 
-  /** Finds the service in a name such as {@code cart@host}, or the only one at the address. */
+  /**
+   * Returns the service that a consumer belongs to: the one in a client name such as {@code
+   * cart@host}, or else the only service at the consumer's address. Returns null if there is
+   * neither.
+   */
   private @Nullable String serviceOf(ClientIdentity identity) {
     String application = Objects.requireNonNullElse(identity.client(), "").split("@", 2)[0];
     if (services.containsKey(application)) {
@@ -117,7 +133,12 @@ final class MigrationScan {
     return SEVERAL.equals(service) ? null : service;
   }
 
-  /** Lists the services with instances whose names contain a lowercase text, ignoring case. */
+  /**
+   * Returns the report with one page of the services that have instances.
+   *
+   * @param search lowercase text that a service's name must contain, ignoring case, or null for all
+   *     services
+   */
   Migration page(@Nullable String search, Cursor cursor) {
     List<String> found =
         services.tailMap(cursor.after(), false).keySet().stream()
@@ -169,7 +190,7 @@ final class MigrationScan {
         readers.size());
   }
 
-  /** Groups single clients, and returns the largest groups. */
+  /** Merges consumers into groups, and returns the {@link #GROUPS_MAX} largest. */
   private static List<ConsumerGroup> group(List<ConsumerGroup> clients) {
     Map<GroupKey, ConsumerGroup> groups = new HashMap<>();
     for (ConsumerGroup client : clients) {

@@ -27,7 +27,10 @@ public class MigrationService {
     this.cluster = cluster;
   }
 
-  /** Combines the catalog with the consumers that all nodes have seen. */
+  /**
+   * Asks all nodes for their consumers, and combines them with the namespace's instances. A node
+   * that does not respond is named in the report. Fails if the namespace does not exist.
+   */
   public Uni<Versioned<Migration>> report(
       Call call, String namespace, ServiceFilter filter, Cursor cursor, ReadOptions options) {
     Path services = InstanceKey.namespacePath(namespace);

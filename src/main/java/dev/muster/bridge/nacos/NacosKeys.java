@@ -23,8 +23,11 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Reads the configurations of a Nacos namespace through the v1 HTTP API, with the rules of an
- * import. Changes show in the number of configurations, or in their hashes as a client polls them.
+ * Reads the configurations of a Nacos namespace through the v1 HTTP API, and converts them as an
+ * import would.
+ *
+ * <p>A new configuration is detected by the total count. An edit or a deletion is detected by
+ * sending Nacos the hashes of the contents, as its own clients do.
  */
 public final class NacosKeys implements RemoteKeys {
   private static final int PAGE_SIZE = 200;
@@ -35,9 +38,12 @@ public final class NacosKeys implements RemoteKeys {
   private final String tenant;
   private final List<String> prefixes;
 
-  /** The entries of a listener request for the selected configurations. */
-  private final List<String> hashes = new ArrayList<>();
+  /**
+   * The name and content hash of each selected configuration, in the format of a listener request.
+   */
+  private final List<String> listenerEntries = new ArrayList<>();
 
+  /** The number of configurations at the last listing, including those that are not selected. */
   private int total;
 
   public NacosKeys(RemoteServer server, String remoteNamespace, List<String> prefixes) {
@@ -67,9 +73,12 @@ public final class NacosKeys implements RemoteKeys {
     throw new RemoteException("The pages of Nacos's configurations do not add up to their total");
   }
 
-  /** Returns false if the list is incomplete, as when it has changed between two pages. */
+  /**
+   * Adds the selected configurations of all pages to the bundle. Returns false if the pages do not
+   * add up to the total, as happens when the list changes between two pages.
+   */
   private boolean readPages(Bundle.Builder bundle) {
-    hashes.clear();
+    listenerEntries.clear();
     Set<String> names = new HashSet<>();
     long bytes = 0;
     for (int number = 1; ; number++) {
@@ -80,7 +89,8 @@ public final class NacosKeys implements RemoteKeys {
       for (JsonNode config : page.json("").path("pageItems")) {
         String name =
             NacosItems.name(config.path("group").asText(), config.path("dataId").asText());
-        if (names.add(name) && selects(name)) {
+        boolean isNew = names.add(name);
+        if (isNew && selects(name)) {
           bytes += add(bundle, name, config);
           Limits.requireAtMost(
               "bridge.keys.bytes", bytes, TransferLimits.CONTENTS_BYTES_MAX, "bytes");
@@ -92,9 +102,11 @@ public final class NacosKeys implements RemoteKeys {
     }
   }
 
-  /** Adds a listed configuration, and returns its size. */
+  /**
+   * Adds a configuration to the bundle, remembers its hash, and returns the size of its content.
+   */
   private int add(Bundle.Builder bundle, String name, JsonNode config) {
-    // A list may have a secret's ciphertext, or no content.
+    // A page may omit the content, or have the ciphertext of a secret. Both need a separate read.
     byte[] content =
         config.hasNonNull("content") && !NacosItems.isEncrypted(name)
             ? config.path("content").asText().getBytes(UTF_8)
@@ -107,7 +119,7 @@ public final class NacosKeys implements RemoteKeys {
             config.path("type").asText("").toLowerCase(Locale.ROOT),
             config.path("appName").asText(""),
             config.path("desc").asText("")));
-    hashes.add(
+    listenerEntries.add(
         String.join(
                 "\2",
                 config.path("dataId").asText(),
@@ -122,14 +134,17 @@ public final class NacosKeys implements RemoteKeys {
     if (page(1, 1).json("/totalCount").asInt() != total) {
       return true;
     }
-    for (int from = 0; from < hashes.size(); from += HASHES_PER_POLL_MAX) {
-      List<String> some = hashes.subList(from, Math.min(hashes.size(), from + HASHES_PER_POLL_MAX));
+    for (int from = 0; from < listenerEntries.size(); from += HASHES_PER_POLL_MAX) {
+      List<String> batch =
+          listenerEntries.subList(
+              from, Math.min(listenerEntries.size(), from + HASHES_PER_POLL_MAX));
       RemoteResponse changed =
           server.sendForm(
               "POST",
               RemoteServer.encode("/v1/cs/configs/listener?tenant=%s", tenant),
-              RemoteServer.encode("Listening-Configs=%s", String.join("", some)));
-      // Nacos puts the result of a short poll in a header.
+              RemoteServer.encode("Listening-Configs=%s", String.join("", batch)));
+      // Nacos names the changed configurations in a header after a short poll, and in the body
+      // after a long poll.
       if (changed.status() != 200
           || !changed.header("Probe-Modify-Response-New").isBlank()
           || !new String(changed.bytes(), UTF_8).isBlank()) {

@@ -21,17 +21,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A bridge's client for Nacos's v1 HTTP API. A copy is ephemeral unless its service is persistent.
- * A critical copy is disabled, because any heartbeat or probe would make it healthy again.
+ * Reads and writes instances through Nacos's v1 HTTP API.
+ *
+ * <p>A copy is ephemeral, unless its service is persistent. A critical copy is registered as
+ * disabled instead of unhealthy, because the next heartbeat or probe would make it healthy again.
  */
 final class NacosRemote implements RemoteRegistry {
   private static final String INSTANCE = "/v1/ns/instance";
 
-  /** The only list that includes disabled instances. Pages have no stable order, so it has one. */
+  /**
+   * The only request that also lists disabled instances. Nacos's pages have no stable order, so the
+   * request asks for everything in one page.
+   */
   private static final String CATALOG =
       "/v1/ns/catalog/services?withInstances=true&pageNo=1&pageSize=1000000&namespaceId=%s";
 
-  /** Nacos rebuilds a service's list half a second after a write, and then replicates it. */
+  /**
+   * Nacos rebuilds a service's list half a second after a write, and then replicates it to its
+   * other servers.
+   */
   private static final long STALE_MILLIS = 3_000;
 
   private static final long LEASE_MILLIS_MIN = 30_000;
@@ -82,6 +90,7 @@ final class NacosRemote implements RemoteRegistry {
         host.path("ip").asText() + ":" + host.path("port").asText(),
         () -> {
           Instance instance = NacosInstances.decode(fields, Safeguards.ALL).withOverride(Map.of());
+          // A copy carries its health only in the field "enabled".
           boolean usable =
               fields.flag("enabled", true)
                   && (fields.flag("healthy", true) || OriginMark.of(instance) != null);
@@ -114,7 +123,8 @@ final class NacosRemote implements RemoteRegistry {
             "weight=%s&enabled=%s&metadata=%s&ephemeral=",
             host.path("weight").asText(), copy.health() != Health.CRITICAL, metadata);
     RemoteResponse response = server.sendForm("POST", path("", copy), form + true);
-    if (response.status() == 400) { // As in a persistent service.
+    // Nacos rejects an ephemeral instance in a persistent service.
+    if (response.status() == 400) {
       response = server.sendForm("POST", path("", copy), form + false);
     }
     CopyWrites.requireAccepted(response);
@@ -127,16 +137,21 @@ final class NacosRemote implements RemoteRegistry {
       return;
     }
     if (isCopy(current, copy)) {
+      // The copy may be ephemeral or persistent.
       delete(copy, true);
       delete(copy, false);
     } else if (isListedBesideAnother(copy)) {
-      delete(copy, true); // The other one may be persistent.
+      // Deleting a persistent instance could remove the original instead of the copy.
+      delete(copy, true);
     }
   }
 
   /**
-   * An instance that registers over gRPC is listed beside the copy, but one that registers over
-   * HTTP replaces it. A list with only the copy may be stale, and proves neither.
+   * Returns whether Nacos lists both the copy and an original under the copy's id.
+   *
+   * <p>An original that registers over gRPC is listed beside the copy, whereas one that registers
+   * over HTTP replaces it. A listing with only the copy may be stale, so it does not prove that the
+   * copy still exists.
    */
   private boolean isListedBesideAnother(RemoteInstance copy) {
     Listing listing = list();
@@ -153,15 +168,17 @@ final class NacosRemote implements RemoteRegistry {
 
   @Override
   public void renew(RemoteInstance copy) {
-    // Without a description of the instance, a heartbeat cannot register it again.
+    // The heartbeat omits the instance's description, so it cannot bring back a removed copy.
     CopyWrites.requireAccepted(server.send("PUT", path("/beat", copy), ""));
   }
 
+  /** Returns whether the response for a single instance shows this bridge's copy. */
   private boolean isCopy(RemoteResponse current, RemoteInstance copy) {
     JsonNode host = CopyWrites.requireAccepted(current).json("");
     return CopyWrites.contains(convert(ServiceId.of(namespace, copy.service()), host), copy);
   }
 
+  /** Returns an instance as Muster's Nacos API would list it. */
   private ObjectNode host(String service, Instance instance) {
     return NacosInstances.encode(ServiceId.of(namespace, service), instance, true, false, true);
   }
@@ -192,6 +209,10 @@ final class NacosRemote implements RemoteRegistry {
     return ServiceId.of(namespace, service).storedName();
   }
 
+  /**
+   * Returns the only possible id, because Nacos identifies an instance by address, port and
+   * cluster.
+   */
   @Override
   public List<String> copyIds(String id, Instance instance) {
     return List.of(NacosInstances.id(new NacosFields(host("", instance), namespace)));

@@ -1,4 +1,4 @@
-/** A bridge's client for a Nacos server. */
+/** A bridge's clients for the instances and the configurations of a Nacos server. */
 @NullMarked
 package dev.muster.bridge.nacos;
 

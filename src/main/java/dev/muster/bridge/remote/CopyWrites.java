@@ -8,15 +8,19 @@ import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteResponse;
 import java.util.Objects;
 
-/** The checks around a write to another registry. */
+/** The checks that a registry client makes before and after it writes a copy. */
 public final class CopyWrites {
   private CopyWrites() {}
 
+  /** Returns the mark of an instance that is known to be a copy. */
   public static OriginMark mark(RemoteInstance copy) {
     return Objects.requireNonNull(OriginMark.of(copy.instance()), "A copy has a mark");
   }
 
-  /** Returns whether a listing has a version of a copy, made by the same bridge. */
+  /**
+   * Returns whether a listing has a copy with the same service and id, made by the same bridge. The
+   * listed copy may be an older version.
+   */
   public static boolean contains(Listing listing, RemoteInstance copy) {
     OriginMark own = mark(copy);
     return listing.instances().stream()
@@ -26,9 +30,13 @@ public final class CopyWrites {
   }
 
   /**
-   * Rejects a copy that would lose its mark in the registry, and so be imported as an original.
+   * Rejects a copy that the bridge would not recognize in the registry's listing. If the registry
+   * changed the copy's address, for example, the mark would no longer apply, and the bridge would
+   * import its own copy as an original.
    *
-   * @param readBack the conversion of the request that would write the copy
+   * @param readBack the listing that results from converting the write request back to Muster's
+   *     model
+   * @throws RejectedCopyException if that listing does not contain the copy
    */
   public static void requireRecognizable(Listing readBack, RemoteInstance copy) {
     if (!contains(readBack, copy)) {
@@ -36,7 +44,13 @@ public final class CopyWrites {
     }
   }
 
-  /** Fails unless a request about one copy succeeded. Only overload concerns all copies. */
+  /**
+   * Returns the response to a request about one copy, if the request succeeded.
+   *
+   * @throws RemoteException for status 429 or a status above 500, which mean that the registry is
+   *     overloaded or unavailable for all copies
+   * @throws RejectedCopyException for any other failure, which is taken to concern only this copy
+   */
   public static RemoteResponse requireAccepted(RemoteResponse response) {
     try {
       response.requireSuccess();

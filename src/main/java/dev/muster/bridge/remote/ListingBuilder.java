@@ -10,12 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Collects a listing in which an instance that Muster would reject does not affect the others. */
+/**
+ * Collects a listing. An instance that does not fit Muster's model becomes a problem, and does not
+ * affect the others.
+ */
 public final class ListingBuilder {
   private final List<RemoteInstance> instances = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
 
-  /** Adds an instance, or a problem under the given names if its conversion fails. */
+  /**
+   * Converts an instance and adds it. If the conversion fails or yields an invalid name, adds a
+   * problem with the given service and id instead.
+   */
   public void add(String service, String id, Supplier<RemoteInstance> conversion) {
     try {
       RemoteInstance instance = conversion.get();

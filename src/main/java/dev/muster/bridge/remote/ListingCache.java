@@ -6,11 +6,15 @@ import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Avoids converting a registry's full list again while the response stays the same. */
+/** Remembers a registry's latest listing, so that an unchanged response is not converted again. */
 public final class ListingCache {
   private byte[] body = {};
   private @Nullable Listing listing;
 
+  /**
+   * Returns the previous listing if the body is unchanged, or else converts the response. Fails if
+   * the response is an error.
+   */
   public synchronized Listing convert(
       RemoteResponse response, Function<RemoteResponse, Listing> conversion) {
     byte[] received = response.bytes();

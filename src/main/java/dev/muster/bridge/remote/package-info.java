@@ -1,4 +1,7 @@
-/** What the bridges' clients share. Each client is in the package of its protocol's adapter. */
+/**
+ * Connects the engine to the client for a bridge's type, and has the helpers that the clients
+ * share.
+ */
 @NullMarked
 package dev.muster.bridge.remote;
 

@@ -30,7 +30,10 @@ import java.util.Locale;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the other server with a bridge's settings, without storing or changing anything. */
+/**
+ * Shows what a bridge would do. A preview reads the other server, and changes nothing on either
+ * side.
+ */
 @Singleton
 public class BridgePreviewService {
   /**
@@ -38,6 +41,7 @@ public class BridgePreviewService {
    */
   private static final Executor PREVIEW_THREADS = Threads.perTask("muster-bridge-preview");
 
+  /** The most changes that a preview lists. Its status counts all of them. */
   public static final int CHANGES_MAX = 1_000;
 
   private final ConcurrencyLimit limit =
@@ -67,9 +71,11 @@ public class BridgePreviewService {
   public record KeyChange(String item, String action) {}
 
   /**
-   * Returns what storing the settings would lead to. The namespace need not exist yet.
+   * Returns the number of originals in the selected services, and the changes that a sync would
+   * make to the configuration. The namespace need not exist yet. Fails if a setting is invalid, the
+   * other server cannot be read, or too many previews are running.
    *
-   * @param credential null for the stored one
+   * @param credential null to use the stored credential, or empty for none
    * @param force whether to plan a forced sync
    */
   public Uni<Versioned<BridgePreview>> preview(
@@ -113,7 +119,7 @@ public class BridgePreviewService {
               : new FollowPlan.Target(key.namespace(), key.name(), "none", 0);
       RemoteKeys keys = connector.keys(settings, credential);
       var plan =
-          new FollowPlan(
+          FollowPlan.of(
               pipeline,
               state,
               target,

@@ -25,7 +25,10 @@ public final class BridgeRules {
 
   private BridgeRules() {}
 
-  /** Throws an error that names the first invalid field. May block on DNS. */
+  /**
+   * Fails with an error that names the first invalid field. A URL is invalid if the outbound policy
+   * does not allow its host, so the check may block on DNS.
+   */
   public static void check(
       BridgeSettings settings, @Nullable String credential, OutboundPolicy outbound) {
     HttpUrl url = HttpUrl.parse(settings.url(), "credential");
@@ -58,6 +61,7 @@ public final class BridgeRules {
     outbound.checkHost("url", url.host());
   }
 
+  /** Checks an optional setting that selects a part of the other registry. */
   private static void checkScope(BridgeSettings.Type type, String field, String value) {
     if (value.isEmpty()) {
       return;

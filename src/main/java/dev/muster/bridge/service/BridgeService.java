@@ -37,10 +37,12 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Configures, reads and deletes bridges. */
+/** Reads, stores, syncs and deletes bridges on behalf of a caller. */
 @Singleton
 public class BridgeService implements NamespaceBridges {
-  /** How long a write waits for the leader's first result. */
+  /**
+   * How long a write waits for the leader to act on it, before it responds with the current status.
+   */
   public static final int WAIT_SECONDS = 5;
 
   private static final Duration WAIT = Duration.ofSeconds(WAIT_SECONDS);
@@ -86,17 +88,18 @@ public class BridgeService implements NamespaceBridges {
   }
 
   /**
-   * Stores a bridge, and returns it after the leader's first pass. The caller needs the permissions
-   * for all that the bridge reads and writes.
+   * Stores a bridge, and returns it once the leader has finished a pass or {@link #WAIT_SECONDS}
+   * have passed. The bridge is stored even if the other server is down. Fails if a setting is
+   * invalid, or if the caller lacks a permission for something that the bridge reads or writes.
    *
-   * @param credential null to keep the stored one, or empty for none
+   * @param credential null to keep the stored credential, or empty for none
    */
   public Uni<Versioned<BridgeView>> put(
       Call call, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
     ServiceOperation operation = authorize(call, Action.BRIDGE_PUT, key, settings);
     return operation.run(
         () ->
-            Workers.offload(() -> validated(call, key, settings, credential))
+            Workers.offload(() -> validateAndAudit(call, key, settings, credential))
                 .chain(
                     valid -> Uni.createFrom().completionStage(writer.put(key, valid, credential)))
                 .call(written -> awaitPass(key, written.revision()))
@@ -110,8 +113,11 @@ public class BridgeService implements NamespaceBridges {
                             .map(view -> view.createdIf(written.created()))));
   }
 
-  /** Audits only after validation, which rejects a URL with a password. */
-  private BridgeSettings validated(
+  /**
+   * Validates the settings, and then adds them to the audit event. The order matters: validation
+   * rejects a URL with a password, which must not reach the audit log.
+   */
+  private BridgeSettings validateAndAudit(
       Call call, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
     BridgeRules.check(settings, credential, outbound);
     audit(
@@ -155,7 +161,9 @@ public class BridgeService implements NamespaceBridges {
   }
 
   /**
-   * Deletes a bridge and its copies. The result is only accepted while some of them remain.
+   * Deletes a bridge, and waits up to {@link #WAIT_SECONDS} for the removal of its copies. If the
+   * bridge still exists then, the result is marked as accepted, and warns of the registries that
+   * still hold copies.
    *
    * @param force whether to leave the copies in the other registry
    */
@@ -204,7 +212,10 @@ public class BridgeService implements NamespaceBridges {
     return Uni.createFrom().completionStage(() -> writer.delete(key, force));
   }
 
-  /** Returns whether a deleted bridge is gone, or waits for a registry that has failed. */
+  /**
+   * Returns whether a deleted bridge is gone, or a registry has failed so that waiting is
+   * pointless.
+   */
   private static boolean isSettled(State state, BridgeKey key) {
     Bridge bridge = key.find(state);
     return bridge == null
@@ -237,7 +248,10 @@ public class BridgeService implements NamespaceBridges {
         .run(() -> queries.read(call, options, reader));
   }
 
-  /** Requires the permissions for all that a bridge with these settings reads and writes. */
+  /**
+   * Returns an operation that requires the permissions for everything that a bridge with these
+   * settings reads and writes.
+   */
   static ServiceOperation authorize(
       Call call, Action action, BridgeKey key, BridgeSettings settings) {
     ServiceOperation operation = administer(call, action, key);
@@ -253,6 +267,7 @@ public class BridgeService implements NamespaceBridges {
     return operation;
   }
 
+  /** Returns an operation on the bridge's namespace, whose audit event names the bridge. */
   private static ServiceOperation administer(Call call, Action action, BridgeKey key) {
     return call.withAuditSubject(address(key))
         .perform(action, Addresses.namespace(key.namespace()));

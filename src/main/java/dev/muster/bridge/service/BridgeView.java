@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A bridge as the API shows it, without the credential. */
+/** A bridge's settings and status as the API returns them. The credential is never included. */
 public record BridgeView(
     String name,
     String type,
@@ -31,7 +31,7 @@ public record BridgeView(
     boolean hasCredential,
     long revision,
     BridgeProgress status) {
-  private static final String PAUSED =
+  private static final String PAUSED_REASON =
       "The bridge was restored from a backup and exports nothing. Store it again once the"
           + " cluster that made the backup has stopped.";
 
@@ -84,7 +84,7 @@ public record BridgeView(
         isRunning ? status.sinceMillis() : null,
         failure == null ? null : failure.lastSuccessMillis(),
         retainedSince == null ? null : retainedSince + retainMillis,
-        failure != null ? failure.error() : phase == Phase.PAUSED ? PAUSED : null,
+        failure != null ? failure.error() : phase == Phase.PAUSED ? PAUSED_REASON : null,
         status.imported(),
         status.exported(),
         status.problems().stream()
@@ -102,7 +102,11 @@ public record BridgeView(
         config(call, state, bridge));
   }
 
-  /** The problems name items and can quote them. */
+  /**
+   * Returns the status of the followed configuration, or null if the bridge follows none. The
+   * problems name items and can quote their contents, so they are omitted unless the caller may
+   * read all items.
+   */
   private static @Nullable FollowStatus config(Call call, State state, Bridge bridge) {
     FollowStatus status = FollowedServers.status(state, bridge);
     return status == null || call.isAllowed(Verb.READ, Addresses.configs(bridge.namespace()))

@@ -1,4 +1,4 @@
-/** Operations on bridges to other registries. */
+/** Authorizes, validates and audits the API's operations on bridges, and builds their responses. */
 @NullMarked
 package dev.muster.bridge.service;
 

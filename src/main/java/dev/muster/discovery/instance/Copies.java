@@ -15,9 +15,13 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * The instances that bridges have copied into Muster. A copy is a persistent instance with
- * attributes that no client can set. A registration replaces the copies of the same process in its
- * own transaction, so that no list has both.
+ * Identifies and replaces the instances that bridges have copied into Muster. A copy is a
+ * persistent instance with attributes that no client can set.
+ *
+ * <p>When a process registers with Muster, the same transaction deletes its copies, so no list
+ * shows the process twice. A bridge calls {@link #touch} whenever it writes copies, and a
+ * registration includes {@link #unchangedGuard}, so it cannot overlook a copy that was written
+ * concurrently.
  */
 public final class Copies {
   private static final String BRIDGE = "bridge";
@@ -25,7 +29,10 @@ public final class Copies {
 
   private Copies() {}
 
-  /** Returns the name of the bridge that made this copy, or null if it registered itself. */
+  /**
+   * Returns the name of the bridge that wrote an instance, or null if the instance registered
+   * itself.
+   */
   public static @Nullable String bridgeOf(Node instance) {
     return instance.attributes().get(BRIDGE);
   }
@@ -34,7 +41,10 @@ public final class Copies {
     return bridgeOf(instance) != null;
   }
 
-  /** Returns the instance unless it is missing or a copy, which no client may renew or change. */
+  /**
+   * Returns the instance, or null if it is missing or is a copy. Clients may not renew or change a
+   * copy.
+   */
   public static @Nullable Node findOriginal(State state, InstanceKey key) {
     Node node = state.tree().find(key.path());
     return node == null || isCopy(node) ? null : node;
@@ -51,13 +61,18 @@ public final class Copies {
                 .formatted(key.id(), key.service(), bridgeOf(copy)));
   }
 
-  /** Returns the attributes with those that make an instance a bridge's copy. */
+  /**
+   * Returns the given attributes together with those that mark an instance as this bridge's copy.
+   */
   public static PSortedMap<String, String> writeTo(
       PSortedMap<String, String> attributes, String bridge, Instance instance) {
     return attributes.plus(BRIDGE, bridge).plus(ENDPOINT, OriginMark.endpoint(instance));
   }
 
-  /** Returns the changes that delete the copies with a registration's id, or address and port. */
+  /**
+   * Returns the changes that delete the copies that a registration replaces: those of its service
+   * with the same id, or with the same address and port.
+   */
   public static List<Change> deleteReplaced(State state, InstanceKey key, Instance instance) {
     Node service = hasBridges(state, key) ? state.tree().find(key.servicePath()) : null;
     if (service == null) {
@@ -79,14 +94,19 @@ public final class Copies {
     return changes;
   }
 
-  /** Returns a guard that holds until a bridge changes the set of the service's copies. */
+  /**
+   * Returns a guard that fails once a bridge writes copies in the service. In a namespace without
+   * bridges, it fails once a bridge is created.
+   */
   public static Guard unchangedGuard(State state, InstanceKey key) {
     return hasBridges(state, key)
         ? GuardedWrites.unchanged(key.servicePath(), state.tree().find(key.servicePath()))
         : new Guard.Absent(NamespaceNodes.bridges(key.namespace()));
   }
 
-  /** Returns the change that fails {@link #unchangedGuard} in concurrent registrations. */
+  /**
+   * Returns a change that makes the {@link #unchangedGuard} of any concurrent registration fail.
+   */
   public static Change touch(Path service) {
     return new Change.SetData(service, Bytes.EMPTY);
   }

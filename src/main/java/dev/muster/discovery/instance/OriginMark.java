@@ -5,14 +5,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata entry that marks a bridge's copy on either side, as in {@code
- * consul/shop/legacy/5f0c2a9be4d17c33/1/9d41c07a52e6b8f0/10.0.0.1:8080}. It ends with the copy's
- * address and port, so it has no meaning on an instance that merely reuses the copy's metadata.
+ * The metadata entry that identifies a bridge's copy, in Muster and in other registries. An example
+ * is {@code consul/shop/legacy/5f0c2a9be4d17c33/1/9d41c07a52e6b8f0/10.0.0.1:8080}.
  *
- * @param origin where the original is registered: {@code muster} or the bridge's type
- * @param bridgeId random, so that it tells apart equally named bridges of different clusters
- * @param generation counts the registries that the bridge has been pointed at
- * @param digest of the original, to detect changes although the other registry drops some fields
+ * <p>The value ends with the copy's address and port. An instance that reuses a copy's metadata at
+ * another address or port is therefore not mistaken for a copy.
+ *
+ * @param origin where the original is registered: {@code muster}, or the bridge's type
+ * @param bridge the name of the bridge
+ * @param bridgeId the bridge's random id, which tells apart bridges with the same name in different
+ *     clusters
+ * @param generation a number that increases when the bridge is pointed at another registry
+ * @param digest a digest of the original. It shows whether the copy is out of date, even in a
+ *     registry that drops some fields.
  */
 public record OriginMark(
     String origin,
@@ -26,7 +31,10 @@ public record OriginMark(
   private static final Pattern SYNTAX =
       Pattern.compile("([a-z]+)/([^/]+)/([^/]+)/([0-9a-f]+)/([0-9]{1,9})/([0-9a-f]+)/(.+)");
 
-  /** Returns an instance's mark, or null if it has none that was made for it. */
+  /**
+   * Returns an instance's mark, or null if it is missing, malformed, or made for another address or
+   * port.
+   */
   public static @Nullable OriginMark of(Instance instance) {
     String text = instance.metadata().get(KEY);
     Matcher parts = text == null ? null : SYNTAX.matcher(text);

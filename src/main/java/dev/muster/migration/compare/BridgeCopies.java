@@ -8,18 +8,28 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Pairs a bridge's copies with their originals. A copy may have another id and lacks the fields
- * that only the original's registry has, so a pair is compared in what every client uses: whether
- * the address and port get traffic, the metadata and the tags.
+ * Pairs a bridge's copies with their originals, so that a comparison does not report them as
+ * different instances.
+ *
+ * <p>A copy may have another id, and lacks the fields that only the original's registry has. A pair
+ * is therefore compared only in what every client uses: whether the instance receives traffic, its
+ * metadata and its tags.
  */
 final class BridgeCopies {
   private static final String MARK = "muster-origin";
 
-  /** Consul cannot store other metadata keys, so no copy there can have them. */
+  /**
+   * Matches the fields in which a pair is compared: the tags, and the metadata except for the mark.
+   * For Consul, it matches only the metadata keys that Consul accepts, because a copy there cannot
+   * have any others.
+   */
   private static final String PAIRED_FIELDS =
       "(?!\\w+\\." + MARK + "$)(Tags|Meta\\.[\\w-]+|metadata\\..*)";
 
-  /** Hints for {@link #pair}, which removes them. No server's field has such a name. */
+  /**
+   * The names of the hints that {@link #pair} reads and then removes. They start with a space, so
+   * they cannot collide with a server's field.
+   */
   private static final String ENDPOINT = " endpoint";
 
   private static final String TRAFFIC = " traffic";
@@ -30,16 +40,24 @@ final class BridgeCopies {
       String subject, Map<String, ComparedValue> copy, Map<String, ComparedValue> original) {}
 
   /**
-   * Makes an instance's fields ready for pairing.
+   * Adds the hints that {@link #pair} needs to an instance's fields.
    *
-   * @param endpoint identifies the process among the instances that are paired together
+   * @param endpoint text that is equal for a copy and its original, and differs for other instances
+   *     in the same call of {@code pair}
    */
-  static void describe(Map<String, ComparedValue> fields, String endpoint, boolean getsTraffic) {
+  static void addPairingHints(
+      Map<String, ComparedValue> fields, String endpoint, boolean getsTraffic) {
     fields.put(ENDPOINT, ComparedValue.of(endpoint, false));
     fields.put(TRAFFIC, ComparedValue.of(String.valueOf(getsTraffic), false));
   }
 
-  /** Gives each copy its original's subject and reduces both. Other subjects stay as they are. */
+  /**
+   * Changes both maps so that each copy has the same subject as its original, and both have only
+   * the fields that can be compared. Other instances keep their subjects and their own fields.
+   *
+   * @param old the fields of each subject on the old server
+   * @param muster the fields of each subject on Muster
+   */
   static void pair(
       Map<String, Map<String, ComparedValue>> old, Map<String, Map<String, ComparedValue>> muster) {
     List<Pair> imported = removePairs(muster, old);
@@ -53,6 +71,10 @@ final class BridgeCopies {
     }
   }
 
+  /**
+   * Removes each copy that has an original on the other side, and that original, and returns the
+   * pairs.
+   */
   private static List<Pair> removePairs(
       Map<String, Map<String, ComparedValue>> copies,
       Map<String, Map<String, ComparedValue>> originals) {
@@ -75,6 +97,10 @@ final class BridgeCopies {
     return pairs;
   }
 
+  /**
+   * Puts a pair back under the original's subject, with a suffix if either side already uses that
+   * subject.
+   */
   private static void add(
       Pair pair,
       Map<String, Map<String, ComparedValue>> copies,

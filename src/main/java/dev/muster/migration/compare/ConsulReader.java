@@ -101,7 +101,7 @@ public final class ConsulReader {
       // An ID is unique only on its node, and Muster names nodes differently.
       String address = service.path("Address").asText("");
       String host = address.isEmpty() ? entry.at("/Node/Address").asText() : address;
-      BridgeCopies.describe(
+      BridgeCopies.addPairingHints(
           fields, host + ":" + service.path("Port").asInt(), !health.equals("critical"));
       String subject =
           "service %s instance %s at %s".formatted(name, service.path("ID").asText(), host);

@@ -57,7 +57,7 @@ public final class EurekaReader {
         Map<String, ComparedValue> fields = ComparedValue.fields(instance, false);
         fields.keySet().removeAll(IGNORED);
         boolean isSecure = instance.at("/securePort/@enabled").asBoolean();
-        BridgeCopies.describe(
+        BridgeCopies.addPairingHints(
             fields,
             "%s/%s:%s"
                 .formatted(

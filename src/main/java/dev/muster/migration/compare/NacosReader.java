@@ -137,7 +137,7 @@ public final class NacosReader {
       fields
           .keySet()
           .removeIf(key -> !key.matches("weight|healthy|enabled|ephemeral|metadata\\..*"));
-      BridgeCopies.describe(
+      BridgeCopies.addPairingHints(
           fields,
           host.path("ip").asText() + ":" + host.path("port").asText(),
           host.path("healthy").asBoolean() && host.path("weight").asDouble() > 0);

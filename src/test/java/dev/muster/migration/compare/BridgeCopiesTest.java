@@ -51,7 +51,7 @@ class BridgeCopiesTest {
     for (String name : names) {
       fields.put(name, ComparedValue.of("1", false));
     }
-    BridgeCopies.describe(fields, endpoint, getsTraffic);
+    BridgeCopies.addPairingHints(fields, endpoint, getsTraffic);
     return fields;
   }
 }

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A bridge's settings. An omitted setting gets its default, and an omitted credential is kept. */
+/**
+ * The request body that stores or previews a bridge. An omitted setting gets its default, but an
+ * omitted credential keeps the stored one.
+ */
 @Schema(requiredProperties = {"type", "url"})
 public record BridgeBody(
     @Schema(enumeration = {"consul", "eureka", "nacos"}) @Nullable String type,
@@ -36,6 +39,10 @@ public record BridgeBody(
       @Schema(minimum = "1", maximum = "" + ConfigSettings.INTERVAL_SECONDS_MAX)
           @Nullable Integer intervalSeconds) {}
 
+  /**
+   * Applies the defaults. Fails if a required field is missing or a choice is unknown. {@link
+   * BridgeRules} checks the other values.
+   */
   BridgeSettings toSettings() {
     return new BridgeSettings(
         choice(
@@ -47,7 +54,7 @@ public record BridgeBody(
         direction == null
             ? Direction.BOTH
             : choice("direction", direction, Direction.values(), Direction::text),
-        services == null ? List.of("*") : texts("services", services),
+        services == null ? List.of("*") : requireNoNulls("services", services),
         requireNonNullElse(retainSeconds, BridgeSettings.RETAIN_SECONDS_DEFAULT),
         requireNonNullElse(datacenter, ""),
         requireNonNullElse(remoteNamespace, ""),
@@ -55,7 +62,9 @@ public record BridgeBody(
         config == null
             ? null
             : new ConfigSettings(
-                config.prefixes == null ? List.of() : texts("config.prefixes", config.prefixes),
+                config.prefixes == null
+                    ? List.of()
+                    : requireNoNulls("config.prefixes", config.prefixes),
                 requireNonNullElse(
                     config.intervalSeconds, ConfigSettings.INTERVAL_SECONDS_DEFAULT)));
   }
@@ -68,7 +77,7 @@ public record BridgeBody(
     return value;
   }
 
-  private static List<String> texts(String field, List<@Nullable String> values) {
+  private static List<String> requireNoNulls(String field, List<@Nullable String> values) {
     return values.stream()
         .map(
             value -> {
