@@ -1,6 +1,7 @@
 package dev.muster.bench;
 
 import dev.muster.bench.Load.Requests;
+import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterClient.Response;
 import dev.muster.cluster.MusterCluster;
@@ -232,19 +233,20 @@ public final class CoordinationBench {
     return grantedNanos;
   }
 
-  private void awaitContenders(URI node, String resource, int contenders) throws IOException {
-    int found;
-    do {
-      var json =
-          admin
-              .get(node, NAMESPACE + "/" + resource + "?consistency=linearizable")
-              .expect(200)
-              .json();
-      found =
-          resource.startsWith("elections")
-              ? (json.has("leader") ? 1 : 0) + json.path("candidatesTotal").asInt()
-              : json.path("holdersTotal").asInt() + json.path("waitersTotal").asInt();
-    } while (found < contenders);
+  private void awaitContenders(URI node, String resource, int contenders) {
+    Await.until(
+        contenders + " contend for " + resource, () -> contenders(node, resource) >= contenders);
+  }
+
+  private int contenders(URI node, String resource) throws IOException {
+    var json =
+        admin
+            .get(node, NAMESPACE + "/" + resource + "?consistency=linearizable")
+            .expect(200)
+            .json();
+    return resource.startsWith("elections")
+        ? (json.has("leader") ? 1 : 0) + json.path("candidatesTotal").asInt()
+        : json.path("holdersTotal").asInt() + json.path("waitersTotal").asInt();
   }
 
   private static void print(String format, Object... values) {

@@ -1,7 +1,10 @@
 package dev.muster.bench;
 
+import static org.hamcrest.Matchers.lessThanOrEqualTo;
+
 import dev.muster.bench.Load.Requests;
 import dev.muster.bench.Load.Result;
+import dev.muster.cluster.Await;
 import dev.muster.cluster.Fleet;
 import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterCluster;
@@ -133,13 +136,11 @@ public final class LeaseExpiryBench {
     }
   }
 
-  private void awaitSessions(int max, long endNanos) throws IOException {
-    while (sessions() > max) {
-      if (System.nanoTime() - endNanos > GONE_WITHIN.toNanos()) {
-        throw new AssertionError(sessions() + " leases have not expired");
-      }
-      pauseUntil(System.nanoTime() + POLL_INTERVAL.toNanos());
-    }
+  private void awaitSessions(int max, long endNanos) {
+    Await.that("the leases expire")
+        .atMost(GONE_WITHIN.plusNanos(endNanos - System.nanoTime()))
+        .pollInterval(POLL_INTERVAL)
+        .until(this::sessions, lessThanOrEqualTo(max));
   }
 
   private int sessions() throws IOException {

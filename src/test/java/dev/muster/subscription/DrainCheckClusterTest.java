@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -137,17 +136,14 @@ class DrainCheckClusterTest {
    * briefly.
    */
   private static DrainCheckResult awaitIncomplete(
-      Member coordinator, long createdRevision, long revision, Set<String> silent)
-      throws Exception {
-    AtomicReference<DrainCheckResult> last = new AtomicReference<>();
-    Await.until(
-        "only " + silent + " are silent",
-        () -> {
-          last.set(coordinator.checkDrain(createdRevision, revision, 0).get(30, TimeUnit.SECONDS));
-          assertFalse(last.get().isComplete());
-          return last.get().silentNodes().equals(silent);
-        });
-    return last.get();
+      Member coordinator, long createdRevision, long revision, Set<String> silent) {
+    return Await.that("only " + silent + " are silent")
+        .until(
+            () -> coordinator.checkDrain(createdRevision, revision, 0).get(30, TimeUnit.SECONDS),
+            result -> {
+              assertFalse(result.isComplete());
+              return result.silentNodes().equals(silent);
+            });
   }
 
   private void startThree() throws Exception {

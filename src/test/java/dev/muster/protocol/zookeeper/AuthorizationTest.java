@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -15,6 +16,7 @@ import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.access.token.Tokens;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.cluster.Await;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -279,13 +281,8 @@ class AuthorizationTest {
     assertTrue(server.hasAuditedDenial(Map.of("action", "sign-in")));
   }
 
-  private static void await(BlockingQueue<KeeperState> states, KeeperState expected)
-      throws InterruptedException {
-    KeeperState state = states.poll(20, TimeUnit.SECONDS);
-    while (state != null && state != expected) {
-      state = states.poll(20, TimeUnit.SECONDS);
-    }
-    assertEquals(expected, state);
+  private static void await(BlockingQueue<KeeperState> states, KeeperState expected) {
+    Await.that("the client is " + expected).until(states::poll, equalTo(expected));
   }
 
   /** The client reconnects, and its token is then rejected. */

@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -13,6 +14,7 @@ import dev.muster.access.permission.Verb;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.cluster.Await;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.protocol.zookeeper.sasl.SaslConfigs;
 import dev.muster.store.replicated.write.Precondition;
@@ -145,12 +147,8 @@ class SaslTest {
     return client;
   }
 
-  private void await(KeeperState expected) throws InterruptedException {
-    KeeperState state;
-    do {
-      state = states.poll(60, TimeUnit.SECONDS);
-      assertNotNull(state, "The client never reached " + expected);
-    } while (state != expected);
+  private void await(KeeperState expected) {
+    Await.that("the client is " + expected).until(states::poll, equalTo(expected));
   }
 
   private static Set<String> whoAmI(ZooKeeper client) throws InterruptedException {

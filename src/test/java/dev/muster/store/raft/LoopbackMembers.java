@@ -10,10 +10,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jgroups.protocols.raft.Abstention;
@@ -70,17 +70,11 @@ public final class LoopbackMembers {
 
   /** Waits for a leader and returns it. */
   static RaftChannel leader(Collection<RaftChannel> channels) throws Exception {
-    AtomicReference<RaftChannel> leader = new AtomicReference<>();
-    Await.until(
-        "a leader is elected",
-        () -> {
-          channels.stream()
-              .filter(each -> each.status().leader())
-              .findFirst()
-              .ifPresent(leader::set);
-          return leader.get() != null;
-        });
-    return leader.get();
+    return Await.that("a leader is elected")
+        .until(
+            () -> channels.stream().filter(each -> each.status().leader()).findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
   }
 
   /** Replicates the texts to all members, and retries if a slow machine causes a leader change. */

@@ -1,6 +1,7 @@
 package dev.muster.store.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.hamcrest.Matchers.notNullValue;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -36,7 +37,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jgroups.Message;
 import org.jgroups.protocols.raft.GuardedRaft;
@@ -234,14 +234,9 @@ class RaftStoreTest {
   void continuesAfterLeaderLeaves() throws Exception {
     startThree();
     get(nodes.get("n1").submit(put("/k", "before")));
-    AtomicReference<String> leader = new AtomicReference<>();
-    Await.until(
-        "a leader",
-        () -> {
-          leader.set(nodes.get("n1").status().leader());
-          return leader.get() != null;
-        });
-    nodes.remove(leader.get()).close();
+    String leader =
+        Await.that("a leader").until(() -> nodes.get("n1").status().leader(), notNullValue());
+    nodes.remove(leader).close();
     for (RaftStore node : nodes.values()) {
       assertEquals("before", value(get(node.linearizable()), "/k"));
     }
@@ -330,14 +325,11 @@ class RaftStoreTest {
 
     String stopped = followers.get(1);
     nodes.remove(stopped).close();
-    AtomicReference<ClusterNodes.ClusterReport> last = new AtomicReference<>();
-    Await.until(
-        "response from the remaining nodes",
-        () -> {
-          last.set(caller.collect(false).join());
-          return last.get().unresponsive().equals(Set.of(stopped)) && last.get().leader() != null;
-        });
-    ClusterNodes.ClusterReport found = last.get();
+    ClusterNodes.ClusterReport found =
+        Await.that("response from the remaining nodes")
+            .until(
+                () -> caller.collect(false).join(),
+                report -> report.unresponsive().equals(Set.of(stopped)) && report.leader() != null);
     assertEquals(nodes.keySet(), found.byNode().keySet());
     found.byNode().forEach((name, node) -> assertNotNull(found.lag(node), name));
   }

@@ -57,18 +57,17 @@ class TransferRacesTest {
               }
               return last;
             });
-    Response[] rejected = new Response[1];
+    Response rejected;
     try {
-      Await.until(
-          "an import conflicts with the writer",
-          () -> {
-            rejected[0] = importArchive(namespace, archive);
-            return rejected[0].statusCode() == 409;
-          });
+      rejected =
+          Await.that("an import conflicts with the writer")
+              .until(
+                  () -> importArchive(namespace, archive),
+                  response -> response.statusCode() == 409);
     } finally {
       stopped.set(true);
     }
-    rejected[0]
+    rejected
         .then()
         .body("code", equalTo("incomplete-transfer"))
         .body("detail", startsWith("1 of 1 items were not written."))
