@@ -9,11 +9,17 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A complete response of a {@link RemoteServer}. Its body is available only after a success. */
+/**
+ * A complete response from a {@link RemoteServer}. The body can be read only if the status is 2xx,
+ * so a caller cannot mistake an error for data.
+ */
 public final class RemoteResponse {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The only parts of an error's body that are quoted. Any other part may contain a secret. */
+  /**
+   * Matches the parts of an error's body that a message may quote. Any other part could contain a
+   * secret.
+   */
   private static final Pattern KNOWN_CAUSE =
       Pattern.compile(
           "No path to datacenter|No cluster leader|Invalid Service Meta"
@@ -40,12 +46,12 @@ public final class RemoteResponse {
     return status == 404;
   }
 
-  /** Returns a header, or an empty string. */
+  /** Returns a header's value, or an empty string if the header is missing. */
   public String header(String name) {
     return Objects.requireNonNullElse(headers.get(name), "");
   }
 
-  /** Throws {@link RemoteException} unless the status is 2xx. */
+  /** Throws a {@link RemoteException} that names the likely cause, unless the status is 2xx. */
   public void requireSuccess() {
     if (status / 100 != 2) {
       String hint =
@@ -65,12 +71,17 @@ public final class RemoteResponse {
     return cause.find() ? ": " + cause.group() : "";
   }
 
+  /** Returns the body. Fails unless the status is 2xx. */
   public byte[] bytes() {
     requireSuccess();
     return body.clone();
   }
 
-  /** Returns the JSON at a pointer. Fails if it is missing, as in another product's response. */
+  /**
+   * Returns the value at a JSON Pointer, which is empty for the whole body. Fails unless the status
+   * is 2xx, the body is JSON and the value exists. A missing value usually means that the URL leads
+   * to another product.
+   */
   public JsonNode json(String pointer) {
     requireSuccess();
     try {

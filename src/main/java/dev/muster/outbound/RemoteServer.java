@@ -15,8 +15,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * The HTTP API of a Consul, Eureka or Nacos server. Requests block, are bounded in time and size,
- * and throw {@link RemoteException} if no response arrives. Thread-safe.
+ * Sends authenticated requests to the HTTP API of a Consul, Eureka or Nacos server. Instances are
+ * thread-safe.
+ *
+ * <p>A request blocks, and returns the response whatever its status is. It throws {@link
+ * RemoteException} if the address is not allowed, the response does not arrive in time, or the
+ * response exceeds {@link #RESPONSE_BYTES_MAX}.
  */
 public final class RemoteServer {
   public static final int RESPONSE_BYTES_MAX = 64 << 20;
@@ -28,9 +32,13 @@ public final class RemoteServer {
   private final HttpUrl url;
   private final String basePath;
 
-  /** The form that gets a token from Nacos, or empty. */
+  /**
+   * The encoded user name and password with which the client logs in to Nacos, or empty if it never
+   * does.
+   */
   private final String loginForm;
 
+  /** The headers that authenticate a request. Each login replaces them. */
   private volatile Map<String, String> authentication;
 
   private RemoteServer(
@@ -47,16 +55,20 @@ public final class RemoteServer {
     this.loginForm = loginForm;
   }
 
-  /** Returns a Consul agent. Paths start with {@code /v1}. The ACL token may be empty. */
+  /**
+   * Returns a client for a Consul agent. The paths of its requests start with {@code /v1}.
+   *
+   * @param token an ACL token, or empty for none
+   */
   public static RemoteServer consul(OutboundHttp http, String url, String token) {
     return new RemoteServer(
         http, url, "", token.isEmpty() ? Map.of() : Map.of("x-consul-token", token), "");
   }
 
   /**
-   * Returns a Eureka server, whose base path defaults to {@code /eureka}.
+   * Returns a client for a Eureka server. A URL without a path gets the path {@code /eureka}.
    *
-   * @param credential {@code USER:PASSWORD}, a bearer token, or empty
+   * @param credential {@code USER:PASSWORD}, a bearer token, or empty for none
    */
   public static RemoteServer eureka(OutboundHttp http, String url, String credential) {
     String basic = "Basic " + Base64.getEncoder().encodeToString(credential.getBytes(UTF_8));
@@ -69,10 +81,11 @@ public final class RemoteServer {
   }
 
   /**
-   * Returns a Nacos server, whose base path defaults to {@code /nacos}. Paths start with {@code
-   * /v1}. With a password, it logs in before the first request and whenever its token is rejected.
+   * Returns a client for a Nacos server. A URL without a path gets the path {@code /nacos}, and the
+   * paths of requests start with {@code /v1}. Given a password, the client logs in before its first
+   * request, and again whenever Nacos rejects its token.
    *
-   * @param credential {@code USER:PASSWORD}, an access token, or empty
+   * @param credential {@code USER:PASSWORD}, an access token, or empty for none
    */
   public static RemoteServer nacos(OutboundHttp http, String url, String credential) {
     String[] login = credential.split(":", 2);
@@ -94,21 +107,29 @@ public final class RemoteServer {
             .toArray());
   }
 
-  /** Reads a path, which is built by {@link #encode}. */
+  /**
+   * Sends a GET request to the path that {@link #encode} builds from the template and the
+   * arguments.
+   */
   public RemoteResponse get(String template, Object... arguments) {
     return send("GET", encode(template, arguments), "");
   }
 
-  /** Sends a request to an encoded path. The body is JSON or empty. */
+  /** Sends a request to a path that is already encoded. The body is JSON, or empty for none. */
   public RemoteResponse send(String method, String path, String json) {
     return authenticated(method, path, JSON, json);
   }
 
-  /** Sends an encoded form to an encoded path. */
+  /** Sends a form to a path. Both must already be encoded. */
   public RemoteResponse sendForm(String method, String path, String form) {
     return authenticated(method, path, FORM, form);
   }
 
+  /**
+   * Sends a request with the current credentials. A client with a login form logs in if it has no
+   * token or the token is rejected, and then sends the request with the new token. A failed login
+   * throws.
+   */
   private RemoteResponse authenticated(String method, String path, String type, String body) {
     if (loginForm.isEmpty() || !authentication.isEmpty()) {
       RemoteResponse response = exchange(method, path, type, body, authentication);
