@@ -154,7 +154,7 @@ public class WebhookWriter {
         new Notification(
             EventType.WEBHOOK_TEST,
             namespace,
-            "Test of the webhook " + name + (author.isEmpty() ? "" : " (by " + author + ")"),
+            Notification.summary("Test of the webhook " + name, author, ""),
             Map.of("webhook", name, "author", author));
     return ConfigWrites.run(
         store,

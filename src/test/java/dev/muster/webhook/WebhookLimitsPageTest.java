@@ -1,4 +1,4 @@
-package dev.muster.webhook.service;
+package dev.muster.webhook;
 
 import static dev.muster.LimitsPage.assertTable;
 import static dev.muster.LimitsPage.row;
@@ -6,9 +6,6 @@ import static dev.muster.LimitsPage.row;
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbox.ItemNames;
 import dev.muster.outbox.Outbox;
-import dev.muster.webhook.Dispatcher;
-import dev.muster.webhook.HttpSender;
-import dev.muster.webhook.WebhookWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
