@@ -63,7 +63,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -124,8 +123,6 @@ class ArchitectureTest {
           .lines()
           .map(line -> List.of(line.split(" ")))
           .collect(Collectors.toMap(names -> names.get(0), Set::copyOf));
-
-  private static final List<String> ADD_ONS = List.of("bridge", "compat", "gitsource", "webhook");
 
   /** The service layer, and the {@code service} subpackage of each add-on. */
   private static final DescribedPredicate<JavaClass> SERVICES =
@@ -189,7 +186,7 @@ class ArchitectureTest {
 
   /** The exception: a bridge reads other products' registries, so it needs their data models. */
   @ParameterizedTest
-  @FieldSource("ADD_ONS")
+  @ValueSource(strings = {"bridge", "compat", "gitsource", "webhook"})
   void onlyTheTopLayerUsesAnAddOn(String addOn) {
     noClasses()
         .that()
@@ -297,9 +294,10 @@ class ArchitectureTest {
 
   private record Retries(OptimisticWriter writer) {}
 
-  private record Submits(ReplicatedStore store) {
-    Object submitter() {
-      return Stream.<Command>empty().map(store::submit);
+  private record Submits(ReplicatedStore store) implements Runnable {
+    @Override
+    public void run() {
+      Stream.<Command>empty().forEach(store::submit);
     }
   }
 
