@@ -3,6 +3,7 @@ package dev.muster.bench;
 import dev.muster.bench.Results.Row;
 import dev.muster.bench.ZooKeeperLoad.Work;
 import dev.muster.cluster.MusterCluster;
+import dev.muster.cluster.MusterProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +12,8 @@ import java.util.List;
 
 /**
  * Compares three Muster nodes with three servers of Consul and of ZooKeeper, one cluster at a time.
- * The argument {@code consul} or {@code zookeeper} selects one peer. See docs/performance.md.
+ * The argument {@code consul} or {@code zookeeper} selects one peer, and {@code release JAR}
+ * compares with another build of Muster. See docs/performance.md.
  */
 public final class ComparisonBench {
   static final String[] JVM = System.getProperty("bench.jvm", "-Xmx2g").split(" +");
@@ -29,6 +31,10 @@ public final class ComparisonBench {
 
   public static void main(String[] arguments) throws Exception {
     List<String> peers = List.of(arguments);
+    if (peers.size() == 2 && peers.get(0).equals("release")) {
+      compareWithRelease(Path.of(peers.get(1)).toAbsolutePath());
+      return;
+    }
     if (peers.isEmpty() || peers.contains("consul")) {
       List<Subject> subjects = new ArrayList<>();
       subjects.add(
@@ -49,6 +55,21 @@ public final class ComparisonBench {
     if (peers.isEmpty() || peers.contains("zookeeper")) {
       compare("ZooKeeper", List.of(ComparisonBench::zooKeeper, ComparisonBench::zooKeeperProtocol));
     }
+  }
+
+  private static void compareWithRelease(Path releaseJar) throws Exception {
+    compare(
+        "Release", List.of(build("Release", releaseJar), build("This build", MusterProcess.jar())));
+  }
+
+  private static Subject build(String name, Path jar) {
+    return (directory, results) -> {
+      MusterCluster nodes = nodes(directory);
+      nodes.nodes().forEach(node -> node.build(jar));
+      try (HttpCluster cluster = HttpCluster.muster(nodes)) {
+        new HttpWorkloads(cluster, name, 1 + WARM_SECONDS / 7, results).runForRegressions();
+      }
+    };
   }
 
   /** Starts each round with another subject, so that a drift in the machine's speed favors none. */

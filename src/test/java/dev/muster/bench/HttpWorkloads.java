@@ -63,6 +63,24 @@ final class HttpWorkloads {
             cluster.followers(), HttpApi.CONSUL.items(), cluster.leader()::kill, FAILOVER_WITHIN));
   }
 
+  /**
+   * Runs writes, lists and registrations, each in a row per API, to compare two builds of Muster.
+   */
+  void runForRegressions() throws Exception {
+    results.add(Row.cost("Three nodes ready, ms"), subject, cluster.readyMillis());
+    wrk.run(leader, HttpApi.CONSUL.write(), ComparisonBench.WARM_SECONDS);
+    measureInRows("Writes", api -> rate(api.write()));
+    measureInRows("Writes to one key", api -> rate(api.write("hot")));
+    measureInRows("Instance lists", this::listRate);
+    measureInRows("Registrations", api -> rate(api.registration()));
+  }
+
+  private void measureInRows(String name, Workload workload) throws Exception {
+    for (HttpApi api : cluster.apis()) {
+      results.add(Row.rate(name + " (" + api.name() + ")"), subject, workload.measure(api));
+    }
+  }
+
   private interface Workload {
     double measure(HttpApi api) throws Exception;
   }

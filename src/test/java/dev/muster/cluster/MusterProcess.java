@@ -105,7 +105,7 @@ public final class MusterProcess implements AutoCloseable {
   }
 
   /** Selects the jar for later starts. */
-  MusterProcess build(Path otherJar) {
+  public MusterProcess build(Path otherJar) {
     jar = otherJar;
     return this;
   }

@@ -132,6 +132,22 @@ class NativeProtocolsIT {
   }
 
   @Test
+  void importsItsOwnExport() throws Exception {
+    String source = node.process.uri() + API;
+    String copy = node.process.uri() + "/api/v1/namespaces/copy";
+    node.send("PUT", "/api/v1/namespaces/copy", "").expect(201);
+
+    node.shell(
+        "curl -sf "
+            + source
+            + "/export | curl -s --fail-with-body --data-binary @- -H 'Content-Type: application/zip' "
+            + copy
+            + "/import");
+
+    assertEquals("retries=3", ok("/api/v1/namespaces/copy/configs/cart/application.properties"));
+  }
+
+  @Test
   void servesNacosOverGrpc() {
     try (var nacos = new NacosTestClient(node.process.httpPort() + 1_000, "")) {
       nacos.request("ConfigPublish", Map.of("dataId", "n", "group", "g", "content", "text"));
