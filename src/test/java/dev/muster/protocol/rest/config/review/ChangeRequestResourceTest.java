@@ -1,6 +1,5 @@
 package dev.muster.protocol.rest.config.review;
 
-import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
@@ -10,114 +9,20 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
-import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
-import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
-import io.restassured.specification.RequestSpecification;
-import jakarta.inject.Inject;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs with authentication, because approvals need the reviewer's identity. */
+/** Tests how change requests are created, edited and reviewed. */
 @QuarkusTest
 @TestProfile(TokensOnly.class)
-class ChangeRequestResourceTest {
-  private static final String CHANGES =
-      """
-      {"changes": [
-        {"item": "web/limits.yaml", "content": "max: 2"},
-        {"item": "web/old", "delete": true}]}
-      """;
-
-  @ConfigProperty(name = "muster.data.dir")
-  Path data;
-
-  @Inject ReplicatedStore store;
-
-  private String admin = "";
-  private String namespace = "";
-  private String requests = "";
-  private String ann = "";
-  private String bob = "";
-
-  @BeforeEach
-  void requireReview() throws IOException {
-    Path file = data.resolve("admin-token");
-    Await.until("the admin token exists", () -> Files.exists(file));
-    admin = Files.readString(file).trim();
-    Await.until(
-        "the token works", () -> as(admin).get(Http.API + "/access/me").statusCode() == 200);
-    String namespaceName = "reviewed-" + Long.toString(System.nanoTime(), 36);
-    namespace = Http.API + "/namespaces/" + namespaceName;
-    requests = namespace + "/change-requests";
-    as(admin).put(namespace).then().statusCode(201);
-    as(admin).body("max: 1").put(namespace + "/configs/web/limits.yaml").then().statusCode(201);
-    as(admin).body("x").put(namespace + "/configs/web/old").then().statusCode(201);
-    ann = token("ann-" + namespaceName, "publish", "/namespaces/" + namespaceName + "/configs/web");
-    bob = token("bob-" + namespaceName, "approve", "/namespaces/" + namespaceName);
-    setReviewPolicy("{\"approvals\": 1}").statusCode(200);
-  }
-
-  private static RequestSpecification as(String token) {
-    return given().header("Authorization", "Bearer " + token);
-  }
-
-  private String token(String name, String verb, String on) {
-    as(admin)
-        .contentType(ContentType.JSON)
-        .body("{\"grants\":[{\"verbs\":[\"read\",\"%s\"],\"on\":\"%s\"}]}".formatted(verb, on))
-        .put(Http.API + "/access/roles/" + name)
-        .then()
-        .statusCode(201);
-    return as(admin)
-        .contentType(ContentType.JSON)
-        .body(Map.of("name", name, "roles", new String[] {name}))
-        .post(Http.API + "/access/tokens")
-        .then()
-        .statusCode(201)
-        .extract()
-        .path("token");
-  }
-
-  private ValidatableResponse setReviewPolicy(String json) {
-    return as(admin).contentType(ContentType.JSON).body(json).put(namespace).then();
-  }
-
-  private String createRequest(String token, String changes) {
-    int number =
-        as(token)
-            .contentType(ContentType.JSON)
-            .body(changes)
-            .post(requests + "?message=more")
-            .then()
-            .statusCode(201)
-            .extract()
-            .path("number");
-    return requests + "/" + number;
-  }
-
-  private ValidatableResponse postAction(String token, String request, String query) {
-    return as(token).post(request + "?action=" + query).then();
-  }
-
-  private String read(String item) {
-    return as(admin).get(namespace + "/configs/" + item).asString();
-  }
+class ChangeRequestResourceTest extends ReviewFixture {
 
   @Test
   void theBodyMayBeLargerThanAnItem() {
@@ -330,36 +235,6 @@ class ChangeRequestResourceTest {
   }
 
   @Test
-  void aRolloutIsApprovedWithItsSteps() {
-    String template =
-        """
-        {"changes": [{"item": "web/limits.yaml", "content": "max: 2",
-          "rollout": {"steps": "%s", "where": "zone=a"}}]}
-        """;
-    as(ann)
-        .contentType(ContentType.JSON)
-        .body(template.formatted("5:10m,25"))
-        .post(requests)
-        .then()
-        .statusCode(400)
-        .body("field", equalTo("changes[0].rollout.steps"))
-        .body("detail", containsString("must end with 100"));
-    String request = createRequest(ann, template.formatted("5:10m,100"));
-    as(bob)
-        .get(request)
-        .then()
-        .body("changes[0].rollout.steps", equalTo("5:10m,100"))
-        .body("changes[0].rollout.where", containsString("zone"));
-    postAction(bob, request, "approve&version=1").statusCode(200);
-    postAction(ann, request, "publish").statusCode(200);
-    assertEquals("max: 1", read("web/limits.yaml"));
-    String rollout = namespace + "/rollouts/web/limits.yaml";
-    as(ann).get(rollout).then().body("rollout.percent", equalTo(5));
-    as(ann).post(rollout + "?promote=true").then().body("code", equalTo("review-needed"));
-    as(ann).post(rollout + "?state=paused").then().statusCode(200);
-  }
-
-  @Test
   void reportsAndRebasesOutdatedRequest() {
     String request = createRequest(ann, CHANGES);
     setReviewPolicy("{\"approvals\": 0}").statusCode(200);
@@ -385,84 +260,6 @@ class ChangeRequestResourceTest {
     postAction(bob, request, "approve&version=2").statusCode(200);
     postAction(ann, request, "publish").statusCode(200);
     assertEquals("max: 2", read("web/limits.yaml"));
-  }
-
-  /** Leader tasks do not run here, so ScheduledRequestsTest covers the publication itself. */
-  @Test
-  void schedulesOnlyPublishableRequests() {
-    String request = createRequest(ann, CHANGES);
-    String time = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MILLIS).toString();
-    postAction(ann, request, "publish&at=" + time)
-        .statusCode(409)
-        .body("code", equalTo("review-needed"));
-    postAction(bob, request, "approve&version=1").statusCode(200);
-    postAction(ann, request, "publish&at=2020-01-01T00:00:00Z")
-        .statusCode(400)
-        .body("parameter", equalTo("at"));
-    postAction(ann, request, "publish&at=" + time).statusCode(200);
-    as(ann)
-        .get(request)
-        .then()
-        .body("request.state", equalTo("scheduled"))
-        .body("request.at", equalTo(time));
-  }
-
-  @Test
-  void listsFailedSchedulesAcrossNamespaces() {
-    String namespaceName = namespace.substring(namespace.lastIndexOf('/') + 1);
-    String other = "{\"changes\": [{\"item\": \"web/old\", \"delete\": true}]}";
-    createRequest(ann, CHANGES);
-    String withdrawn = createRequest(ann, other);
-    as(ann).delete(withdrawn).then().statusCode(200);
-    createRequest(ann, other);
-    Map<String, String> missed = Map.of("version", "1", "missed", "it has 0 of 1 approvals");
-    var path = dev.muster.config.review.ChangeRequest.path(namespaceName, 3);
-    store // Record the failure as the leader would.
-        .submit(
-            new Command.Transact(
-                List.of(), List.of(new Change.SetAttributes(path, Change.attributes(missed)))))
-        .join();
-
-    String all = Http.API + "/change-requests";
-    as(ann).get(all + "?missed=true").then().statusCode(403);
-    String inNamespace = "requests.findAll { it.namespace == '" + namespaceName + "' }.request";
-    as(admin)
-        .get(all + "?missed=true")
-        .then()
-        .statusCode(200)
-        .body(inNamespace + ".number", contains(3))
-        .body(inNamespace + ".missed", contains("it has 0 of 1 approvals"));
-    as(admin).get(all + "?open=true").then().body(inNamespace + ".number", contains(1, 3));
-    as(admin).get(all).then().body(inNamespace + ".number", contains(1, 2, 3));
-  }
-
-  @Test
-  void inAFrozenNamespaceOnlyAnAdministratorPublishes() {
-    Instant now = Instant.now();
-    setReviewPolicy(
-            "{\"freezes\": [{\"from\": \"%s\", \"until\": \"%s\", \"reason\": \"sale\"}]}"
-                .formatted(now.minusSeconds(60), now.plusSeconds(3_600)))
-        .statusCode(200);
-    as(admin)
-        .get(namespace)
-        .then()
-        .body("approvals", equalTo(1))
-        .body("freezes[0].reason", equalTo("sale"));
-    String request = createRequest(ann, CHANGES);
-    postAction(bob, request, "approve&version=1").statusCode(200);
-    as(ann).get(request).then().body("blocked", equalTo("frozen"));
-    postAction(ann, request, "publish").statusCode(409).body("code", equalTo("frozen"));
-    postAction(ann, request, "publish&at=" + now.plusSeconds(1_800))
-        .statusCode(409)
-        .body("code", equalTo("frozen"))
-        .body("reason", equalTo("sale"));
-    postAction(ann, request, "publish&force=true").statusCode(403).body("verb", equalTo("admin"));
-    postAction(admin, request, "publish&force=true").statusCode(200);
-    assertEquals("max: 2", read("web/limits.yaml"));
-    as(admin)
-        .get(Http.API + "/audit/acts")
-        .then()
-        .body("records[0].action", equalTo("change-request.force-publish"));
   }
 
   @Test
