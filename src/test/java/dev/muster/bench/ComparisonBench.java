@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Compares three Muster nodes with three servers of Consul and of ZooKeeper, one cluster at a time.
@@ -62,9 +63,15 @@ public final class ComparisonBench {
         "Release", List.of(build("Release", releaseJar), build("This build", MusterProcess.jar())));
   }
 
+  /**
+   * Starts a build without a startup cache, which affects its speed and which only one may have.
+   */
   private static Subject build(String name, Path jar) {
     return (directory, results) -> {
-      MusterCluster nodes = nodes(directory);
+      // The launcher uses no cache if an option names one or sets its mode.
+      String[] options =
+          Stream.concat(Stream.of(JVM), Stream.of("-Xshare:auto")).toArray(String[]::new);
+      MusterCluster nodes = nodes(directory).jvm(options);
       nodes.nodes().forEach(node -> node.build(jar));
       try (HttpCluster cluster = HttpCluster.muster(nodes)) {
         new HttpWorkloads(cluster, name, 1 + WARM_SECONDS / 7, results).runForRegressions();
