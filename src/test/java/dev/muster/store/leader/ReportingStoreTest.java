@@ -100,7 +100,7 @@ class ReportingStoreTest {
   @Test
   void forwardsEveryMethod() {
     assertEquals(
-        List.of("submit"),
+        List.of("submit", "submit"), // Both call propose.
         Arrays.stream(ForwardingStore.class.getMethods())
             .filter(method -> method.getDeclaringClass() == ReplicatedStore.class)
             .map(Method::getName)
