@@ -31,13 +31,15 @@ import { InboxCount } from "./InboxCount";
 import { LiveBadge } from "./LiveBadge";
 import { NamespacePicker } from "./NamespacePicker";
 import { NoNamespace } from "./NoNamespace";
-import { Palette } from "./Palette";
 import { namespaceOf, navPath, useNavGroups } from "./navigation";
 import { isDark, THEME, toggleTheme } from "./theme";
 import { UserMenu } from "./UserMenu";
 
 /** Loaded lazily, because most users are already signed in. */
 const SignIn = lazy(async () => ({ default: (await import("./SignIn")).SignIn }));
+
+/** Loaded lazily, because its dialog would make the first load too large. */
+const Palette = lazy(async () => ({ default: (await import("./Palette")).Palette }));
 
 const NARROW = matchMedia("(max-width: 1199px)");
 
@@ -127,7 +129,9 @@ function Frame() {
       <Suspense>
         {isUnknown && pathname.startsWith("/ns/") ? <NoNamespace name={requested} /> : <Outlet />}
       </Suspense>
-      {isPaletteOpen && <Palette namespace={namespace} onClose={() => setPaletteOpen(false)} />}
+      <Suspense>
+        {isPaletteOpen && <Palette namespace={namespace} onClose={() => setPaletteOpen(false)} />}
+      </Suspense>
       <Notices />
     </Page>
   );
