@@ -22,6 +22,12 @@ import org.junit.jupiter.params.provider.CsvSource;
  * ReleasedData}.
  */
 class ReleasedDataIT {
+  /**
+   * An instance that a bridge has imported. The snapshot also records when the bridge lost its
+   * registry, so there the copy's {@code retainSeconds} have run out. Only the log still has it.
+   */
+  private static final String RETAINED_COPY = "/namespaces/bridged/services/old/instances ";
+
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
   @ParameterizedTest
@@ -54,6 +60,7 @@ class ReleasedDataIT {
               .filter(value -> !value.getKey().endsWith(" /why"))
               // The upgrade enables further features.
               .filter(value -> !value.getKey().equals("/cluster/settings /features length"))
+              .filter(value -> replaysWholeLog || !value.getKey().startsWith(RETAINED_COPY))
               .map(
                   value ->
                       () ->
