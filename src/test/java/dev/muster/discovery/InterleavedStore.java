@@ -5,6 +5,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -43,14 +44,14 @@ public final class InterleavedStore extends ForwardingStore {
   }
 
   @Override
-  public CompletableFuture<Reply> submit(Command command) {
+  public CompletableFuture<Reply> submit(Command command, WhenFull whenFull) {
     Runnable action = actions.poll();
     if (action != null) {
       action.run();
     }
     submitted.add(command);
     stale = null;
-    return super.submit(command);
+    return super.submit(command, whenFull);
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -69,8 +70,8 @@ class ClaimsRandomTest {
     }
 
     @Override
-    public CompletableFuture<Reply> submit(Command command) {
-      CompletableFuture<Reply> reply = super.submit(command);
+    public CompletableFuture<Reply> submit(Command command, WhenFull whenFull) {
+      CompletableFuture<Reply> reply = super.submit(command, whenFull);
       check.run();
       return reply;
     }

@@ -22,6 +22,7 @@ import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.SessionExpiry;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.WhenFull;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,12 +47,12 @@ class ProtectionFaultsTest extends LeaseFixture {
     ForwardingStore lossy =
         new ForwardingStore(store) {
           @Override
-          public CompletableFuture<Reply> submit(Command command) {
+          public CompletableFuture<Reply> submit(Command command, WhenFull whenFull) {
             return command instanceof Command.Transact transact
                     && transact.changes().stream().anyMatch(dropped)
                 ? CompletableFuture.failedFuture(
                     new UnavailableException(UnavailableException.Outcome.UNKNOWN, "no quorum"))
-                : super.submit(command);
+                : super.submit(command, whenFull);
           }
         };
     LeaderTerm leaderTerm =

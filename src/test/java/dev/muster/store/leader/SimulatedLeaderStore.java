@@ -9,6 +9,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.WhenFull;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -113,10 +114,10 @@ final class SimulatedLeaderStore extends ForwardingStore {
   }
 
   @Override
-  public CompletableFuture<Reply> submit(Command command) {
+  public CompletableFuture<Reply> submit(Command command, WhenFull whenFull) {
     submitted.add(command);
     if (!delaying) {
-      return log.submit(command);
+      return log.submit(command, whenFull);
     }
     DelayedCommand pending = new DelayedCommand(command, new CompletableFuture<>());
     delayed.add(pending);

@@ -22,6 +22,7 @@ import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.WhenFull;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -101,16 +102,16 @@ abstract class CheckRunnerFixture {
     }
 
     @Override
-    public CompletableFuture<Reply> submit(Command command) {
+    public CompletableFuture<Reply> submit(Command command, WhenFull whenFull) {
       if (delayedWrites != null) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        delayedWrites.add(() -> super.submit(command).thenAccept(reply::complete));
+        delayedWrites.add(() -> super.submit(command, whenFull).thenAccept(reply::complete));
         return reply;
       }
       return unavailable
           ? CompletableFuture.failedFuture(
               new UnavailableException(UnavailableException.Outcome.NOT_DONE, "no quorum"))
-          : super.submit(command);
+          : super.submit(command, whenFull);
     }
 
     @Override
