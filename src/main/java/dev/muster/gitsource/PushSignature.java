@@ -1,67 +1,55 @@
 package dev.muster.gitsource;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A Git host's proof that a push notification comes from someone who has the webhook secret. */
-public final class PushSignature {
-  /** GitLab sends the secret itself. */
-  private static final String TOKEN_HEADER = "X-Gitlab-Token";
+/**
+ * The headers with which a Git host proves that it has the webhook secret. A proof that the request
+ * lacks is empty. {@link PushVerifier} checks the others.
+ *
+ * @param token the secret itself, as GitLab's older webhooks send it
+ * @param hmac the HMAC-SHA256 of the event, in lowercase hexadecimal
+ * @param standardSignatures GitLab's Standard Webhooks signatures, separated by spaces
+ * @param standardPrefix the text that those signatures cover before the body
+ * @param isForm whether the body is a URL-encoded form
+ */
+public record PushSignature(
+    String token, String hmac, String standardSignatures, String standardPrefix, boolean isForm) {
 
-  /** The other headers have an HMAC-SHA256 of the body. Bitbucket uses the last one. */
-  private static final List<String> HEADERS =
-      List.of(TOKEN_HEADER, "X-Hub-Signature-256", "X-Gitea-Signature", "X-Hub-Signature");
-
-  private static final String ALGORITHM = "HmacSHA256";
-
-  private final boolean isToken;
-  private final String value;
-  private final byte[] body;
-
-  private PushSignature(boolean isToken, String value, byte[] body) {
-    this.isToken = isToken;
-    this.value = value;
-    this.body = body;
+  /** Reads a request's headers. */
+  public static PushSignature of(Function<String, @Nullable String> headers) {
+    UnaryOperator<String> header = name -> Objects.requireNonNullElse(headers.apply(name), "");
+    // Without a secret, Gitea still sends these headers, with nothing after "sha256=" or "sha1=".
+    String hmac =
+        Stream.of("X-Hub-Signature-256", "X-Gitea-Signature", "X-Hub-Signature")
+            .map(header)
+            .map(value -> value.substring(value.indexOf('=') + 1).toLowerCase(Locale.ROOT))
+            .filter(digest -> !digest.isEmpty())
+            .findFirst()
+            .orElse("");
+    return new PushSignature(
+        header.apply("X-Gitlab-Token"),
+        hmac,
+        header.apply("webhook-signature"),
+        header.apply("webhook-id") + "." + header.apply("webhook-timestamp") + ".",
+        header
+            .apply("Content-Type")
+            .toLowerCase(Locale.ROOT)
+            .startsWith("application/x-www-form-urlencoded"));
   }
 
-  public static boolean isPresent(Function<String, @Nullable String> headers) {
-    return find(headers, new byte[0]) != null;
+  /** Returns whether the request claims to be signed. */
+  public boolean isPresent() {
+    return !token.isEmpty() || !hmac.isEmpty() || !standardSignatures.isEmpty();
   }
 
-  /** Returns the signature in a request's headers, or null if it has none. */
-  public static @Nullable PushSignature find(
-      Function<String, @Nullable String> headers, byte[] body) {
-    for (String header : HEADERS) {
-      String value = headers.apply(header);
-      if (value != null && !value.isEmpty()) {
-        return new PushSignature(header.equals(TOKEN_HEADER), value, body);
-      }
-    }
-    return null;
-  }
-
-  boolean matches(String secret) {
-    String actual = isToken ? value : value.toLowerCase(Locale.ROOT).replaceFirst("^sha256=", "");
-    String expected = isToken ? secret : hmac(secret);
-    return MessageDigest.isEqual(actual.getBytes(UTF_8), expected.getBytes(UTF_8));
-  }
-
-  private String hmac(String secret) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(secret.getBytes(UTF_8), ALGORITHM));
-      return HexFormat.of().formatHex(mac.doFinal(body));
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+  /** Omits the token. */
+  @Override
+  public String toString() {
+    return "PushSignature";
   }
 }

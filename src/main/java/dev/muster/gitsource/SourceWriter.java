@@ -160,17 +160,11 @@ public class SourceWriter {
     return update(namespace, source -> new Change.DeleteSubtree(source.path()));
   }
 
-  /**
-   * Returns whether a notification is signed with the source's secret or, if there is none, is not
-   * signed. The result does not tell an anonymous caller whether the source exists. May block.
-   */
-  public boolean accepts(State state, String namespace, @Nullable PushSignature signature) {
+  /** Returns the secret of push webhooks, or "" if there is no secret or no source. May block. */
+  public String webhookSecret(State state, String namespace) {
     Source source = Source.find(state, namespace);
-    String secret = source == null ? "" : source.definition().webhookSecret();
-    if (signature == null || secret.isEmpty()) {
-      return signature == null && secret.isEmpty();
-    }
-    return signature.matches(credentials.decrypt(state, namespace, Source.WEBHOOK_SECRET, secret));
+    String encrypted = source == null ? "" : source.definition().webhookSecret();
+    return credentials.decryptIfSet(state, namespace, Source.WEBHOOK_SECRET, encrypted);
   }
 
   private CompletableFuture<Long> update(String namespace, Function<Source, Change> change) {

@@ -25,6 +25,9 @@ public final class RequestLimits {
   /** Fits a change request, even with Base64 contents. */
   public static final int REQUEST_BODY_BYTES_MAX = 2 << 20;
 
+  /** Fits GitHub's largest event. It is read as a stream, so it needs no heap. */
+  public static final int PUSH_EVENT_BYTES_MAX = 25 << 20;
+
   /** The most tree paths that a batch poll watches, however many items it lists. */
   public static final int POLL_PATHS_MAX = 16;
 

@@ -20,7 +20,6 @@ import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.watch.Scope;
 import io.vertx.core.http.HttpServerOptions;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -122,9 +121,8 @@ class SourceWriterTest extends SourceFixture {
       leader = elect(Runnable::run, onlyNewKey);
       tick();
       assertEquals("1", content("a.txt"));
-      var signature = PushSignature.find(Map.of("X-Gitlab-Token", "hunter3")::get, new byte[0]);
       var writer = new SourceWriter(store, new Credentials(onlyNewKey), LOOPBACK);
-      assertTrue(writer.accepts(store.local(), NS, signature));
+      assertEquals("hunter3", writer.webhookSecret(store.local(), NS));
     }
   }
 

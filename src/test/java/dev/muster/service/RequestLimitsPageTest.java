@@ -18,6 +18,7 @@ class RequestLimitsPageTest {
         row("Items per batch poll", number(Watchlist.ITEMS_MAX)),
         row("Batch poll body", mebibytes(RequestLimits.POLL_BODY_BYTES_MAX)),
         row("Bulk instance request body", mebibytes(RequestLimits.BULK_BODY_BYTES_MAX)),
+        row("Push event from a Git host", mebibytes(RequestLimits.PUSH_EVENT_BYTES_MAX)),
         row(
             "Content per batch poll or list response",
             mebibytes(RequestLimits.CONTENTS_BYTES_MAX) + ", or one item"),

@@ -5,6 +5,7 @@ import dev.muster.access.permission.Verb;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.PushSignature;
+import dev.muster.gitsource.PushVerifier;
 import dev.muster.gitsource.ServedCommits;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceProgress;
@@ -30,6 +31,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Configures, reads and triggers the Git sources of namespaces. */
@@ -50,6 +52,13 @@ public class SourceService {
   }
 
   public record SyncTriggered(String namespace, long revision) {}
+
+  /** The body of a push notification, which may be too large to keep in memory. */
+  @FunctionalInterface
+  public interface PushBody {
+    /** Passes the parts of the body to a consumer, in order. Is called on the event loop. */
+    Uni<Void> read(Consumer<byte[]> parts);
+  }
 
   public Uni<Versioned<GitSource>> get(Call call, String namespace, ReadOptions options) {
     return call.perform(Action.READ, configs(namespace))
@@ -120,11 +129,11 @@ public class SourceService {
 
   /** Triggers a sync without waiting for it. If the source has a secret, it must be signed. */
   public Uni<Versioned<SyncTriggered>> notifyPush(
-      Call call, String namespace, @Nullable PushSignature signature) {
+      Call call, String namespace, PushSignature signature, PushBody body) {
     return notification(call, namespace, signature)
         .run(
             () ->
-                verify(namespace, signature)
+                verify(namespace, signature, body)
                     .chain(() -> trigger(namespace, false))
                     .map(
                         at -> Versioned.at(at, new SyncTriggered(namespace, at)).acceptedIf(true)));
@@ -136,13 +145,14 @@ public class SourceService {
    * Succeeds whatever the result of the syncs is.
    */
   public Uni<Versioned<Boolean>> monitor(
-      Call call, String namespace, @Nullable PushSignature signature) {
+      Call call, String namespace, PushSignature signature, PushBody body) {
     return notification(call, namespace, signature)
         .run(
             () ->
-                signature == null
-                    ? syncRepository(namespace)
-                    : verify(namespace, signature).chain(() -> syncRepository(namespace)));
+                (signature.isPresent()
+                        ? verify(namespace, signature, body)
+                        : body.read(ignored -> {}))
+                    .chain(() -> syncRepository(namespace)));
   }
 
   /** Returns the id of the commit that this node serves for a namespace, or null if it has none. */
@@ -196,20 +206,28 @@ public class SourceService {
 
   /** A signature takes the place of the permission, so the work must {@link #verify} it. */
   private static ServiceOperation notification(
-      Call call, String namespace, @Nullable PushSignature signature) {
+      Call call, String namespace, PushSignature signature) {
     call.withAuditSubject(address(namespace));
-    return signature == null
-        ? call.perform(Action.SOURCE_SYNC, configs(namespace))
-        : call.perform(Action.SOURCE_SYNC);
+    return signature.isPresent()
+        ? call.perform(Action.SOURCE_SYNC)
+        : call.perform(Action.SOURCE_SYNC, configs(namespace));
   }
 
-  private Uni<Void> verify(String namespace, @Nullable PushSignature signature) {
-    return Uni.createFrom()
-        .completionStage(store::linearizable)
-        .flatMap(state -> Workers.offload(() -> sources.accepts(state, namespace, signature)))
+  /**
+   * Fails unless a notification is signed with the source's secret or, if there is none, is not
+   * signed. The body is read in any case, so an anonymous caller cannot tell that a source exists.
+   */
+  private Uni<Void> verify(String namespace, PushSignature signature, PushBody body) {
+    Uni<String> secret =
+        Uni.createFrom()
+            .completionStage(store::linearizable)
+            .flatMap(state -> Workers.offload(() -> sources.webhookSecret(state, namespace)));
+    return Workers.resumeOnEventLoop(secret)
+        .map(text -> new PushVerifier(signature, text))
+        .call(verifier -> body.read(verifier::update))
         .invoke(
-            accepted -> {
-              if (!accepted) {
+            verifier -> {
+              if (!verifier.finish()) {
                 throw new MusterException(
                     ErrorCode.INVALID_SIGNATURE,
                     "The request is not signed with the 'webhookSecret' of a Git source.");

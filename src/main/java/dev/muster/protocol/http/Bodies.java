@@ -7,7 +7,6 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.subscription.UniEmitter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
@@ -17,6 +16,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +43,51 @@ public final class Bodies {
     HttpServerRequest request = context.request();
     checkUncompressed(request);
     checkDeclaredLength(request, bytesMax);
-    return Uni.createFrom().emitter(emitter -> read(context, bytesMax, timeoutMillis, emitter));
+    return Uni.createFrom()
+        .emitter(
+            emitter -> {
+              Buffer body = Buffer.buffer();
+              BodyBudget budget = new BodyBudget();
+              Predicate<Buffer> keep =
+                  part -> {
+                    boolean fits = budget.reserve(context, body.length() + (long) part.length());
+                    if (fits) {
+                      body.appendBuffer(part);
+                    }
+                    return fits;
+                  };
+              read(
+                  context,
+                  bytesMax,
+                  timeoutMillis,
+                  keep,
+                  () -> emitter.complete(body.getBytes()),
+                  emitter::fail);
+            });
+  }
+
+  /**
+   * Passes the body to a consumer part by part, and keeps none of it. Fails like {@link #bytes}.
+   * Subscribe on the request's event loop.
+   */
+  public static Uni<Void> stream(RoutingContext context, int bytesMax, Consumer<byte[]> parts) {
+    checkUncompressed(context.request());
+    checkDeclaredLength(context.request(), bytesMax);
+    Predicate<Buffer> pass =
+        part -> {
+          parts.accept(part.getBytes());
+          return true;
+        };
+    return Uni.createFrom()
+        .emitter(
+            emitter ->
+                read(
+                    context,
+                    bytesMax,
+                    RequestLimits.BODY_TIMEOUT_MILLIS,
+                    pass,
+                    () -> emitter.complete(null),
+                    emitter::fail));
   }
 
   /** Reads a JSON body strictly, as {@link Json} describes. A worker decodes a large one. */
@@ -130,21 +176,27 @@ public final class Bodies {
     }
   }
 
+  /**
+   * Starts reading a body, and then calls either {@code onEnd} or {@code onFailure}.
+   *
+   * @param accept takes a part, or returns false if the {@link BodyBudget} has no room for it
+   */
   private static void read(
       RoutingContext context,
       int bytesMax,
       long timeoutMillis,
-      UniEmitter<? super byte[]> emitter) {
+      Predicate<Buffer> accept,
+      Runnable onEnd,
+      Consumer<MusterException> onFailure) {
     HttpServerRequest request = context.request();
-    Buffer body = Buffer.buffer();
-    BodyBudget budget = new BodyBudget();
+    AtomicLong receivedBytes = new AtomicLong();
     // A Vert.x timer would also be registered in maps that all event loops share.
     ContextInternal loop = (ContextInternal) context.vertx().getOrCreateContext();
     Runnable timeOut =
         () -> {
           request.handler(ignored -> {});
           request.pause();
-          emitter.fail(timedOut(body.length(), timeoutMillis));
+          onFailure.accept(timedOut(receivedBytes.get(), timeoutMillis));
         };
     Future<?> timer =
         loop.nettyEventLoop()
@@ -160,21 +212,19 @@ public final class Bodies {
                   "The request body is truncated or its chunked encoding is malformed.");
           // Flush now: the connection closes as soon as this handler returns.
           HttpResultWriter.writeAndFlush(context, ProblemDetails.result(problem));
-          emitter.fail(problem);
+          onFailure.accept(problem);
         });
     request.handler(
         part -> {
-          if (body.length() + part.length() > bytesMax) {
+          if (receivedBytes.addAndGet(part.length()) > bytesMax) {
             timer.cancel(false);
             request.handler(ignored -> {});
             request.pause();
-            emitter.fail(tooLarge(body.length() + (long) part.length(), bytesMax));
-          } else if (!budget.reserve(context, body.length() + (long) part.length())) {
+            onFailure.accept(tooLarge(receivedBytes.get(), bytesMax));
+          } else if (!accept.test(part)) {
             timer.cancel(false);
             request.handler(null).endHandler(null).exceptionHandler(null);
-            emitter.fail(BodyBudget.exhausted());
-          } else {
-            body.appendBuffer(part);
+            onFailure.accept(BodyBudget.exhausted());
           }
         });
     request.endHandler(
@@ -182,8 +232,7 @@ public final class Bodies {
           timer.cancel(false);
           // Release the buffer: a long poll keeps the request alive for up to a minute.
           request.handler(null).endHandler(null).exceptionHandler(null);
-
-          emitter.complete(body.getBytes());
+          onEnd.run();
         });
     if ("100-continue".equalsIgnoreCase(request.getHeader(HttpHeaderNames.EXPECT))) {
       request.response().writeContinue();
@@ -191,7 +240,7 @@ public final class Bodies {
     request.resume();
   }
 
-  private static MusterException timedOut(int bytes, long timeoutMillis) {
+  private static MusterException timedOut(long bytes, long timeoutMillis) {
     return new MusterException(
             ErrorCode.BODY_TIMEOUT,
             "The request body timed out after %s ms, with %s bytes received."

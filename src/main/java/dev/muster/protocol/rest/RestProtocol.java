@@ -61,9 +61,16 @@ public class RestProtocol implements HttpProtocol {
     if (path.endsWith("/import") || path.endsWith("/restore")) {
       return TransferLimits.ARCHIVE_BYTES_MAX;
     }
+    if (isPushWebhook(path)) {
+      return RequestLimits.PUSH_EVENT_BYTES_MAX;
+    }
     return path.contains("/change-requests")
         ? RequestLimits.REQUEST_BODY_BYTES_MAX
         : RequestLimits.BODY_BYTES_MAX;
+  }
+
+  private static boolean isPushWebhook(String path) {
+    return path.endsWith("/webhook") && PUSH_WEBHOOK.matcher(path).matches();
   }
 
   @Override
@@ -79,9 +86,7 @@ public class RestProtocol implements HttpProtocol {
     HttpServerRequest request = context.request();
     return request.method() == HttpMethod.OPTIONS
             || SIGN_IN_PATHS.contains(request.path())
-            || (request.path().endsWith("/webhook")
-                && PUSH_WEBHOOK.matcher(request.path()).matches()
-                && PushSignature.isPresent(request::getHeader))
+            || (isPushWebhook(request.path()) && PushSignature.of(request::getHeader).isPresent())
         ? authenticator.unauthenticated(context)
         : authenticator.credentials(context);
   }

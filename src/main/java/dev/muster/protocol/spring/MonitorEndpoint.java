@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.format.PercentEncoding;
 import dev.muster.gitsource.PushSignature;
 import dev.muster.gitsource.service.SourceService;
+import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.RequestLimits;
@@ -35,23 +36,38 @@ class MonitorEndpoint {
     this.sources = sources;
   }
 
-  /** Returns whether a request is a notification that relies on its signature, not on a token. */
-  static boolean isSigned(Exchange exchange) {
-    return exchange.context().request().path().matches("(/ns/[^/]+)?/spring/+monitor/?")
-        && PushSignature.isPresent(exchange::header);
+  static boolean matches(String path) {
+    return path.contains("/monitor") && path.matches("(/ns/[^/]+)?/spring/+monitor/?");
   }
 
+  /** Returns whether a request is a notification that relies on its signature, not on a token. */
+  static boolean isSigned(Exchange exchange) {
+    return matches(exchange.context().request().path())
+        && PushSignature.of(exchange::header).isPresent();
+  }
+
+  /** An event that is too large to keep is only verified, and may concern every application. */
   Uni<HttpResult> handle(Exchange exchange) {
+    String length = exchange.header("Content-Length");
+    if (!length.isEmpty() && Long.parseLong(length) > RequestLimits.BODY_BYTES_MAX) {
+      return sync(
+              exchange,
+              parts -> Bodies.stream(exchange.context(), RequestLimits.PUSH_EVENT_BYTES_MAX, parts))
+          .replaceWith(() -> HttpResult.of(200).withJson(Set.of("*")));
+    }
     return exchange
         .body(RequestLimits.BODY_BYTES_MAX)
         .call(
             body ->
-                sources.monitor(
-                    exchange.call(),
-                    exchange.namespace(),
-                    PushSignature.find(exchange::header, body)))
+                sync(
+                    exchange, parts -> Uni.createFrom().item(body).invoke(parts).replaceWithVoid()))
         .flatMap(body -> Workers.offload(() -> applications(paths(exchange, body))))
         .map(names -> HttpResult.of(200).withJson(names));
+  }
+
+  private Uni<?> sync(Exchange exchange, SourceService.PushBody body) {
+    return sources.monitor(
+        exchange.call(), exchange.namespace(), PushSignature.of(exchange::header), body);
   }
 
   /** Returns the files that a form, a JSON {@code path} or a push event's commits name. */

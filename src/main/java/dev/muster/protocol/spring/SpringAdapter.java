@@ -17,6 +17,7 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.protocol.http.adapter.SpringBootErrors;
 import dev.muster.service.Action;
+import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.Renderer;
@@ -28,6 +29,7 @@ import dev.muster.service.config.fallback.FallbackService;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -103,6 +105,13 @@ public class SpringAdapter extends HttpAdapter {
   @Override
   protected String token(Exchange exchange) {
     return exchange.header("X-Config-Token");
+  }
+
+  @Override
+  public int bodyBytesMax(HttpServerRequest request) {
+    return MonitorEndpoint.matches(request.path())
+        ? RequestLimits.PUSH_EVENT_BYTES_MAX
+        : RequestLimits.BODY_BYTES_MAX;
   }
 
   @Override

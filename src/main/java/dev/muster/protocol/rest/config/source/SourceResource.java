@@ -13,7 +13,6 @@ import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.RawBody;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
-import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
@@ -92,18 +91,18 @@ public class SourceResource {
       summary = "Receive a Git host's push webhook",
       description =
           "Starts a sync. If the source has a `webhookSecret`, the request needs no token but that in"
-              + " `X-Gitlab-Token`, or the body's HMAC-SHA256 in `X-Hub-Signature-256`,"
+              + " `X-Gitlab-Token`, a Standard Webhooks signature in `webhook-signature`, or the"
+              + " event's HMAC-SHA256 in `X-Hub-Signature-256`,"
               + " `X-Gitea-Signature` or `X-Hub-Signature`.")
   @Performs(Action.SOURCE_SYNC)
   @RawBody("application/json")
   @Statuses(202)
   public Uni<Versioned<SyncTriggered>> webhook(@RestPath String namespace) {
-    Call call = call();
     RoutingContext context = context();
-    return Bodies.bytes(context, RequestLimits.BODY_BYTES_MAX)
-        .flatMap(
-            body ->
-                sources.notifyPush(
-                    call, namespace, PushSignature.find(context.request()::getHeader, body)));
+    return sources.notifyPush(
+        call(),
+        namespace,
+        PushSignature.of(context.request()::getHeader),
+        parts -> Bodies.stream(context, RequestLimits.PUSH_EVENT_BYTES_MAX, parts));
   }
 }
