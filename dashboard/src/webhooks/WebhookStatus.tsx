@@ -1,12 +1,14 @@
 import { Label } from "@patternfly/react-core";
 import type { Webhook } from "./api";
 
-/** Shows whether a webhook is failing, and its pending and dropped events. */
-export function WebhookStatus({ webhook: { error, pending, dropped } }: { webhook: Webhook }) {
+/** Shows whether a webhook is failing or disabled, and its pending and dropped events. */
+export function WebhookStatus({ webhook }: { webhook: Webhook }) {
+  const { error, disabled, pending, dropped } = webhook;
+  const problem = disabled ? "disabled" : "failing";
   return (
     <>
       <Label isCompact color={error === undefined ? "grey" : "red"}>
-        {error === undefined ? "no errors" : "failing"}
+        {error === undefined ? "no errors" : problem}
       </Label>{" "}
       {pending > 0 && (
         <Label isCompact color="blue">

@@ -107,17 +107,16 @@ public final class OutboundHttp implements AutoCloseable {
   }
 
   /**
-   * Sends a request without waiting, completes the future with the response's status and closes the
-   * connection. The caller abandons the request by failing the future.
+   * Sends a request without waiting, completes the future with the response's status and headers,
+   * and closes the connection. The caller abandons the request by failing the future.
    */
-  public void sendForStatus(
-      RequestOptions request, Buffer body, CompletableFuture<Integer> status) {
+  public void sendForHead(RequestOptions request, Buffer body, CompletableFuture<Response> result) {
     send(
         request,
         body,
-        status,
+        result,
         head -> {
-          status.complete(head.statusCode());
+          result.complete(new Response(head.statusCode(), head.headers(), Buffer.buffer()));
           head.request().connection().close();
         });
   }

@@ -42,8 +42,14 @@ public record Delivery(
    *
    * @param httpStatus 0 if there was no response
    * @param error empty if the receiver accepted the event
+   * @param retryAfterMillis how long the receiver asked to be left alone; 0 if it did not
+   * @param webhookRevision the revision of the settings that the request used
    */
-  public record Attempt(long atMillis, int httpStatus, String error) {
+  public record Attempt(
+      long atMillis, int httpStatus, String error, long retryAfterMillis, long webhookRevision) {
+    /** The status with which a receiver asks for no more requests. */
+    public static final int GONE = 410;
+
     public boolean succeeded() {
       return error.isEmpty();
     }
@@ -68,7 +74,9 @@ public record Delivery(
         .plus("attempts", Integer.toString(attempts))
         .plus("attempt-at", Long.toString(last.atMillis))
         .plus("http-status", Integer.toString(last.httpStatus))
-        .plus("error", last.error);
+        .plus("error", last.error)
+        .plus("retry-after", Long.toString(last.retryAfterMillis))
+        .plus("webhook-revision", Long.toString(last.webhookRevision));
   }
 
   static Delivery read(String key, Node node) {
@@ -86,7 +94,9 @@ public record Delivery(
         new Attempt(
             number(node, "attempt-at", 0),
             (int) number(node, "http-status", 0),
-            attributes.getOrDefault("error", "")));
+            attributes.getOrDefault("error", ""),
+            number(node, "retry-after", 0),
+            number(node, "webhook-revision", 0)));
   }
 
   private static long number(Node node, String attribute, long absent) {

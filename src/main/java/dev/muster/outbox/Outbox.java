@@ -113,6 +113,24 @@ public record Outbox(State state, Webhook webhook) {
         .orElse(null);
   }
 
+  /** Returns whether the receiver has responded with 410 since the webhook was last saved. */
+  public boolean isDisabled() {
+    Delivery.Attempt last = lastAttemptWithCurrentSettings();
+    return last != null && last.httpStatus() == Delivery.Attempt.GONE;
+  }
+
+  /** Returns the delay that the receiver's latest response asked for, or 0. */
+  public long retryAfterMillis() {
+    Delivery.Attempt last = lastAttemptWithCurrentSettings();
+    return last == null ? 0 : last.retryAfterMillis();
+  }
+
+  /** A response from before the settings changed may have come from another receiver. */
+  private Delivery.@Nullable Attempt lastAttemptWithCurrentSettings() {
+    Delivery.Attempt last = lastAttempt();
+    return last != null && last.webhookRevision() == webhook.revision() ? last : null;
+  }
+
   public boolean isFull() {
     return pendingCount() >= PENDING_MAX;
   }

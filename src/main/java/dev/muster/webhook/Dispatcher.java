@@ -110,19 +110,32 @@ public final class Dispatcher implements LeaderTask {
   private void sendNext(LeaderTerm term, Outbox outbox) {
     Webhook webhook = outbox.webhook();
     Delivery delivery = outbox.next();
-    Backoff backoff = backoff(webhook);
     if (delivery == null
-        || (backoff != null && termMillis < backoff.untilMillis)
+        || termMillis < dueMillis(outbox)
+        || outbox.isDisabled()
         || inFlight.size() >= IN_FLIGHT_MAX
         || !inFlight.add(webhook.id())) {
       return;
     }
     // Starting from a completed future turns any exception into a retry.
-    var unused =
+    CompletableFuture<Attempt> sent =
         CompletableFuture.completedFuture(outbox.state())
-            .thenCompose(state -> sender.send(state, webhook, delivery))
-            .thenCompose(attempt -> commit(term, outbox, after(webhook, delivery, attempt)))
-            .whenComplete((isDone, failure) -> finish(term, webhook, failure == null && isDone));
+            .thenCompose(state -> sender.send(state, webhook, delivery));
+    var unused =
+        sent.thenCompose(attempt -> commit(term, outbox, after(webhook, delivery, attempt)))
+            .exceptionally(failure -> false)
+            .thenAcceptBoth(
+                sent.handle((attempt, failure) -> failure == null ? attempt.retryAfterMillis() : 0),
+                (isDone, retryAfterMillis) -> finish(term, webhook, isDone, retryAfterMillis));
+  }
+
+  /**
+   * Returns the time in this term at which a webhook may get its next request. A new leader cannot
+   * tell how much of a stored {@code Retry-After} has passed, so it waits for all of it.
+   */
+  private long dueMillis(Outbox outbox) {
+    Backoff backoff = backoff(outbox.webhook());
+    return backoff == null ? outbox.retryAfterMillis() : backoff.untilMillis;
   }
 
   /** Returns the current backoff, if any. New settings end it, since they may be the fix. */
@@ -158,7 +171,8 @@ public final class Dispatcher implements LeaderTask {
         .thenApply(reply -> reply instanceof Reply.Done && delivery.status() != Status.PENDING);
   }
 
-  private synchronized void finish(LeaderTerm term, Webhook webhook, boolean isDone) {
+  private synchronized void finish(
+      LeaderTerm term, Webhook webhook, boolean isDone, long retryAfterMillis) {
     if (!term.equals(leaderTerm)) {
       return;
     }
@@ -167,13 +181,15 @@ public final class Dispatcher implements LeaderTask {
     Webhook current = Webhook.find(state, webhook.namespace(), webhook.name());
     if (current == null || current.id() != webhook.id()) {
       backoffs.remove(webhook.id());
-    } else if (isDone) {
+    } else if (isDone && retryAfterMillis == 0) {
       backoffs.remove(webhook.id());
       sendNext(term, new Outbox(state, current));
     } else {
       Backoff last = backoff(webhook);
       long delay = last == null ? RETRY_MILLIS : Math.min(2 * last.delayMillis, RETRY_MILLIS_MAX);
-      backoffs.put(webhook.id(), new Backoff(webhook.revision(), delay, termMillis + delay));
+      // The term's time is that of the last tick, so a margin keeps the wait from ending early.
+      long wait = Math.max(delay, retryAfterMillis + RETRY_MILLIS);
+      backoffs.put(webhook.id(), new Backoff(webhook.revision(), delay, termMillis + wait));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.muster.concurrent.Threads;
 import dev.muster.outbound.AddressRejectedException;
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.OutboundHttp;
+import dev.muster.outbound.OutboundHttp.Response;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.outbox.Delivery;
 import dev.muster.outbox.Delivery.Attempt;
@@ -24,7 +25,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Posts deliveries to an address that the outbound policy has just allowed. It follows no redirect
- * and reads only the status of a response.
+ * and reads only the status and headers of a response.
  */
 public final class HttpSender implements Sender, AutoCloseable {
   public static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -57,24 +58,28 @@ public final class HttpSender implements Sender, AutoCloseable {
   @Override
   public CompletableFuture<Attempt> send(State state, Webhook webhook, Delivery delivery) {
     long startMillis = clockMillis.getAsLong();
-    CompletableFuture<Integer> status = new CompletableFuture<>();
+    CompletableFuture<Response> head = new CompletableFuture<>();
     workers.execute(
         () -> {
           try {
             String body = Payloads.render(webhook, delivery);
             var request = request(state, webhook, delivery.id(), startMillis / 1_000, body);
-            http.sendForStatus(request, Buffer.buffer(body), status);
+            http.sendForHead(request, Buffer.buffer(body), head);
           } catch (IOException | AddressRejectedException | RuntimeException failure) {
-            status.completeExceptionally(failure);
+            head.completeExceptionally(failure);
           }
         });
-    return status
-        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+    return head.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .handle(
-            (code, failure) ->
+            (response, failure) ->
                 failure == null
-                    ? new Attempt(startMillis, code, describe(code))
-                    : new Attempt(startMillis, 0, Outbox.truncate(http.describe(failure))));
+                    ? attempt(webhook, startMillis, response)
+                    : new Attempt(
+                        startMillis,
+                        0,
+                        Outbox.truncate(http.describe(failure)),
+                        0,
+                        webhook.revision()));
   }
 
   private RequestOptions request(
@@ -107,7 +112,27 @@ public final class HttpSender implements Sender, AutoCloseable {
         state, webhook.namespace(), Webhook.credentialOwner(webhook.name(), field), encrypted);
   }
 
-  private static String describe(int status) {
+  private Attempt attempt(Webhook webhook, long startMillis, Response response) {
+    int status = response.status();
+    long retryAfterMillis =
+        status == 429 || status == 503
+            ? RetryAfter.millis(response.headers().get("Retry-After"), clockMillis.getAsLong())
+            : 0;
+    return new Attempt(
+        startMillis,
+        status,
+        describe(status, retryAfterMillis),
+        retryAfterMillis,
+        webhook.revision());
+  }
+
+  private static String describe(int status, long retryAfterMillis) {
+    if (status == Attempt.GONE) {
+      return "HTTP 410: the receiver wants no more requests. Save the webhook again to resume.";
+    }
+    if (retryAfterMillis > 0) {
+      return "HTTP " + status + ": waiting " + retryAfterMillis / 1_000 + " s for Retry-After";
+    }
     return switch (status / 100) {
       case 2 -> "";
       case 3 -> "HTTP " + status + ": redirects are not followed";

@@ -94,7 +94,9 @@ public class WebhookWriter {
                     credential,
                     guards,
                     changes));
-    if (node != null && node.attributes().equals(settings.attributes())) {
+    // A write of the same settings gives them a new revision, which resumes a disabled webhook.
+    boolean resumes = existing != null && new Outbox(state, existing).isDisabled();
+    if (node != null && !resumes && node.attributes().equals(settings.attributes())) {
       return PlannedWrite.unchanged(guards, node);
     }
     changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
@@ -148,7 +150,10 @@ public class WebhookWriter {
         });
   }
 
-  /** Queues a test event, whatever the webhook's filters. Fails if the queue is full. */
+  /**
+   * Queues a test event, whatever the webhook's filters. Fails if the webhook is disabled or its
+   * queue is full.
+   */
   public CompletableFuture<WriteResult> test(String namespace, String name, String author) {
     Notification event =
         new Notification(
@@ -160,6 +165,12 @@ public class WebhookWriter {
         store,
         state -> {
           Outbox outbox = new Outbox(state, require(state, namespace, name));
+          if (outbox.isDisabled()) {
+            throw new Rejected(
+                    ErrorCode.INAPPLICABLE_CHANGE,
+                    "The webhook is disabled, because its receiver responded with 410. Save it again to resume.")
+                .toException();
+          }
           if (outbox.isFull()) {
             throw new Rejected(
                     ErrorCode.QUEUE_FULL,

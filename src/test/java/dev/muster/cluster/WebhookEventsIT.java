@@ -232,6 +232,19 @@ class WebhookEventsIT {
   }
 
   @Test
+  void goneDisablesUntilTheSameSettingsAreSaved() {
+    receiver.respondWith(410);
+    put(Map.of("url", receiver.url("/"))).statusCode(201);
+    admin().post(webhook + "/test").then().statusCode(200);
+    Await.until("it is disabled", () -> admin().get(webhook).<Boolean>path("disabled"));
+    admin().get(webhook).then().body("error", containsString("410"));
+    admin().post(webhook + "/test").then().statusCode(422);
+    receiver.respondWith(200);
+    put(Map.of()).statusCode(200);
+    assertEquals(200, receiver.await(2).get(1).status());
+  }
+
+  @Test
   void neverReturnsACredential() {
     receiver.respondWith(500);
     put(Map.of("url", receiver.url("/T0KEN"), "format", "slack", "secret", SECRET)).statusCode(201);

@@ -38,6 +38,7 @@ public final class Receiver implements AutoCloseable {
   private final HttpServer server;
   private final List<Request> requests = new CopyOnWriteArrayList<>();
   private volatile int status = 200;
+  private volatile String retryAfter = "";
 
   public Receiver() {
     try {
@@ -57,6 +58,9 @@ public final class Receiver implements AutoCloseable {
             exchange.getRequestURI().toString(), exchange.getRequestHeaders(), body, answer));
     if (answer != HANG) {
       exchange.getResponseHeaders().add("Location", url("/moved"));
+      if (!retryAfter.isEmpty()) {
+        exchange.getResponseHeaders().add("Retry-After", retryAfter);
+      }
       exchange.sendResponseHeaders(answer, -1);
       exchange.close();
     }
@@ -64,6 +68,10 @@ public final class Receiver implements AutoCloseable {
 
   public void respondWith(int newStatus) {
     status = newStatus;
+  }
+
+  public void sendRetryAfter(String value) {
+    retryAfter = value;
   }
 
   public String url(String target) {

@@ -22,9 +22,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DispatcherTest {
-  private record Request(String webhook, Delivery delivery, CompletableFuture<Attempt> result) {}
+  private record Request(Webhook webhook, Delivery delivery, CompletableFuture<Attempt> result) {}
 
   private final WebhookFixture fixture = new WebhookFixture();
   private final Deque<Request> inFlight = new ArrayDeque<>();
@@ -35,7 +37,7 @@ class DispatcherTest {
         new Dispatcher(
             fixture.store,
             (state, webhook, delivery) -> {
-              inFlight.add(new Request(webhook.name(), delivery, new CompletableFuture<>()));
+              inFlight.add(new Request(webhook, delivery, new CompletableFuture<>()));
               return inFlight.getLast().result;
             }));
   }
@@ -57,8 +59,18 @@ class DispatcherTest {
 
   /** Responds to the oldest request in flight, and returns its event. */
   private Delivery respond(int status) {
+    return respond(status, 0);
+  }
+
+  private Delivery respond(int status, long retryAfterMillis) {
     Request request = inFlight.remove();
-    request.result.complete(new Attempt(fixture.nowMillis, status, status == 200 ? "" : "failed"));
+    request.result.complete(
+        new Attempt(
+            fixture.nowMillis,
+            status,
+            status == 200 ? "" : "failed",
+            retryAfterMillis,
+            request.webhook.revision()));
     return request.delivery;
   }
 
@@ -105,7 +117,7 @@ class DispatcherTest {
     fixture.putWebhook("b");
     emit("1", "2");
     dispatcher.tick(0);
-    assertEquals("a", inFlight.remove().webhook);
+    assertEquals("a", inFlight.remove().webhook.name());
     respond(200);
     respond(200);
     assertEquals(2, fixture.outbox("a").pendingCount());
@@ -172,5 +184,51 @@ class DispatcherTest {
     dispatcher.tick(0);
     assertTrue(inFlight.isEmpty());
     assertEquals(Map.of(), fixture.store.local().tree().find(Outbox.ALL).children());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void everyLeaderWaitsForRetryAfter(boolean isLastAttempt) {
+    emit("1");
+    fixture.nowMillis += isLastAttempt ? Dispatcher.AGE_MILLIS_MAX : 0;
+    emit("2");
+    dispatcher.tick(100_000);
+    respond(429, 30_000);
+    dispatcher.tick(130_000);
+    assertTrue(inFlight.isEmpty());
+    dispatcher.tick(131_000);
+    respond(429, 30_000);
+
+    Dispatcher successor = newLeader();
+    successor.tick(29_999);
+    assertTrue(inFlight.isEmpty());
+    successor.tick(30_000);
+    assertEquals(1, inFlight.size());
+  }
+
+  @Test
+  void goneDisablesTheWebhookUntilItIsSaved() {
+    emit("1", "2");
+    dispatcher.tick(0);
+    respond(410);
+    dispatcher.tick(Dispatcher.AGE_MILLIS_MAX);
+    Dispatcher successor = newLeader();
+    successor.tick(0);
+    assertTrue(inFlight.isEmpty());
+
+    fixture.putWebhook("a");
+    successor.tick(0);
+    assertEquals("1", respond(200).summary());
+    assertEquals("2", respond(200).summary());
+  }
+
+  @Test
+  void responseToOlderSettingsDoesNotDisable() {
+    emit("1");
+    dispatcher.tick(0);
+    fixture.putWebhook("a", "config.*");
+    respond(410);
+    dispatcher.tick(0);
+    assertEquals(1, inFlight.size());
   }
 }

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HttpSenderTest {
   /** The test vector of the Standard Webhooks libraries. */
@@ -47,7 +49,7 @@ class HttpSenderTest {
             1_000,
             Delivery.Status.PENDING,
             0,
-            new Attempt(0, 0, ""));
+            new Attempt(0, 0, "", 0, 0));
     try (HttpSender sender =
         new HttpSender(
             OutboundPolicy.of(allowed),
@@ -73,7 +75,7 @@ class HttpSenderTest {
   @Test
   void postsASignedEvent() {
     assertEquals(
-        new Attempt(SECONDS * 1_000, 200, ""),
+        new Attempt(SECONDS * 1_000, 200, "", 0, 1),
         send(receiver.url("/a%20b?c=d#e"), Format.STANDARD, SECRET, "text"));
     Receiver.Request request = receiver.requests().get(0);
     assertEquals("/a%20b?c=d", request.target());
@@ -126,5 +128,22 @@ class HttpSenderTest {
     String error = send("http://127.0.0.1:" + Ports.free() + "/token").error();
     assertTrue(error.startsWith("Connection refused"), error);
     assertFalse(error.contains("token"), error);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "429, 30, 30",
+    "503, 'Thu, 25 Feb 2021 15:03:10 GMT', 60",
+    "503, 'Wed, 24 Feb 2021 15:03:10 GMT', 0",
+    "503, 'Fri, 26 Feb 2021 15:03:10 GMT', 3600",
+    "429, 99999999999999999999, 3600",
+    "429, -5, 0",
+    "429, '', 0",
+    "200, 30, 0"
+  })
+  void readsRetryAfter(int status, String header, long seconds) {
+    receiver.respondWith(status);
+    receiver.sendRetryAfter(header);
+    assertEquals(seconds * 1_000, send(receiver.url("/")).retryAfterMillis());
   }
 }

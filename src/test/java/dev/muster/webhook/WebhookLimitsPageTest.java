@@ -30,6 +30,7 @@ class WebhookLimitsPageTest {
                 "%,d characters",
                 Outbox.TEXT_LENGTH_MAX),
             row("Time to respond", "%d s", HttpSender.TIMEOUT.toSeconds()),
+            row("Wait for `Retry-After`", "%d minutes", RetryAfter.MAX.toMinutes()),
             row("Webhooks with a request in flight", "%,d", Dispatcher.IN_FLIGHT_MAX)));
   }
 }
