@@ -87,6 +87,12 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "A canary rollout has halted. GET /api/v1/rollouts?state=halted shows which, and why."
+        - alert: MusterSourceFailing
+          expr: max by (namespace, job) (muster_sources_failed) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "A Git source cannot sync, so new commits are not published. GET /api/v1/sources?failed=true shows which, and why."
         - alert: MusterWebhookFailing
           expr: max by (namespace, job) (muster_webhook_oldest_pending_seconds) > 900
           for: 1m

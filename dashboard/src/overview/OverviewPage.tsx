@@ -10,6 +10,7 @@ import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { AlertPanel } from "./AlertPanel";
 import { clusterAlerts, configAlerts, serviceAlerts } from "./alerts";
 import {
+  useFailedSources,
   useFailingServices,
   useHosts,
   useMissedRequests,
@@ -59,6 +60,7 @@ function AllNamespaces({ isStale }: { isStale: boolean }) {
   const hosts = useHosts();
   const rollouts = useStalledRollouts();
   const requests = useMissedRequests();
+  const gitSources = useFailedSources();
   const namespace = useDefaultNamespace();
   const isEmpty = useNamespaces().data?.length === 0;
   const { canWithin } = usePermissions();
@@ -72,8 +74,8 @@ function AllNamespaces({ isStale }: { isStale: boolean }) {
       />
       <AlertPanel
         title="Configuration"
-        detected={configAlerts(rollouts.data, requests.data)}
-        sources={{ rollouts, "change requests": requests }}
+        detected={configAlerts(rollouts.data, requests.data, gitSources.data)}
+        sources={{ rollouts, "change requests": requests, "Git sources": gitSources }}
         hideIfEmpty
       />
       {isEmpty && canWithin("admin", "/namespaces") ? (

@@ -190,3 +190,10 @@ test("lists the first halted rollouts and counts the rest", () => {
   expect(alertTitles).toHaveLength(4);
   expect(alertTitles.at(-1)).toBe("2 more halted rollouts");
 });
+
+test("links a failed Git source and gives the reason", () => {
+  const source = { namespace: "shop", url: "git://127.0.0.1/a", ref: "main", failure: "no branch" };
+  const [alert] = configAlerts([], [], [source]);
+  expect(alert).toMatchObject({ severity: "warning", link: { to: "/ns/shop/source" } });
+  expect(alert?.advice).toContain("no branch");
+});

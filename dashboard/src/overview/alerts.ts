@@ -2,7 +2,7 @@ import { LAG_MAX, quorumOf, type ClusterStatus } from "../api/cluster";
 import type { Schemas } from "../api/http";
 import { requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
 import { formatBytes, formatCount, formatList, formatNumber } from "../ui/numbers";
-import type { FailingService, StalledRollout, MissedRequest } from "./api";
+import type { FailedSource, FailingService, StalledRollout, MissedRequest } from "./api";
 
 export interface Alert {
   readonly severity: "danger" | "warning" | "info";
@@ -59,15 +59,17 @@ export function serviceAlerts(
   ]);
 }
 
-/** Alerts about halted or paused rollouts, and change requests that missed their schedule. */
+/** Alerts about halted or paused rollouts, overdue change requests and failed Git sources. */
 export function configAlerts(
   rollouts: readonly StalledRollout[] = [],
   requests: readonly MissedRequest[] = [],
+  sources: readonly FailedSource[] = [],
 ): Alert[] {
   const halted = rollouts.filter(isHalted).map(haltedAlert);
   const paused = rollouts.filter((rollout) => !isHalted(rollout)).map(pausedAlert);
   return [
     ...truncate(halted, "more halted rollout"),
+    ...truncate(sources.map(sourceAlert), "more failed Git source"),
     ...truncate(requests.map(requestAlert), "more overdue change request"),
     ...truncate(paused, "more paused rollout"),
   ];
@@ -284,6 +286,15 @@ function requestAlert({ namespace, request: { number, missed } }: MissedRequest)
     title: `Change request ${number} in ${namespace} missed its schedule`,
     advice: withReason("Reschedule or withdraw it.", missed),
     link: { name: `Request ${number}`, to: requestAddress(namespace, number) },
+  };
+}
+
+function sourceAlert({ namespace, failure }: FailedSource): Alert {
+  return {
+    severity: "warning",
+    title: `${namespace}: Git sync failed`,
+    advice: withReason("New commits are not published. Fix the commit or the source.", failure),
+    link: { name: "Git source", to: `/ns/${encodeURIComponent(namespace)}/source` },
   };
 }
 

@@ -6,6 +6,7 @@ import { pollEvery } from "../api/queries";
 export type FailingService = Schemas["NamespacedService"];
 
 export type StalledRollout = Schemas["NamespacedRollout"];
+export type FailedSource = Schemas["SourceSummary"];
 export type MissedRequest = Schemas["NamespacedRequest"];
 
 export interface FailingServices {
@@ -19,7 +20,7 @@ const SHOWN_MAX = 100;
 const CHANGES_MAX = 8;
 const HOSTS_MAX = 1_000;
 const ZONES_MAX = 10_000;
-/** The maximum number of stalled rollouts or missed requests to read. */
+/** The maximum number of stalled rollouts, missed requests or failed sources to read. */
 const STALLED_MAX = 1_000;
 /** These queries are polled so that the alert for a failed query clears by itself. */
 const POLL_MILLIS = 15_000;
@@ -107,6 +108,19 @@ export function useMissedRequests() {
       return (await getAll("change-requests", "requests", options)).entries;
     },
     meta: { watches: ["/muster/change-requests"] },
+    refetchInterval: pollEvery(POLL_MILLIS),
+  });
+}
+
+/** Lists the Git sources, in all namespaces, whose last sync failed. */
+export function useFailedSources() {
+  return useQuery({
+    queryKey: ["overview", "sources"],
+    queryFn: async ({ signal }) => {
+      const options = { signal, query: { failed: true }, max: STALLED_MAX };
+      return (await getAll("sources", "sources", options)).entries;
+    },
+    meta: { watches: ["/muster/sources"] },
     refetchInterval: pollEvery(POLL_MILLIS),
   });
 }

@@ -35,6 +35,14 @@ SourceCommit:
   subject: The first paragraph of the commit message, shortened
   time: When it was committed
 
+SourcePage:
+  sources: The sources on this page, sorted by namespace
+
+SourceSummary:
+  url: The repository
+  ref: The branch or tag that the namespace follows
+  failure: Why the last sync failed; absent if it succeeded or only waits for a freeze or rollout
+
 SourceError:
   message: What went wrong
   commit: The commit that could not be applied; absent if none could be read

@@ -29,6 +29,8 @@ tests:
         values: 0x10 1x60
       - series: 'muster_rollouts_halted{job="muster"}'
         values: 0x10 1x60
+      - series: 'muster_sources_failed{job="muster"}'
+        values: 0x10 1x60
       - series: 'muster_webhook_oldest_pending_seconds{job="muster"}'
         values: 2x10 60+60x60
       - series: 'muster_webhook_dropped{job="muster"}'
@@ -71,6 +73,7 @@ tests:
           - {labels: '{alertname="MusterClientsRejected"}', value: 1}
           - {labels: '{alertname="MusterMassFailure"}', value: 1}
           - {labels: '{alertname="MusterRolloutHalted"}', value: 1}
+          - {labels: '{alertname="MusterSourceFailing"}', value: 1}
           - {labels: '{alertname="MusterWebhookFailing"}', value: 1}
           - {labels: '{alertname="MusterWebhookDropping"}', value: 1}
           - {labels: '{alertname="MusterBridgeFailing"}', value: 1}

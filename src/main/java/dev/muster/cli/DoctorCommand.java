@@ -20,13 +20,14 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
   @Override
   public Integer call() throws IOException {
     ApiClient api = connection.open();
-    JsonNode checks =
+    ArrayNode checks =
         diagnose(
             api.json(new ApiRequest("GET", "cluster")),
             api.json(
                 new ApiRequest("GET", "cluster", "nodes")
                     .param("digest", true)
                     .timeout(Duration.ofMinutes(1))));
+    checkSources(api, checks);
     terminal.result(checks, Terminal.table(checks, "check", "status", "advice"));
     return checks.findValuesAsText("status").contains("fail") ? Cli.EXIT_CHECK_FAILED : 0;
   }
@@ -106,6 +107,23 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
         "fail",
         "Missing or wrong master keys: " + String.join(", ", keyless) + ". See docs/secrets.md.");
     return checks;
+  }
+
+  /** Warns also if the sources cannot be listed, as with an older server or a narrow token. */
+  private static void checkSources(ApiClient api, ArrayNode checks) {
+    try {
+      List<String> failed =
+          api.list("sources", () -> new ApiRequest("GET", "sources").param("failed", true))
+              .findValuesAsText("namespace");
+      add(
+          checks,
+          "sources",
+          failed.isEmpty(),
+          "warn",
+          "The Git sync fails in " + failed + ". GET /api/v1/sources?failed=true shows why.");
+    } catch (CliException unlisted) {
+      add(checks, "sources", false, "warn", "Not checked: " + unlisted.getMessage());
+    }
   }
 
   private static List<String> names(JsonNode nodes, Predicate<JsonNode> matches) {

@@ -44,6 +44,11 @@ public record SourceStatus(
   /** Why one file cannot be published. */
   public record FileProblem(String item, String detail) {}
 
+  /** Returns why the last sync failed, or null if it succeeded or is only blocked. */
+  public @Nullable String failureMessage() {
+    return failure == null || failure.blocked() ? null : failure.message();
+  }
+
   /** Returns the newest commit that a sync has accepted. */
   @Nullable Commit latest() {
     return proposal != null ? proposal.commit : current;

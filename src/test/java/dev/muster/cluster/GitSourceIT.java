@@ -119,6 +119,9 @@ class GitSourceIT {
     }
     var failed = client.send(node, "POST", "/api/v1/namespaces/default/source/sync", null);
     assertEquals("sync-failed", failed.expect(409).json().path("code").asText());
+    JsonNode listed = client.get(node, "/api/v1/sources?failed=true").expect(200).json();
+    assertEquals(List.of("default"), listed.findValuesAsText("namespace"));
+    assertTrue(client.get(node, "/q/metrics").text().contains("muster_sources_failed 1.0"));
     assertEquals("size: 2\n", client.get(node, "/spring/cart-default.yml").text());
   }
 

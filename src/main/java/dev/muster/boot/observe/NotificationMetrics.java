@@ -3,6 +3,7 @@ package dev.muster.boot.observe;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.gitsource.Source;
 import dev.muster.outbox.Delivery.Status;
 import dev.muster.outbox.Outbox;
 import dev.muster.outbox.Webhook;
@@ -17,7 +18,7 @@ import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Exports the metrics of webhook deliveries and halted rollouts. */
+/** Exports the metrics of webhook deliveries, halted rollouts and failed Git sources. */
 public final class NotificationMetrics {
   private NotificationMetrics() {}
 
@@ -25,6 +26,9 @@ public final class NotificationMetrics {
       MeterRegistry registry, ReplicatedStore store, Dispatcher dispatcher) {
     Gauge.builder("muster.rollouts.halted", () -> haltedRollouts(store.local()))
         .description("Rollouts that are halted")
+        .register(registry);
+    Gauge.builder("muster.sources.failed", () -> failedSources(store.local()))
+        .description("Git sources whose last sync failed")
         .register(registry);
     Gauge.builder("muster.webhook.pending", () -> sum(store.local(), Outbox::pendingCount))
         .description("Events in the queues of all webhooks")
@@ -55,6 +59,12 @@ public final class NotificationMetrics {
             .map(Rollout::plan)
             .filter(plan -> plan.status() == RolloutStatus.HALTED)
             .count();
+  }
+
+  private static long failedSources(State state) {
+    return Source.list(state).stream()
+        .filter(source -> source.status().failureMessage() != null)
+        .count();
   }
 
   private static long oldestPendingSeconds(State state) {
