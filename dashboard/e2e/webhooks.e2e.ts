@@ -22,7 +22,7 @@ test("creates, tests, fixes and deletes a webhook", async () => {
   await page.getByRole("button", { name: "New webhook" }).click();
   await dialog.getByRole("textbox", { name: "Name" }).fill("ci");
   await dialog.getByRole("textbox", { name: "URL" }).fill(`http://127.0.0.2:${port}/`);
-  await dialog.getByLabel("Halted rollouts").check();
+  await dialog.getByLabel("Rollouts that halt or are aborted").check();
   await dialog.getByRole("button", { name: "Create" }).click();
   await dialog.getByText("muster.outbound.allow").waitFor();
   await browser.checkAccessibility("webhook-form");

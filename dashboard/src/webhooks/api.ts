@@ -17,8 +17,8 @@ const DELIVERIES_MAX = 2_000;
 export const EVENT_GROUPS = [
   ["config.*", "Publications and deletions"],
   ["review.*", "Change requests and reviews"],
-  ["rollout.*", "Halted rollouts"],
-  ["source.*", "Failed Git syncs"],
+  ["rollout.*", "Rollouts that halt or are aborted"],
+  ["source.*", "Git syncs that fail or recover"],
   ["service.*", "Services that are down or recover"],
 ] as const;
 

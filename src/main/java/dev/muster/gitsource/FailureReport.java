@@ -93,6 +93,16 @@ record FailureReport(Source source, Throwable cause, Failure failure, boolean is
     return new Notification(EventType.SOURCE_FAILED, source.namespace(), summary(), data);
   }
 
+  /** Returns the event that follows a failure once a sync has accepted a commit again. */
+  static Notification recovery(Source source, Commit commit) {
+    String ref = source.settings().ref();
+    return new Notification(
+        EventType.SOURCE_RECOVERED,
+        source.namespace(),
+        "Git sync of %s works again, at commit %s".formatted(ref, commit.id()),
+        Map.of("ref", ref, "commit", commit.id(), "author", commit.author()));
+  }
+
   private String summary() {
     Commit commit = failure.commit();
     return "Git sync of %s %s: %s"

@@ -8,7 +8,9 @@ import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.Rollout;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.gitsource.SourceProgress.Phase;
@@ -28,7 +30,6 @@ import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.leader.GuardedStore.ObsoleteSyncException;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -218,10 +219,9 @@ final class SourceSync {
           List.of(),
           true);
     }
-    var writer = new RolloutWriter(store, secrets);
-    for (var rollout : progress.rollouts()) {
-      requireDone(writer.abort(namespace, rollout.item(), new Precondition.None()).join());
-    }
+    List<String> items = progress.rollouts().stream().map(Rollout::item).toList();
+    var reason = new Publication(commit.author(), "Superseded by commit " + commit.id());
+    requireDone(new RolloutWriter(store, secrets).abortAll(namespace, items, reason).join());
   }
 
   /** Returns the changes that record a commit as published or, given a request, as proposed. */
@@ -238,8 +238,8 @@ final class SourceSync {
             request == 0 ? null : new Proposal(commit, request),
             plan.warnings(),
             !plan.submission().postponedDeletions().isEmpty(),
-            null,
             // The sync has no result until it has published its own request.
+            plan.publishesOwnRequest() ? progress.status().failure() : null,
             plan.publishesOwnRequest() ? progress.status().handledTrigger() : atStart.trigger());
     List<Change> changes = new ArrayList<>();
     if (superseded != null && request == 0) {
@@ -258,7 +258,7 @@ final class SourceSync {
                   "source.apply", subject, commit.author(), commit.subject(), "", facts)));
     }
     changes.add(source.putFingerprints(commit, plan.fingerprints()));
-    changes.addAll(source.putStatus(status));
+    changes.addAll(statusChanges(source, status));
     return changes;
   }
 
@@ -280,13 +280,23 @@ final class SourceSync {
     }
   }
 
+  /** Returns the changes that store a status and, if it ends a failure, tell the webhooks. */
+  private List<Change> statusChanges(Source source, SourceStatus status) {
+    List<Change> changes = new ArrayList<>(source.putStatus(status));
+    Commit latest = status.latest();
+    if (source.status().failure() != null && status.failure() == null && latest != null) {
+      changes.addAll(Outbox.emit(store.local(), FailureReport.recovery(source, latest)));
+    }
+    return changes;
+  }
+
   /** Writes a status, unless it is the one that is stored. */
   private void record(Source source, SourceStatus status, List<Change> more) {
     if (status.equals(source.status())) {
       return;
     }
     List<Change> changes = new ArrayList<>(more);
-    changes.addAll(source.putStatus(status));
+    changes.addAll(statusChanges(source, status));
     if (store.submit(new Command.Transact(List.of(), changes)).join()
         instanceof Reply.Rejected rejected) {
       throw new RejectedException(rejected);

@@ -189,9 +189,12 @@ abstract class SourceFixture {
   }
 
   void addWebhook() {
+    addWebhook(List.of("source.*"));
+  }
+
+  void addWebhook(List<String> events) {
     var settings =
-        new Webhook.Settings(
-            "http://127.0.0.1/", Webhook.Format.STANDARD, List.of("source.*"), "", "");
+        new Webhook.Settings("http://127.0.0.1/", Webhook.Format.STANDARD, events, "", "");
     write(
         new Change.Ensure(NamespaceNodes.webhooks(NS), NodeLifetime.persistent()),
         new Change.Put(Webhook.path(NS, "chat"), Bytes.EMPTY, settings.attributes()));

@@ -153,7 +153,7 @@ class SourceReviewTest extends SourceFixture {
   void abortedCanaryStaysAborted() {
     followWithCanary("a.txt", "1");
     push("a.txt", "2");
-    done(rollouts.abort(NS, "a.txt", NONE));
+    done(rollouts.abort(NS, "a.txt", Publication.ANONYMOUS, NONE));
     poll();
     assertEquals(Phase.REJECTED, progress().phase());
     assertNull(Rollouts.find(store.local(), NS, "a.txt"));

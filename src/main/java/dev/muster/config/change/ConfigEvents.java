@@ -10,7 +10,7 @@ import dev.muster.outbox.Outbox;
 import java.util.List;
 import java.util.Map;
 
-/** The webhook events that report publications and halted rollouts. */
+/** The webhook events that report publications, and halted or aborted rollouts. */
 public final class ConfigEvents {
   private ConfigEvents() {}
 
@@ -62,5 +62,22 @@ public final class ConfigEvents {
         namespace,
         Notification.summary("The rollout of " + item + " halted at " + percent + "%", "", reason),
         Map.of("item", item, "percent", percent, "reason", reason));
+  }
+
+  /** Returns the one event for the rollouts that a transaction aborts. */
+  static Notification aborted(String namespace, List<String> names, Publication publication) {
+    ItemNames items = new ItemNames(names);
+    return new Notification(
+        EventType.ROLLOUT_ABORTED,
+        namespace,
+        Notification.summary(
+            "Aborted the rollout of " + items.summary(),
+            publication.author(),
+            publication.message()),
+        Map.of(
+            "author", publication.author(),
+            "message", Outbox.truncate(publication.message()),
+            "itemCount", names.size(),
+            "items", items.listed().stream().map(name -> Map.of("name", name)).toList()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.config.change;
 
+import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.history.Releases;
@@ -166,7 +167,7 @@ public class RolloutWriter {
             throw Rollouts.notFound(item).toException();
           }
           Preconditions.checkRollout(effectivePrecondition, item, rollout);
-          return planPromotion(state, namespace, rollout, publication)
+          return planPromotion(state, namespace, List.of(rollout), publication)
               .thenApply(
                   write -> {
                     rejectEarlyPromotion(state, namespace, rollout);
@@ -189,54 +190,90 @@ public class RolloutWriter {
   }
 
   /**
-   * Promotes automatically, provided that the rollout is unchanged and the {@code fence} on the
-   * leader's term holds. The changes are added to the same transaction.
+   * Promotes rollouts automatically in one transaction, provided that they are unchanged and the
+   * {@code fence} on the leader's term holds. The changes are added to that transaction.
+   *
+   * @param rollouts must have the same author, message and approvals
    */
   public CompletableFuture<WriteResult> promote(
-      String namespace, Rollout rollout, Guard fence, List<Change> changes) {
-    List<Guard> guards = List.of(fence, Rollouts.unchanged(namespace, rollout.item(), rollout));
+      String namespace, List<Rollout> rollouts, Guard fence, List<Change> changes) {
+    List<Guard> guards = new ArrayList<>(List.of(fence));
+    guards.addAll(unchanged(namespace, rollouts));
+    RolloutPlan plan = rollouts.get(0).plan();
     return ConfigWrites.runAsync(
         store,
         1,
         state ->
-            planPromotion(state, namespace, rollout, Publication.ANONYMOUS)
+            planPromotion(state, namespace, rollouts, Publication.ANONYMOUS)
                 .thenApply(
                     write ->
                         write
                             .with(guards, changes)
-                            .withReviewStatus(
-                                ChangeRule.reviewStatus(state, namespace, rollout.plan()))));
+                            .withReviewStatus(ChangeRule.reviewStatus(state, namespace, plan))));
   }
 
   private CompletableFuture<PlannedWrite> planPromotion(
-      State state, String namespace, Rollout rollout, Publication publication) {
-    ItemChange change =
-        new ItemChange(rollout.item(), ItemEdits.promote(rollout)).replacingRollout();
-    return planner.planOne(
-        state,
+      State state, String namespace, List<Rollout> rollouts, Publication publication) {
+    List<ItemChange> changes =
+        rollouts.stream()
+            .map(each -> new ItemChange(each.item(), ItemEdits.promote(each)).replacingRollout())
+            .toList();
+    var changeSet =
         new ChangeSet(
-            namespace, List.of(change), publication.withDefaultsFrom(rollout.publication())));
+            namespace, changes, publication.withDefaultsFrom(rollouts.get(0).publication()));
+    return changes.size() == 1
+        ? planner.planOne(state, changeSet)
+        : ParseExecutor.run(true, () -> planner.plan(state, changeSet).toWrite());
   }
 
   /** Aborts the rollout, so that all clients receive the published content. */
   public CompletableFuture<WriteResult> abort(
-      String namespace, String item, Precondition precondition) {
+      String namespace, String item, Publication publication, Precondition precondition) {
     return update(
         namespace,
         item,
         precondition,
-        (state, rollout) ->
-            PlannedWrite.deletion(
-                List.of(Rollouts.unchanged(namespace, item, rollout)),
-                abortChanges(state, namespace, item)));
+        (state, rollout) -> planAbort(state, namespace, List.of(rollout), publication));
   }
 
-  private static List<Change> abortChanges(State state, String namespace, String item) {
-    Change end = new Change.DeleteSubtree(Rollouts.path(namespace, item));
-    Path history = Releases.path(namespace, item);
-    return state.tree().find(history) == null
-        ? List.of(end)
-        : List.of(end, new Change.SetData(history, Bytes.EMPTY));
+  /** Aborts the rollouts of items in one transaction. Fails if one of them has already ended. */
+  public CompletableFuture<WriteResult> abortAll(
+      String namespace, List<String> items, Publication publication) {
+    return ConfigWrites.run(
+        store,
+        state -> {
+          List<Rollout> rollouts =
+              items.stream().map(item -> require(state, namespace, item)).toList();
+          return planAbort(state, namespace, rollouts, publication);
+        });
+  }
+
+  private static PlannedWrite planAbort(
+      State state, String namespace, List<Rollout> rollouts, Publication publication) {
+    List<String> items = rollouts.stream().map(Rollout::item).toList();
+    List<Change> changes = new ArrayList<>();
+    for (String item : items) {
+      changes.add(new Change.DeleteSubtree(Rollouts.path(namespace, item)));
+      Path history = Releases.path(namespace, item);
+      if (state.tree().find(history) != null) {
+        changes.add(new Change.SetData(history, Bytes.EMPTY));
+      }
+    }
+    return PlannedWrite.deletion(unchanged(namespace, rollouts), changes)
+        .withEvent(ConfigEvents.aborted(namespace, items, publication));
+  }
+
+  private static List<Guard> unchanged(String namespace, List<Rollout> rollouts) {
+    return rollouts.stream().map(each -> Rollouts.unchanged(namespace, each.item(), each)).toList();
+  }
+
+  private static Rollout require(State state, String namespace, String item) {
+    Rollout rollout = Rollouts.find(state, namespace, item);
+    if (rollout == null) {
+      Preconditions.requireItem(state, namespace, item);
+      throw Rollouts.notFound(item).toException();
+    }
+    return rollout;
   }
 
   /** Runs a write to an existing rollout. */
@@ -248,11 +285,7 @@ public class RolloutWriter {
     return ConfigWrites.run(
         store,
         state -> {
-          Rollout rollout = Rollouts.find(state, namespace, item);
-          if (rollout == null) {
-            Preconditions.requireItem(state, namespace, item);
-            throw Rollouts.notFound(item).toException();
-          }
+          Rollout rollout = require(state, namespace, item);
           Preconditions.checkRollout(precondition, item, rollout);
           return planner.apply(state, rollout);
         });

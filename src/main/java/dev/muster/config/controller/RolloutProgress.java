@@ -3,10 +3,12 @@ package dev.muster.config.controller;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ConfigEvents;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Rollout;
@@ -37,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.pcollections.TreePMap;
 
 /**
@@ -111,21 +114,25 @@ public final class RolloutProgress implements LeaderTask {
     scannedRevision = revision;
     dueMillis = Long.MAX_VALUE;
     for (Map.Entry<String, Node> namespace : all.children().entrySet()) {
+      List<Rollout> complete = new ArrayList<>();
       for (String segment : namespace.getValue().children().keySet()) {
         Rollout rollout = Rollouts.find(namespace.getValue(), Segments.decode(segment));
         if (rollout != null && rollout.plan().status() != RolloutStatus.HALTED) {
-          evaluate(state, namespace.getKey(), rollout, now);
+          evaluate(state, namespace.getKey(), rollout, now, complete);
         }
       }
+      promoteTogether(namespace.getKey(), complete);
     }
   }
 
-  private void evaluate(State state, String namespace, Rollout rollout, long now) {
+  /** Takes a rollout's next step, or adds it to {@code complete} if that is its promotion. */
+  private void evaluate(
+      State state, String namespace, Rollout rollout, long now, List<Rollout> complete) {
     Path path = Rollouts.path(namespace, rollout.item());
     if (inFlight.contains(path)) {
       return;
     }
-    if (inFlight.size() >= IN_FLIGHT_MAX) {
+    if (inFlight.size() + complete.size() >= IN_FLIGHT_MAX) {
       scannedRevision = -1; // Continue on the next tick.
       return;
     }
@@ -163,7 +170,7 @@ public final class RolloutProgress implements LeaderTask {
     } else if (ruleRejection != null) {
       stop(namespace, rollout, RolloutStatus.PAUSED, ruleRejection.detail());
     } else if (next != null && next == RolloutSteps.PROMOTION_PERCENT) {
-      trackInFlight(path, promote(leaderTerm.fence(), namespace, rollout));
+      complete.add(rollout);
     } else if (next != null) {
       Audience widened = rollout.plan().audience().withPercent(next);
       List<Guard> guards = List.of(leaderTerm.fence(), ChangeRule.unchanged(state, namespace));
@@ -232,20 +239,63 @@ public final class RolloutProgress implements LeaderTask {
             });
   }
 
+  /** Promotes the rollouts of each commit or change request in one write, and so with one event. */
+  private void promoteTogether(String namespace, List<Rollout> complete) {
+    record Origin(Publication publication, int approvals) {}
+    Map<Origin, List<Rollout>> groups =
+        complete.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> new Origin(each.publication(), each.plan().approvals())));
+    for (List<Rollout> group : groups.values()) {
+      CompletableFuture<?> promotion = promote(leaderTerm.fence(), namespace, group);
+      group.forEach(each -> trackInFlight(Rollouts.path(namespace, each.item()), promotion));
+    }
+  }
+
+  /** Promotes a group at once or, if that fails, one by one, so that only the culprit is paused. */
+  private CompletableFuture<?> promote(Guard fence, String namespace, List<Rollout> group) {
+    if (group.size() == 1) {
+      return promote(fence, namespace, group.get(0));
+    }
+    return submitPromotion(fence, namespace, group)
+        .handle((result, failure) -> failure != null || isPermanentRejection(result))
+        .thenCompose(
+            failed ->
+                failed
+                    ? CompletableFuture.allOf(
+                        group.stream()
+                            .map(each -> promote(fence, namespace, each))
+                            .toArray(CompletableFuture<?>[]::new))
+                    : CompletableFuture.completedFuture(null));
+  }
+
   /** Promotes the rollout, or pauses it with the reason if the promotion is rejected. */
   private CompletableFuture<?> promote(Guard fence, String namespace, Rollout rollout) {
-    AuditedOperation auditEvent = auditEvent(namespace, rollout, "promote", Map.of());
-    return rollouts
-        .promote(namespace, rollout, fence, AuditOutbox.recordSuccess(auditEvent))
+    return submitPromotion(fence, namespace, List.of(rollout))
         .thenCompose(
             result ->
-                result instanceof Rejected rejected && rejected.code() != ErrorCode.CONTENTION
+                result instanceof Rejected rejected && isPermanentRejection(rejected)
                     ? updatePlan(
                         List.of(fence),
                         namespace,
                         rollout,
                         rollout.plan().withStatus(RolloutStatus.PAUSED, rejected.detail()))
                     : CompletableFuture.completedFuture(null));
+  }
+
+  private CompletableFuture<WriteResult> submitPromotion(
+      Guard fence, String namespace, List<Rollout> group) {
+    List<Change> auditChanges =
+        group.stream()
+            .map(each -> auditEvent(namespace, each, "promote", Map.of()))
+            .flatMap(event -> AuditOutbox.recordSuccess(event).stream())
+            .toList();
+    return rollouts.promote(namespace, group, fence, auditChanges);
+  }
+
+  private static boolean isPermanentRejection(WriteResult result) {
+    return result instanceof Rejected rejected && rejected.code() != ErrorCode.CONTENTION;
   }
 
   private static String actionName(RolloutPlan plan) {

@@ -131,7 +131,7 @@ class ConcurrentWritesTest {
       assertEquals(
           ErrorCode.ROLLOUT_UNDER_WAY,
           assertInstanceOf(WriteResult.Rejected.class, rejected).code());
-      new RolloutWriter(store).abort("n", "x", NO_PRECONDITION).join();
+      new RolloutWriter(store).abort("n", "x", Publication.ANONYMOUS, NO_PRECONDITION).join();
     }
   }
 

@@ -208,7 +208,7 @@ class DeliveryRecorderTest extends DeliveryFixture {
     RolloutPlan plan = RolloutPlan.of(few, RolloutSteps.NONE, 0);
     rollouts.put("n", "y", next, plan, 0, Publication.ANONYMOUS, NONE).join();
     long canaryRevision = store.local().revision();
-    rollouts.abort("n", "y", NONE).join();
+    rollouts.abort("n", "y", Publication.ANONYMOUS, NONE).join();
     CompletableFuture<WriteResult> report =
         one.recordReport("n", "y", "web", canaryRevision, "no pool");
     runScheduled();

@@ -202,7 +202,7 @@ public class RolloutService {
   public Uni<Versioned<Deleted>> abort(Call call, ItemKey key, Precondition precondition) {
     return call.perform(Action.ROLLOUT_DELETE, key.address())
         .submit(
-            () -> fenced(call).abort(key.namespace(), key.name(), precondition),
+            () -> fenced(call).abort(key.namespace(), key.name(), call.publication(), precondition),
             result -> WriteResults.deleted(result, key.name()));
   }
 

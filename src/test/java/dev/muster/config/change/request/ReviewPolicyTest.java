@@ -10,6 +10,7 @@ import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule.Freeze;
 import dev.muster.config.rollout.Audience;
@@ -111,7 +112,9 @@ class ReviewPolicyTest extends ChangeRequestFixture {
               assertRejected(ErrorCode.REVIEW_NEEDED, write.get().join());
               assertEquals(servedRevision, servedRevision(), name);
             });
-    assertInstanceOf(WriteResult.Deleted.class, rollouts.abort("n", "rolled", NONE).join());
+    assertInstanceOf(
+        WriteResult.Deleted.class,
+        rollouts.abort("n", "rolled", Publication.ANONYMOUS, NONE).join());
   }
 
   /** The review policy is reported before "not empty", whose advice to use force would not help. */
