@@ -1939,7 +1939,7 @@ export interface paths {
         put?: never;
         /**
          * Receive a Git host's push webhook
-         * @description Starts a sync. If the source has a `webhookSecret`, the request needs no token but that in `X-Gitlab-Token`, or the body's HMAC-SHA256 in `X-Hub-Signature-256`, `X-Gitea-Signature` or `X-Hub-Signature`.
+         * @description Starts a sync. If the source has a `webhookSecret`, the request needs no token but that in `X-Gitlab-Token`, a Standard Webhooks signature in `webhook-signature`, or the event's HMAC-SHA256 in `X-Hub-Signature-256`, `X-Gitea-Signature` or `X-Hub-Signature`.
          */
         post: operations["notifySource"];
         delete?: never;
@@ -2184,6 +2184,23 @@ export interface paths {
         };
         /** Keep a session alive while a stream is open */
         get: operations["streamSession"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sources": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the Git sources of all namespaces */
+        get: operations["listAllSources"];
         put?: never;
         post?: never;
         delete?: never;
@@ -6621,6 +6638,22 @@ export interface components {
             /** @description When this failure first occurred */
             since: string;
         };
+        SourcePage: {
+            /** @description The `cursor` for the next page; absent on the last page */
+            next?: string;
+            /** @description The sources on this page, sorted by namespace */
+            sources: components["schemas"]["SourceSummary"][];
+        };
+        SourceSummary: {
+            /** @description Why the last sync failed; absent if it succeeded or only waits for a freeze or rollout */
+            failure?: string;
+            /** @description The namespace's name */
+            namespace: string;
+            /** @description The branch or tag that the namespace follows */
+            ref: string;
+            /** @description The repository */
+            url: string;
+        };
         Subscriber: {
             /** @description The client's network address */
             address: string;
@@ -7041,6 +7074,8 @@ export interface components {
             next?: string;
         };
         WebhookInfo: {
+            /** @description Whether the receiver has responded with 410, so that it gets no requests until the webhook is saved again */
+            disabled: boolean;
             /**
              * Format: int64
              * @description The number of events that found the queue full since the webhook was created
@@ -16000,6 +16035,47 @@ export interface operations {
                 };
                 content: {
                     "text/event-stream": string;
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    listAllSources: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The `next` value of the previous page */
+                cursor?: string;
+                /** @description Only sources whose last sync failed */
+                failed?: boolean;
+                /** @description The maximum number of results */
+                limit?: number;
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SourcePage"];
                 };
             };
             400: components["responses"]["Status400"];
