@@ -31,7 +31,7 @@ record CompareCommands(ConnectionOptions connection, Terminal terminal) {
       @Option(
               names = "--label",
               paramLabel = "LABEL",
-              description = "The old server's branch that the namespace holds.")
+              description = "The branch or tag to request from both servers.")
           @Nullable String label,
       @Option(names = "--app", paramLabel = "NAME", description = "Also compare this application.")
           @Nullable List<String> apps,

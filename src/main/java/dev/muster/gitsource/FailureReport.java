@@ -5,6 +5,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceStatus.Failure;
 import dev.muster.gitsource.git.Commit;
+import dev.muster.gitsource.git.MissingRefException;
 import dev.muster.outbox.EventType;
 import dev.muster.outbox.Notification;
 import dev.muster.store.core.InvalidPathException;
@@ -45,8 +46,12 @@ record FailureReport(Source source, Throwable cause, Failure failure, boolean is
             ? "The content of an item is invalid."
             : Objects.requireNonNullElse(safe.getMessage(), safe.toString());
     Failure before = source.hasNewSettings() ? null : source.status().failure();
+    String missingRef = commit == null ? missingRef(source, cause) : null;
     Failure same =
-        before != null && Objects.equals(before.commit(), commit) && before.blocked() == blocked
+        before != null
+                && Objects.equals(before.commit(), commit)
+                && before.blocked() == blocked
+                && Objects.equals(before.missingRef(), missingRef)
             ? before
             : null;
     String line = DisplayText.oneLine(message, MESSAGE_CHARS_MAX);
@@ -56,8 +61,18 @@ record FailureReport(Source source, Throwable cause, Failure failure, boolean is
             line,
             cause instanceof SyncException sync ? sync.problems : List.of(),
             blocked,
-            same != null && same.message().equals(line) ? same.sinceMillis() : nowMillis);
+            same != null && same.message().equals(line) ? same.sinceMillis() : nowMillis,
+            missingRef);
     return new FailureReport(source, safe, failure, same == null);
+  }
+
+  /** Returns the ref that is missing. It stays missing while fetches fail for other reasons. */
+  private static @Nullable String missingRef(Source source, Throwable cause) {
+    if (cause.getCause() instanceof MissingRefException) {
+      return source.settings().ref();
+    }
+    Failure before = source.status().failure();
+    return before == null ? null : before.missingRef();
   }
 
   private static boolean isExpected(Throwable cause) {

@@ -2,7 +2,6 @@ package dev.muster.gitsource;
 
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Map;
@@ -19,10 +18,10 @@ public final class ServedCommits {
 
   private final Map<String, CachedCommit> commits = new ConcurrentHashMap<>();
 
-  private record CachedCommit(long revision, @Nullable Commit commit) {}
+  private record CachedCommit(long revision, ServedCommit commit) {}
 
-  /** Returns the id of the commit that a namespace serves, or null if it has none. */
-  public @Nullable String find(State state, String namespace) {
+  /** Returns the commit that a namespace serves, or null if the namespace has no source. */
+  public @Nullable ServedCommit find(State state, String namespace) {
     Source source = Source.find(state, namespace);
     if (source == null) {
       return null;
@@ -36,12 +35,12 @@ public final class ServedCommits {
             .reduce(Rollouts.lastChanged(state, namespace), Math::max);
     CachedCommit cached = commits.get(namespace);
     if (cached == null || cached.revision != inputs) {
-      cached = new CachedCommit(inputs, SourceProgress.of(state, source).current());
+      cached = new CachedCommit(inputs, ServedCommit.of(SourceProgress.of(state, source)));
       if (commits.size() >= CACHED_COMMITS_MAX) {
         commits.clear();
       }
       commits.put(namespace, cached);
     }
-    return cached.commit == null ? null : cached.commit.id();
+    return cached.commit;
   }
 }

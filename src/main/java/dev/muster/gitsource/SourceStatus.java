@@ -33,13 +33,15 @@ public record SourceStatus(
    * @param message contains no file content, so it may be logged and sent to webhooks
    * @param blocked whether the commit only waits for a freeze or a rollout to end
    * @param sinceMillis when this failure first occurred
+   * @param missingRef the ref that the repository did not have when its server last responded
    */
   public record Failure(
       @Nullable Commit commit,
       String message,
       List<FileProblem> problems,
       boolean blocked,
-      long sinceMillis) {}
+      long sinceMillis,
+      @Nullable String missingRef) {}
 
   /** Why one file cannot be published. */
   public record FileProblem(String item, String detail) {}

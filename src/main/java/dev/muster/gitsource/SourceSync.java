@@ -102,8 +102,7 @@ final class SourceSync {
     // A trigger may come from new settings, under which the same commit has other files.
     boolean isRoutine =
         !atStart.isTriggered() && before.status().failure() == null && !mustReapply(before);
-    String known = isRoutine && latest != null ? latest.id() : "";
-    try (var download = git.fetch(remote(), atStart.settings().ref(), known)) {
+    try (var download = git.fetch(remote(), atStart.settings().ref(), isRoutine ? latest : null)) {
       if (download != null) {
         apply(download.checkout(atStart.settings().folder()));
       }

@@ -165,10 +165,26 @@ class CompareTest {
     publish("application.yml", "a: 1");
     String request = "GET /application/default/release%28_%292";
     responses.put(request, "{'propertySources': [{'name': 'x', 'source': {'a': 1}}]}");
-    run(0, "compare", "spring", "--label=release/2", "--with=http://me:p%40+@" + address());
+    Run run =
+        run(0, "compare", "spring", "--label=release/2", "--with=http://me:p%40+@" + address());
+    assertTrue(run.out.contains("without the label"), run.out);
     assertEquals(
         "Basic " + Base64.getEncoder().encodeToString("me:p@+".getBytes(UTF_8)),
         header(request, "Authorization"));
+  }
+
+  @Test
+  void springComparesTheNamespaceThatServesTheLabel() {
+    publish("application.yml", "a: 1");
+    String staging = "/api/v1/namespaces/" + namespace + "-staging";
+    assertEquals(201, send("PUT", staging, ""));
+    assertEquals(201, send("PUT", staging + "/configs/cart.yml", "a: 2"));
+    responses.put("GET /application/default/staging", NO_SOURCES);
+    String cart = "{'propertySources': [{'name': 'x', 'source': {'a': %d}}]}";
+    responses.put("GET /cart/default/staging", cart.formatted(2));
+    exits(0, "spring", "--label=staging");
+    responses.put("GET /cart/default/staging", cart.formatted(1));
+    exits(1, "spring", "--label=staging");
   }
 
   @Test

@@ -28,13 +28,14 @@ public record Checkout(Commit commit, Map<String, byte[]> files, List<String> li
 
   private static final int SUBJECT_CHARS_MAX = 200;
 
-  static Checkout read(ObjectReader objects, ObjectId tip, String folder) throws IOException {
+  static Checkout read(ObjectReader objects, ObjectId tip, List<String> refNames, String folder)
+      throws IOException {
     try (RevWalk commits = new RevWalk(objects);
         TreeWalk walk = new TreeWalk(objects)) {
       RevCommit commit = commits.parseCommit(tip);
       ObjectId tree = tree(objects, commit, folder);
       Checkout checkout =
-          new Checkout(describe(commit, tree), new LinkedHashMap<>(), new ArrayList<>());
+          new Checkout(describe(commit, tree, refNames), new LinkedHashMap<>(), new ArrayList<>());
       walk.addTree(tree);
       checkout.addFiles(walk);
       return checkout;
@@ -85,7 +86,7 @@ public record Checkout(Commit commit, Map<String, byte[]> files, List<String> li
     }
   }
 
-  private static Commit describe(RevCommit commit, ObjectId tree) {
+  private static Commit describe(RevCommit commit, ObjectId tree, List<String> refNames) {
     PersonIdent author = commit.getAuthorIdent();
     String name = author == null ? "" : author.getName() + " <" + author.getEmailAddress() + ">";
     return new Commit(
@@ -93,6 +94,7 @@ public record Checkout(Commit commit, Map<String, byte[]> files, List<String> li
         tree.name(),
         DisplayText.oneLine(name, AUTHOR_CHARS_MAX),
         DisplayText.oneLine(commit.getShortMessage(), SUBJECT_CHARS_MAX),
-        commit.getCommitTime() * 1_000L);
+        commit.getCommitTime() * 1_000L,
+        refNames);
   }
 }

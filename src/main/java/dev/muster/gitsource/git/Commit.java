@@ -1,5 +1,6 @@
 package dev.muster.gitsource.git;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,14 +8,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tree the id of the source's folder, which is the same in commits that do not change it
  * @param author as {@code Name <address>}
+ * @param refNames the names of the ref that the commit was fetched from, such as {@code HEAD} and
+ *     {@code trunk}. Null if an older member stored the commit.
  */
-public record Commit(String id, String tree, String author, String subject, long timeMillis) {
+public record Commit(
+    String id,
+    String tree,
+    String author,
+    String subject,
+    long timeMillis,
+    @Nullable List<String> refNames) {
   public boolean hasFilesOf(@Nullable Commit other) {
     return other != null && tree.equals(other.tree);
   }
 
   /** Returns a copy whose files differ from those of every fetched commit. */
   public Commit withoutTree() {
-    return new Commit(id, "", author, subject, timeMillis);
+    return new Commit(id, "", author, subject, timeMillis, refNames);
   }
 }

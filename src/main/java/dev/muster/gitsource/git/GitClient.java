@@ -9,6 +9,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.NullProgressMonitor;
 import org.eclipse.jgit.lib.ObjectReader;
 import org.eclipse.jgit.lib.Ref;
+import org.eclipse.jgit.lib.Repository;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches the newest commit of a branch or tag into memory. Thread-safe. Its methods block. */
@@ -27,6 +29,7 @@ public final class GitClient {
   private static final int BLOCK_CACHE_BYTES = 1 << 20;
 
   private static final int CONCURRENT_FULL_DOWNLOADS_MAX = 8;
+  private static final String MAIN = "main";
 
   private final Vertx vertx;
   private final OutboundPolicy policy;
@@ -60,17 +63,20 @@ public final class GitClient {
     private final MemoryRepository repository;
     private final FetchBudget budget;
     private final Ref ref;
+    private final List<String> refNames;
 
-    private Download(MemoryRepository repository, FetchBudget budget, Ref ref) {
+    private Download(
+        MemoryRepository repository, FetchBudget budget, Ref ref, List<String> refNames) {
       this.repository = repository;
       this.budget = budget;
       this.ref = ref;
+      this.refNames = refNames;
     }
 
     /** Unpacks a folder, or the whole commit if the name is empty. */
     public Checkout checkout(String folder) throws IOException {
       try (ObjectReader objects = repository.newObjectReader()) {
-        return Checkout.read(objects, ref.getObjectId(), folder);
+        return Checkout.read(objects, ref.getObjectId(), refNames, folder);
       }
     }
 
@@ -84,11 +90,12 @@ public final class GitClient {
   /**
    * Downloads the commit that a ref points to.
    *
-   * @param knownCommit the id of a commit that the caller does not need again; may be empty
-   * @return null if the ref points to the known commit
-   * @throws IOException with a message for the user, which contains no credential
+   * @param known a commit that the caller does not need again
+   * @return null if the ref points to the known commit and has the same names
+   * @throws IOException with a message for the user, which contains no credential. Its cause is a
+   *     {@link MissingRefException} if the repository has no such ref.
    */
-  public @Nullable Download fetch(Remote remote, String refName, String knownCommit)
+  public @Nullable Download fetch(Remote remote, String refName, @Nullable Commit known)
       throws IOException {
     var budget = new FetchBudget(policy, limits, downloadBytes, unpacking);
     var repository = new MemoryRepository(limits, budget);
@@ -97,12 +104,13 @@ public final class GitClient {
     try (channel;
         var connection = new UploadPackConnection(repository, remote.url())) {
       channel.open();
-      connection.listRefs(channel, refName);
-      Ref ref = find(connection, refName);
+      connection.listRefs(channel, refName, MAIN);
+      Ref ref = find(connection, refName).orElseThrow(() -> new MissingRefException(refName));
+      List<String> names = names(connection, refName, ref);
       var commit = Objects.requireNonNullElse(ref.getPeeledObjectId(), ref.getObjectId());
-      if (!commit.name().equals(knownCommit)) {
+      if (known == null || !commit.name().equals(known.id()) || !names.equals(known.refNames())) {
         connection.fetch(NullProgressMonitor.INSTANCE, List.of(ref), Set.of());
-        download = new Download(repository, budget, ref);
+        download = new Download(repository, budget, ref, names);
       }
       return download;
     } catch (IOException | RuntimeException failure) {
@@ -125,12 +133,21 @@ public final class GitClient {
         : new DaemonChannel(remote.url(), budget);
   }
 
-  private static Ref find(UploadPackConnection connection, String name) throws IOException {
+  private static Optional<Ref> find(UploadPackConnection connection, String name) {
     return Stream.of(Constants.R_HEADS + name, Constants.R_TAGS + name, name)
         .map(connection::getRef)
         .filter(ref -> ref != null && ref.getObjectId() != null)
-        .findFirst()
-        .orElseThrow(() -> new IOException("The repository has no branch or tag '" + name + "'."));
+        .findFirst();
+  }
+
+  /**
+   * Returns the requested name and the short name of the branch or tag behind it. As in Config
+   * Server, {@code master} is also named {@code main} if the repository has no other {@code main}.
+   */
+  private static List<String> names(UploadPackConnection connection, String requested, Ref ref) {
+    String name = Repository.shortenRefName(ref.getLeaf().getName());
+    boolean replacesMain = name.equals(Constants.MASTER) && find(connection, MAIN).isEmpty();
+    return Stream.of(requested, name, replacesMain ? MAIN : name).distinct().toList();
   }
 
   private static String describe(Remote remote, Exception failure, String errorOutput) {

@@ -1,7 +1,7 @@
 package dev.muster.gitsource.git;
 
 import java.io.IOException;
-import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.jgit.errors.NotSupportedException;
 import org.eclipse.jgit.errors.TransportException;
 import org.eclipse.jgit.lib.Repository;
@@ -21,11 +21,11 @@ final class UploadPackConnection extends BasePackFetchConnection {
     statelessRPC = url.isHttp();
   }
 
-  /** Reads the refs that the name could mean. Older servers send all of their refs. */
-  void listRefs(Channel channel, String name) throws IOException {
+  /** Reads the refs that the names could mean. Older servers send all of their refs. */
+  void listRefs(Channel channel, String... names) throws IOException {
     init(channel.input(), channel.output());
     if (!readAdvertisedRefs()) {
-      lsRefs(List.of(new RefSpec(name)));
+      lsRefs(Stream.of(names).map(RefSpec::new).toList());
     }
   }
 

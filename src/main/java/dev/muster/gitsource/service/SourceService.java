@@ -6,6 +6,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.PushSignature;
 import dev.muster.gitsource.PushVerifier;
+import dev.muster.gitsource.ServedCommit;
 import dev.muster.gitsource.ServedCommits;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceProgress;
@@ -155,24 +156,17 @@ public class SourceService {
                     .chain(() -> syncRepository(namespace)));
   }
 
-  /** Returns the id of the commit that this node serves for a namespace, or null if it has none. */
-  public @Nullable String currentCommit(String namespace) {
-    return commits.find(store.local(), namespace);
+  /** Returns the commit that this node serves for a namespace, or null if it has no source. */
+  public @Nullable ServedCommit servedCommit(String namespace) {
+    return NamespaceNodes.isName(namespace) ? commits.find(store.local(), namespace) : null;
   }
 
-  /**
-   * Returns the ref that a namespace follows, for a label that may name it or one of its commits.
-   *
-   * @param labelled the namespace that the label selects otherwise, which takes precedence
-   * @return null if the namespace has no source or the other namespace exists
-   */
-  public @Nullable String refForLabel(String namespace, String labelled) {
+  /** Returns whether this node has a namespace without a source. */
+  public boolean existsWithoutSource(String namespace) {
     State state = store.local();
-    Source source = Source.find(state, namespace);
-    return source == null
-            || (NamespaceNodes.isName(labelled) && NamespaceNodes.exists(state, labelled))
-        ? null
-        : source.settings().ref();
+    return NamespaceNodes.isName(namespace)
+        && NamespaceNodes.exists(state, namespace)
+        && Source.find(state, namespace) == null;
   }
 
   private Uni<Versioned<Boolean>> syncRepository(String namespace) {

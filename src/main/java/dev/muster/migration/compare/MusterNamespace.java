@@ -32,6 +32,11 @@ public record MusterNamespace(ComparedServer server, String namespace) {
     return list.isSuccess() && list.json("/bridges").findValuesAsText("type").contains(type);
   }
 
+  /** Returns false only if the namespace is known to have no Git source. */
+  boolean mayHaveSource() {
+    return !server.get("/api/v1/namespaces/%s/source", namespace).isMissing();
+  }
+
   List<Item> items(boolean withContent) {
     List<Item> items = new ArrayList<>();
     String cursor = "";

@@ -25,12 +25,15 @@ public final class SpringReader {
 
   private final ComparedServer old;
   private final @Nullable String label;
+  private final boolean musterHasLabel;
   private final List<Item> items;
   private final Set<String> encryptedKeys;
 
-  private SpringReader(ComparedServer old, @Nullable String label, List<Item> items) {
+  private SpringReader(
+      ComparedServer old, @Nullable String label, boolean musterHasLabel, List<Item> items) {
     this.old = old;
-    this.label = label == null ? null : label.replace("/", "(_)");
+    this.label = label == null ? null : escape(label);
+    this.musterHasLabel = musterHasLabel;
     this.items = items;
     this.encryptedKeys =
         items.stream()
@@ -40,7 +43,11 @@ public final class SpringReader {
             .collect(Collectors.toSet());
   }
 
-  /** Plans the comparison. The label is the old server's branch that the namespace holds. */
+  /**
+   * Plans the comparison. Both servers get the label, and the applications come from the namespace
+   * that serves it. If none does, a namespace without a Git source is taken to hold the label, and
+   * one with a source fails the comparison.
+   */
   public static ComparisonPlan plan(
       ComparedServer old,
       String credentials,
@@ -48,8 +55,32 @@ public final class SpringReader {
       @Nullable String label,
       List<String> extraApps,
       List<String> extraProfiles) {
-    return new SpringReader(old.authenticated(credentials), label, muster.items(true))
-        .plan(muster.adapter("/spring"), extraApps, extraProfiles);
+    ComparedServer adapter = muster.adapter("/spring");
+    String namespace = label == null ? muster.namespace() : namespaceOf(label, muster, adapter);
+    List<Item> items =
+        (namespace == null ? muster : new MusterNamespace(muster.server(), namespace)).items(true);
+    return new SpringReader(old.authenticated(credentials), label, namespace != null, items)
+        .plan(adapter, extraApps, extraProfiles);
+  }
+
+  /** Returns the namespace that serves a label, or null if none does and Git is not followed. */
+  private static @Nullable String namespaceOf(
+      String label, MusterNamespace muster, ComparedServer adapter) {
+    var response = adapter.get("/%s/default/%s", SpringApplications.SHARED, escape(label));
+    if (!response.isMissing()) {
+      String namespace = response.header("Muster-Namespace");
+      return namespace.isEmpty() ? muster.namespace() : namespace;
+    }
+    if (muster.mayHaveSource()) {
+      throw new ReadException(
+          "Muster does not serve the label '" + label + "'. Make a namespace follow that branch.",
+          true);
+    }
+    return null;
+  }
+
+  private static String escape(String name) {
+    return name.replace("/", "(_)");
   }
 
   private ComparisonPlan plan(
@@ -80,23 +111,26 @@ public final class SpringReader {
         .filter(item -> !SpringApplications.isPropertySource(item))
         .forEach(
             item -> queries.add(Query.of("file " + item.name(), server -> file(server, item))));
-    return new ComparisonPlan(
-        old,
-        muster,
-        queries,
-        List.of(
-            "Applications: " + String.join(" ", apps.keySet()),
-            "Profiles: " + String.join(" ", allProfiles),
-            "Config Server cannot list applications, so these come from Muster's items."
-                + " Add others with --app and --profile."));
+    List<String> notes = new ArrayList<>();
+    notes.add("Applications: " + String.join(" ", apps.keySet()));
+    notes.add("Profiles: " + String.join(" ", allProfiles));
+    notes.add(
+        "Config Server cannot list applications, so these come from Muster's items."
+            + " Add others with --app and --profile.");
+    if (!musterHasLabel) {
+      notes.add(
+          "Muster was read without the label, because this namespace has no Git source and"
+              + " responds to the label with 404.");
+    }
+    return new ComparisonPlan(old, muster, queries, notes);
   }
 
   private List<Source> fetch(ComparedServer server, String app, String profiles) {
     ComparedServer v2 = server.with("Accept", V2);
     var response =
-        label != null && server.equals(old)
-            ? v2.get("/%s/%s/%s", app.replace("/", "(_)"), profiles, label)
-            : v2.get("/%s/%s", app.replace("/", "(_)"), profiles);
+        label != null && (musterHasLabel || server.equals(old))
+            ? v2.get("/%s/%s/%s", escape(app), profiles, label)
+            : v2.get("/%s/%s", escape(app), profiles);
     return response.json("/propertySources").valueStream().map(Source::parse).toList();
   }
 
@@ -119,7 +153,7 @@ public final class SpringReader {
     String app = SpringApplications.folder(item);
     ComparedServer any = server.with("Accept", "*/*");
     var response =
-        label != null && server.equals(old)
+        label != null && (musterHasLabel || server.equals(old))
             ? any.get("/%s/default/%s/%s", app, label, item.file())
             : any.get("/%s/default/%s?useDefaultLabel", app, item.file());
     if (response.isMissing()) {

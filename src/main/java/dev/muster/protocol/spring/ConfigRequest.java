@@ -6,16 +6,13 @@ import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.secret.TextCipher;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.gitsource.service.SourceService;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.config.ItemKey;
-import dev.muster.store.namespace.NamespaceNodes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 record ConfigRequest(String name, String profiles, @Nullable String label) {
   private static final int APPS_MAX = 8;
 
-  private static final Pattern COMMIT_ID = Pattern.compile("[0-9a-f]{7,40}");
   private static final String ESCAPED_SLASH = "(_)";
 
   ConfigRequest {
@@ -47,8 +43,7 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
   }
 
   /** Validates the request and returns the configuration that it selects. */
-  ClientSpec select(
-      Exchange exchange, SpringConfig config, TextCipher cipher, SourceService sources) {
+  ClientSpec select(Exchange exchange, SpringConfig config, TextCipher cipher, Labels namespaces) {
     List<String> apps = split("application", name, APPS_MAX);
     List<String> requested = split("profile", profiles, EffectiveLimits.PROFILES_MAX);
     if (!requested.stream().allMatch(ClientSpec::isProfile)) {
@@ -58,7 +53,7 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
     if (name.contains("*")) {
       throw MusterException.invalidParameter("application", "must not contain '*'");
     }
-    String namespace = namespace(exchange.namespace(), config, sources);
+    String namespace = namespaces.namespace(exchange.namespace(), label);
     apps.forEach(app -> new ItemKey(namespace, app).path()); // Validates the names.
     int last = apps.size() - 1;
     return new ClientSpec(
@@ -97,50 +92,6 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
       }
     }
     return List.copyOf(paths);
-  }
-
-  private String namespace(String base, SpringConfig config, SourceService sources) {
-    if (label == null || config.defaultLabels().contains(label)) {
-      return base;
-    }
-    if (label.contains(",")) {
-      throw MusterException.invalidParameter(
-          "label", "must be a single label. Set spring.cloud.config.send-all-labels=false");
-    }
-    String namespace =
-        (base.equals(config.namespace()) ? "" : base + "-") + label.replace('/', '-');
-    String ref = sources.refForLabel(base, namespace);
-    if (ref != null && (ref.equals(label) || COMMIT_ID.matcher(label).matches())) {
-      return base;
-    }
-    if (!NamespaceNodes.isName(namespace)) {
-      // Only a 404 makes the client try its next label.
-      throw new MusterException(
-          ErrorCode.UNKNOWN_NAMESPACE, "The label does not map to a valid namespace name.");
-    }
-    return namespace;
-  }
-
-  /**
-   * Returns the current commit of the selected namespace, if it has one. Call this after the read,
-   * which authorizes the caller and brings this node up to date.
-   *
-   * @throws MusterException if the label names another commit
-   */
-  @Nullable String requireCurrentCommit(
-      Exchange exchange, String selected, SpringConfig config, SourceService sources) {
-    String commit = sources.currentCommit(selected);
-    boolean namesCommit =
-        label != null
-            && selected.equals(exchange.namespace())
-            && COMMIT_ID.matcher(label).matches()
-            && !config.defaultLabels().contains(label)
-            && !label.equals(sources.refForLabel(selected, ""));
-    if (label != null && namesCommit && (commit == null || !commit.startsWith(label))) {
-      throw new MusterException(
-          ErrorCode.NOT_FOUND, "Commit " + label + " is not the current one. Only that is served.");
-    }
-    return commit;
   }
 
   private static List<String> split(String parameter, String text, int max) {

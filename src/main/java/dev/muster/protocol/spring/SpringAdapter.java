@@ -8,7 +8,6 @@ import dev.muster.config.item.Content;
 import dev.muster.config.secret.TextCipher;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.gitsource.service.SourceService;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.HttpResult;
@@ -53,7 +52,7 @@ public class SpringAdapter extends HttpAdapter {
   private final FallbackService files;
   private final ResponseCache cache;
   private final TextCipher cipher;
-  private final SourceService sources;
+  private final Labels labels;
   private final Authenticator authenticator;
 
   SpringAdapter(
@@ -64,7 +63,7 @@ public class SpringAdapter extends HttpAdapter {
       ResponseCache cache,
       TextCipher cipher,
       CipherEndpoints cipherEndpoints,
-      SourceService sources,
+      Labels labels,
       MonitorEndpoint monitor) {
     super("spring", "/spring/", config, support);
     this.config = config;
@@ -72,7 +71,7 @@ public class SpringAdapter extends HttpAdapter {
     this.files = files;
     this.cache = cache;
     this.cipher = cipher;
-    this.sources = sources;
+    this.labels = labels;
     this.authenticator = support.authenticator();
     cipherEndpoints.addTo(routes);
     routes.post(MonitorEndpoint.PATH, Action.SOURCE_SYNC, monitor::handle);
@@ -127,7 +126,7 @@ public class SpringAdapter extends HttpAdapter {
     boolean v2 = exchange.header("Accept").contains(V2_MEDIA_TYPE);
     Supplier<Renderer<EffectiveConfig, byte[]>> renderer =
         () -> {
-          String commit = currentCommit(exchange, request, client);
+          String commit = requireServed(exchange, request, client);
           var encoder = new EnvironmentEncoder(request, client.namespace(), v2, commit);
           return new CachingRenderer<>(
               cache,
@@ -135,7 +134,8 @@ public class SpringAdapter extends HttpAdapter {
               effective -> encoder.encode(effective.layers(), withOverrides(effective)));
         };
     return resolve(
-        exchange, client, v2 ? V2_MEDIA_TYPE : HttpResult.JSON, new LateRenderer<>(renderer));
+            exchange, client, v2 ? V2_MEDIA_TYPE : HttpResult.JSON, new LateRenderer<>(renderer))
+        .map(result -> result.withHeader("Muster-Namespace", client.namespace()));
   }
 
   /** Chooses its renderer only once the state has been read. */
@@ -157,22 +157,23 @@ public class SpringAdapter extends HttpAdapter {
     }
   }
 
-  private @Nullable String currentCommit(
+  private @Nullable String requireServed(
       Exchange exchange, ConfigRequest request, ClientSpec client) {
-    return request.requireCurrentCommit(exchange, client.namespace(), config, sources);
+    return labels.requireServed(exchange.namespace(), request.label(), client.namespace());
   }
 
   private Uni<HttpResult> view(Exchange exchange, @Nullable String label, String extension) {
     ConfigRequest request = ConfigRequest.ofFileName(exchange, label);
     ClientSpec client = select(exchange, request);
     var view = new MergedView(extension, resolvesPlaceholders(exchange));
-    return resolve(
-            exchange,
-            client,
-            extension.equals("json") ? HttpResult.JSON : TEXT,
-            new CachingRenderer<>(
-                cache, view.toString(), effective -> view.encode(withOverrides(effective))))
-        .invoke(() -> currentCommit(exchange, request, client));
+    Supplier<Renderer<EffectiveConfig, byte[]>> renderer =
+        () -> {
+          requireServed(exchange, request, client);
+          return new CachingRenderer<>(
+              cache, view.toString(), effective -> view.encode(withOverrides(effective)));
+        };
+    String type = extension.equals("json") ? HttpResult.JSON : TEXT;
+    return resolve(exchange, client, type, new LateRenderer<>(renderer));
   }
 
   private SpringEnvironment withOverrides(EffectiveConfig effective) {
@@ -210,7 +211,7 @@ public class SpringAdapter extends HttpAdapter {
                     List.of(candidates(folders, client.profiles(), path)),
                     ReadOptions.LOCAL,
                     !exchange.isHead()))
-        .invoke(() -> currentCommit(exchange, request, client))
+        .invoke(() -> requireServed(exchange, request, client))
         .flatMap(
             result -> {
               Content content =
@@ -256,7 +257,7 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   private ClientSpec select(Exchange exchange, ConfigRequest request) {
-    ClientSpec client = request.select(exchange, config, cipher, sources);
+    ClientSpec client = request.select(exchange, config, cipher, labels);
     exchange.identify(
         String.join(".", client.apps()), exchange.call().caller().address(), Map.of());
     return client;

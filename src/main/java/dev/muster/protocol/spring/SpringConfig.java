@@ -10,7 +10,7 @@ import java.util.Optional;
 /** The settings of the Spring Cloud Config adapter, named like those of Config Server. */
 @ConfigMapping(prefix = "muster.spring")
 public interface SpringConfig extends AdapterConfig {
-  /** The labels that mean the same as no label. Any other label selects a namespace. */
+  /** The labels that mean the same as no label, unless a Git source shows that they do not. */
   @WithDefault("main,master")
   List<String> defaultLabels();
 

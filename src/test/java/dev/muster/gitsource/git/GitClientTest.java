@@ -86,7 +86,7 @@ class GitClientTest {
   }
 
   private Checkout fetch(Remote remote, String ref, String folder) throws IOException {
-    try (var download = client.fetch(remote, ref, "")) {
+    try (var download = client.fetch(remote, ref, null)) {
       return download.checkout(folder);
     }
   }
@@ -95,7 +95,8 @@ class GitClientTest {
     Checkout checkout = fetch(remote, "main", "config");
     assertEquals(head, checkout.commit().id());
     assertEquals("a: 2", new String(checkout.files().get("a.yaml"), UTF_8));
-    assertNull(client.fetch(remote, "main", head));
+    assertNull(client.fetch(remote, "main", checkout.commit()));
+    assertEquals(List.of("HEAD", "main"), fetch(remote, "HEAD", "").commit().refNames());
   }
 
   private void assertFails(String reason, Remote remote, String ref) {
@@ -113,7 +114,9 @@ class GitClientTest {
     assertEquals(TestRepository.AUTHOR, checkout.commit().author());
     assertEquals("Second", checkout.commit().subject());
     assertEquals(first, fetch(remote, "v1", "").commit().id());
-    assertNull(client.fetch(remote, "refs/tags/v1", first));
+    Commit tagged = fetch(remote, "refs/tags/v1", "").commit();
+    assertEquals(List.of("refs/tags/v1", "v1"), tagged.refNames());
+    assertNull(client.fetch(remote, "refs/tags/v1", tagged));
   }
 
   @Test
@@ -267,7 +270,7 @@ class GitClientTest {
             vertx, LOOPBACK, new GitLimits(1 << 20, 500_000, 100, MINUTE, MINUTE), permits);
     assertFails("more than 500000 bytes", remote, "large");
     assertEquals(1, acquired.get());
-    try (var download = client.fetch(remote, "main", "")) {
+    try (var download = client.fetch(remote, "main", null)) {
       assertEquals(Set.of("zeros"), download.checkout("").files().keySet());
       assertEquals(0, permits.availablePermits());
     }
