@@ -7,6 +7,8 @@ import { TestEnvironment } from "./environment";
 
 const env = TestEnvironment.create();
 const FIRST_LOAD_BYTES_MAX = 350_000;
+/** A screen of 1366 by 768, less the browser's toolbars. */
+const LAPTOP = { width: 1366, height: 660 };
 let proxy: Server | undefined;
 
 afterEach(() => {
@@ -74,6 +76,32 @@ test("Configs and Services are in the navigation on the first visit", async () =
   await env.muster.call("PUT", "namespaces/second");
   await env.muster.call("DELETE", "namespaces/first");
   await expect.poll(targets).toEqual(["#/ns/second/configs", "#/ns/second/services"]);
+  browser.expectNoErrors();
+});
+
+test("the menu fits a laptop's screen with either group open", async () => {
+  const namespace = "a-namespace-whose-name-is-longer-than-the-menu-is-wide";
+  await env.muster.call("PUT", `namespaces/${namespace}`);
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const menu = page.getByRole("navigation", { name: "Main" });
+  const expectOpen = async (group: string, lastLink: string) => {
+    await menu.getByRole("link", { name: lastLink }).waitFor();
+    expect(await menu.getByRole("button", { expanded: true }).innerText()).toContain(group);
+    const bottom = () => menu.evaluate((element) => element.getBoundingClientRect().bottom);
+    await expect.poll(bottom).toBeLessThanOrEqual(LAPTOP.height);
+  };
+  await page.setViewportSize(LAPTOP);
+  await browser.go(`/ns/${namespace}/configs`);
+  await expectOpen(namespace, "Webhooks");
+
+  await menu.getByRole("button", { name: "Cluster" }).press("Enter");
+  await expectOpen("Cluster", "Events");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await menu.locator("[aria-current=page]", { hasText: "Members" }).waitFor();
+  await page.goBack();
+  await expectOpen(namespace, "Webhooks");
   browser.expectNoErrors();
 });
 

@@ -36,8 +36,9 @@ test("a token signs in, shows only permitted pages and stops working when delete
 
   // The navigation lists only permitted pages.
   const menu = page.getByRole("navigation", { name: "Main" });
-  await expect.poll(() => menu.getByRole("link", { name: "Members" }).count()).toBe(0);
-  expect(await menu.getByRole("link").allTextContents()).toEqual([
+  const links = menu.getByRole("link", { includeHidden: true });
+  await expect.poll(() => links.filter({ hasText: "Members" }).count()).toBe(0);
+  expect(await links.allTextContents()).toEqual([
     "Inbox",
     "Search",
     "Namespaces",

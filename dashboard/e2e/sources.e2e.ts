@@ -44,6 +44,11 @@ test("a repository is connected, shows its errors and drift, and is disconnected
   await drift.waitFor({ state: "detached" });
   await page.getByRole("status").filter({ hasText: "synced" }).waitFor();
 
+  await browser.go("/ns/shop/configs/cart.yaml");
+  await page.getByText(`cart.yaml on main of ${git.url}`).waitFor();
+  await browser.checkAccessibility("item-from-git");
+  await page.getByRole("link", { name: "View the source" }).click();
+
   await click("Disconnect");
   await dialog.getByRole("button", { name: "Disconnect" }).click();
   await page.getByRole("heading", { name: "No Git source" }).waitFor();

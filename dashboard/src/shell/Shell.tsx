@@ -5,10 +5,6 @@ import {
   MastheadContent,
   MastheadMain,
   MastheadToggle,
-  Nav,
-  NavGroup,
-  NavItem,
-  NavList,
   Page,
   PageSidebar,
   PageSidebarBody,
@@ -20,18 +16,18 @@ import MoonIcon from "@patternfly/react-icons/dist/esm/icons/moon-icon";
 import SearchIcon from "@patternfly/react-icons/dist/esm/icons/search-icon";
 import SunIcon from "@patternfly/react-icons/dist/esm/icons/sun-icon";
 import { lazy, Suspense, useEffect, useState } from "react";
-import { Link, matchPath, Outlet, useLocation } from "react-router";
+import { Link, Outlet, useLocation } from "react-router";
 import { useMe } from "../api/me";
 import { useIsUnknownNamespace } from "../api/namespaces";
 import { Notices } from "../ui/notices";
 import { NAMESPACE, useStored } from "../ui/stored";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { keepFocus } from "./focus";
-import { InboxCount } from "./InboxCount";
 import { LiveBadge } from "./LiveBadge";
+import { Menu } from "./Menu";
 import { NamespacePicker } from "./NamespacePicker";
 import { NoNamespace } from "./NoNamespace";
-import { namespaceOf, navPath, useNavGroups } from "./navigation";
+import { namespaceOf } from "./navigation";
 import { isDark, THEME, toggleTheme } from "./theme";
 import { UserMenu } from "./UserMenu";
 
@@ -103,11 +99,7 @@ function Frame() {
       sidebar={
         <PageSidebar isSidebarOpen={menu}>
           <PageSidebarBody>
-            <Menu
-              namespace={namespace}
-              pathname={pathname}
-              onSelect={() => NARROW.matches && setMenu(false)}
-            />
+            <Menu namespace={namespace} onSelect={() => NARROW.matches && setMenu(false)} />
           </PageSidebarBody>
         </PageSidebar>
       }
@@ -189,42 +181,5 @@ function TopBar({
         </div>
       </MastheadContent>
     </Masthead>
-  );
-}
-
-function Menu({
-  namespace,
-  pathname,
-  onSelect,
-}: {
-  namespace: string;
-  pathname: string;
-  onSelect: () => void;
-}) {
-  const groups = useNavGroups(namespace);
-  return (
-    <Nav aria-label="Main" onSelect={onSelect}>
-      {groups.map(([title, navItems]) => {
-        const items = navItems.map((navItem) => {
-          const path = navPath(navItem, namespace);
-          const active = matchPath({ path: navItem.path, end: path === "/" }, pathname) !== null;
-          return (
-            <NavItem key={navItem.path} itemId={navItem.path} isActive={active}>
-              <Link to={path} aria-current={active ? "page" : undefined}>
-                {navItem.name}
-                {navItem.path === "/inbox" && <InboxCount />}
-              </Link>
-            </NavItem>
-          );
-        });
-        return title === "" ? (
-          <NavList key={title}>{items}</NavList>
-        ) : (
-          <NavGroup key={title} title={title === "Namespace" ? namespace || title : title}>
-            {items}
-          </NavGroup>
-        );
-      })}
-    </Nav>
   );
 }

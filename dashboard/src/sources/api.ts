@@ -1,8 +1,9 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { ApiProblem, call, get, type Schemas } from "../api/http";
+import { ApiProblem, call, type Schemas } from "../api/http";
 import { pollEvery } from "../api/queries";
+import { sourceQuery, type Source } from "../api/sources";
 
-export type Source = Schemas["GitSource"];
+export type { Source };
 export type SourceBody = Schemas["SourceBody"];
 export type Commit = Schemas["SourceCommit"];
 
@@ -14,16 +15,8 @@ const NO_SOURCE_POLL_MILLIS = 30_000;
 
 /** Reads a namespace's source. The data is null if it has none. */
 export function useSource(namespace: string) {
-  return useQuery<Source | null>({
-    queryKey: ["source", namespace],
-    queryFn: async ({ signal }) => {
-      try {
-        return await get(SOURCE, { path: { namespace }, signal });
-      } catch (problem) {
-        if (problem instanceof ApiProblem && problem.code === "unknown-source") return null;
-        throw problem;
-      }
-    },
+  return useQuery({
+    ...sourceQuery(namespace),
     refetchInterval: (query) =>
       pollEvery(query.state.data === null ? NO_SOURCE_POLL_MILLIS : POLL_MILLIS)(query),
   });

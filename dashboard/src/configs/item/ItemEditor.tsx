@@ -20,6 +20,7 @@ import type { Content } from "./content";
 import { DRAFTS, equalsPublished, useDraft, type Draft, type Problem } from "./drafts";
 import { Download } from "./UneditableContent";
 import { FORMATS, formatOfName, languageOf } from "../formats";
+import { GitNotice } from "./GitNotice";
 import { Problems } from "./Problems";
 import { PublishDialog } from "./PublishDialog";
 import { ReleaseDescription } from "./ReleaseDescription";
@@ -131,6 +132,7 @@ export function ItemEditor({
           <Label>read-only</Label>
         )}
       </div>
+      <GitNotice id={id} exists={exists} isSecret={newest?.secret === true} />
       {canPublish && isStale && !open && newest && (
         <Alert
           isInline

@@ -1,0 +1,32 @@
+import type { Source } from "../../api/sources";
+
+type Mirror = Pick<Source, "url" | "ref" | "folder" | "into" | "drift">;
+
+/** Describes an item's file in Git. Returns undefined if the source does not manage the item. */
+export function gitNoticeOf(
+  { url, ref, folder, into, drift }: Mirror,
+  { name, exists, isSecret }: { name: string; exists: boolean; isSecret: boolean },
+): { title: string; text: string } | undefined {
+  const prefix = into === "" ? "" : `${into}/`;
+  if (!name.startsWith(prefix)) return undefined;
+  const file = (folder === "" ? "" : `${folder}/`) + name.slice(prefix.length);
+  const place = `${file} on ${ref === "HEAD" ? "the default branch" : ref} of ${url}`;
+  const next = "The next commit that changes any mirrored file";
+  // Drift omits secrets, so it does not tell whether a secret has a file.
+  if (isSecret) {
+    return {
+      title: "This secret may come from Git",
+      text: `${next} overwrites it, if there is a file ${place}.`,
+    };
+  }
+  const change = drift.find(({ item }) => item === name)?.change;
+  return (exists ? change === "added" : change !== "deleted")
+    ? {
+        title: "This item is not in Git",
+        text: `${next} deletes it, unless it is a secret or you add ${place}.`,
+      }
+    : {
+        title: "This item comes from Git",
+        text: `It mirrors ${place}. ${next} overwrites edits made here.`,
+      };
+}
