@@ -61,7 +61,9 @@ final class CommitPlan {
     this.state = state;
     this.namespace = source.namespace();
     Bundle files =
-        DirectoryArchive.read(checkout.files(), checkout.links()).inFolder(settings.into());
+        DirectoryArchive.read(checkout.files(), checkout.links())
+            .withLatin1Properties()
+            .inFolder(settings.into());
     // Without valid metadata the secrets are unknown, and no other file's error may be shown.
     CommitProblem.requireNone(
         files.problems().stream().map(at -> CommitProblem.of(at.file(), at.message())).toList());

@@ -1,11 +1,20 @@
 package dev.muster.gitsource;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.gitsource.SourceProgress.Phase;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +37,8 @@ class SourceApplicationsTest extends SourceFixture {
         "application.yml | a: *hunter2 | does not parse",
         "cart-prod.yml | a: [ | with profile prod",
         "cart.yml | muster.include: nope.yaml | does not exist",
-        "cart.yml | hunter2: ${hunter2} | circular"
+        "cart.yml | {hunter2: \"${a}\", a: \"${hunter2}\"} | circular",
+        "cart.yml | spring.config.import: db.txt | does not exist"
       })
   void publishesNothingIfAnApplicationWouldFail(String file, String text, String cause) {
     follow("cart.yml", "a: 1");
@@ -72,5 +82,61 @@ class SourceApplicationsTest extends SourceFixture {
     assertEquals(Phase.SYNCED, progress().phase());
     assertEquals(2, progress().status().warnings().size());
     assertEquals("a: 2", content("application.yml"));
+  }
+
+  @Test
+  void publishesReferenceToTheEnvironment() {
+    follow("cart.properties", "a=1");
+    push("cart.properties", "API_KEY=${API_KEY}\nPORT=${PORT:80}");
+    assertEquals(Phase.SYNCED, progress().phase());
+    assertEquals("${API_KEY}", value("API_KEY"));
+    assertEquals("80", value("PORT"));
+  }
+
+  @Test
+  void readsPropertiesAsLatin1UnlessTheyAreUtf8() throws IOException {
+    follow("cart.properties", "city=Bonn");
+    for (Charset charset : List.of(ISO_8859_1, UTF_8, ISO_8859_1)) {
+      Files.writeString(repository.directory().resolve("cart.properties"), "city=Köln", charset);
+      push();
+      assertEquals(Phase.SYNCED, progress().phase());
+      assertEquals("Köln", value("city"));
+    }
+  }
+
+  @Test
+  void startsCanaryOfFileThatBecomesLatin1() throws IOException {
+    follow("cart.properties", "city=Bonn");
+    follow("", "", new SourceSettings.Canary("10:1h,100", "", 0, ""));
+    Files.writeString(repository.directory().resolve("cart.properties"), "city=Köln", ISO_8859_1);
+    push();
+    assertEquals(Phase.ROLLING_OUT, progress().phase(), progress().status()::toString);
+  }
+
+  private String value(String key) {
+    var client = ClientSpec.of(NS, "cart", List.of());
+    var layers = new EffectiveConfigs(secrets).layers(store.local(), client);
+    return EffectiveConfig.of(layers, true).values().get(key).value();
+  }
+
+  @Test
+  void rejectsImportOfNewFileThatDoesNotParse() {
+    follow("cart.yml", "a: 1");
+    push("cart.yml", "spring.config.import: shared/db.yml", "shared/db.yml", "a: *hunter2");
+    assertFails("shared/db.yml", "does not parse");
+    assertEquals("a: 1", content("cart.yml"));
+
+    push("shared/db.yml", null); // Config Server ignores a missing import.
+    assertEquals(Phase.SYNCED, progress().phase());
+  }
+
+  @Test
+  void appliesConfigServerRulesOnlyToApplicationsWithSpringKeys() {
+    follow("cart.yml", "a: 1", "pay.yml", "spring.application.name: pay");
+    String onlySpringRejects = "{1_0: x, 10: y}"; // In YAML 1.1, both keys are 10.
+    push("cart-prod.yml", onlySpringRejects);
+    assertEquals(Phase.SYNCED, progress().phase());
+    push("pay-prod.yml", onlySpringRejects);
+    assertFails("pay-prod.yml", "does not parse");
   }
 }

@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares clients' effective configurations before and after unpublished edits. An item that is a
  * secret on either side counts as empty on both, so no result depends on a secret's content.
+ *
+ * <p>The server does not know how an application loads its configuration. Every client is therefore
+ * tried with Muster's rules, and also with Config Server's if its items have Spring's keys.
  */
 public final class ChangePreview {
   private static final ParsedItem EMPTY =
@@ -74,7 +77,7 @@ public final class ChangePreview {
   public record Regression(ClientSpec client, EffectiveException error, Set<String> items) {}
 
   private final String namespace;
-  private final ParsedItemCache.Reader reader;
+  private final ParsedItemCache parsedItems;
   private final State before;
   private final State after;
   private final Set<String> edited = new HashSet<>();
@@ -84,9 +87,9 @@ public final class ChangePreview {
   private boolean truncated;
 
   ChangePreview(
-      State state, String namespace, List<Preview.Edit> edits, ParsedItemCache.Reader reader) {
+      State state, String namespace, List<Preview.Edit> edits, ParsedItemCache parsedItems) {
     this.namespace = namespace;
-    this.reader = reader;
+    this.parsedItems = parsedItems;
     before = state;
     State changed = state;
     // One at a time, because the edits together may exceed the size of a transaction.
@@ -122,7 +125,7 @@ public final class ChangePreview {
   public List<Application> applications(Collection<String> running) {
     SortedMap<String, Application> all = new TreeMap<>();
     for (State state : List.of(before, after)) {
-      Applications found = Applications.find(state, namespace, "", reader);
+      Applications found = Applications.find(state, namespace, "", parsedItems::get);
       truncated |= found.truncated();
       Stream.concat(
               found.all().stream(),
@@ -145,13 +148,13 @@ public final class ChangePreview {
     if (!startComparison()) {
       return null;
     }
-    Set<String> items = new HashSet<>();
-    Set<SortedMap<String, String>> conditions = new LinkedHashSet<>();
-    Side old = new Side(before, client, items, conditions);
-    Side changed = new Side(after, client, items, conditions);
-    boolean isUntouched = Collections.disjoint(edited, items);
-    return new Comparison(
-        isUntouched ? Effect.NONE : effect(old, changed, items), items, conditions);
+    Reads reads = new Reads();
+    Effect effect = effect(client, reads);
+    if (reads.hasSpringImport && effect.problem() == null) {
+      Effect withImports = effect(client.throughConfigServer(), reads);
+      effect = withImports.equals(Effect.NONE) ? effect : withImports;
+    }
+    return new Comparison(effect, reads.items, reads.conditions);
   }
 
   /**
@@ -163,7 +166,7 @@ public final class ChangePreview {
       return List.of(); // An edit that could not be applied would look like a missing item.
     }
     Set<String> existing =
-        Applications.find(before, namespace, "", reader).all().stream()
+        Applications.find(before, namespace, "", parsedItems::get).all().stream()
             .map(Application::name)
             .collect(Collectors.toSet());
     Map<String, Regression> found = new LinkedHashMap<>();
@@ -184,25 +187,35 @@ public final class ChangePreview {
   /** Adds a client's regression, if any. Returns the labels that would change its layers. */
   private Set<SortedMap<String, String>> findRegression(
       ClientSpec client, Map<String, Regression> found) {
-    Set<SortedMap<String, String>> conditions = new LinkedHashSet<>();
-    if (!startComparison()) {
-      return conditions;
-    }
-    Set<String> items = new HashSet<>();
-    Side old = new Side(before, client, items, conditions);
-    if (old.problem != null || items.isEmpty()) {
-      return conditions;
-    }
-    Side changed = new Side(after, client, items, conditions);
-    if (!Collections.disjoint(edited, items)) {
-      old.merge();
-      changed.merge();
-      EffectiveException error = changed.problem;
-      if (old.problem == null && error != null) {
-        found.putIfAbsent(error.detail(), new Regression(client, error, items));
+    Reads reads = new Reads();
+    if (startComparison()) {
+      Regression regression = regression(client, reads);
+      if (regression == null && reads.hasSpringKey) {
+        regression = regression(client.throughConfigServer(), reads);
+      }
+      if (regression != null) {
+        found.putIfAbsent(regression.error().detail(), regression);
       }
     }
-    return conditions;
+    return reads.conditions;
+  }
+
+  private @Nullable Regression regression(ClientSpec client, Reads reads) {
+    Side old = new Side(before, client, reads);
+    if (old.problem != null || reads.items.isEmpty()) {
+      return null;
+    }
+    Side changed = new Side(after, client, reads);
+    if (Collections.disjoint(edited, reads.items)) {
+      return null;
+    }
+    // Config Server leaves the references to its clients.
+    if (client.configServer() == null) {
+      old.merge();
+      changed.merge();
+    }
+    EffectiveException error = changed.problem;
+    return old.problem == null && error != null ? new Regression(client, error, reads.items) : null;
   }
 
   /** Counts a comparison. Returns false once the limits on work are reached. */
@@ -216,8 +229,13 @@ public final class ChangePreview {
   }
 
   /** A configuration that failed before counts as empty, so a fix lists all of its keys. */
-  private Effect effect(Side old, Side changed, Set<String> items) {
-    List<String> secrets = editedSecrets.stream().filter(items::contains).toList();
+  private Effect effect(ClientSpec client, Reads reads) {
+    Side old = new Side(before, client, reads);
+    Side changed = new Side(after, client, reads);
+    if (Collections.disjoint(edited, reads.items)) {
+      return Effect.NONE;
+    }
+    List<String> secrets = editedSecrets.stream().filter(reads.items::contains).toList();
     List<EffectiveDiff.KeyChange> changes = EffectiveDiff.between(old.merge(), changed.merge());
     if (changed.problem != null) {
       return new Effect(List.of(), secrets, changed.problem.detail());
@@ -236,27 +254,38 @@ public final class ChangePreview {
     return setting == null ? null : setting.property().value();
   }
 
-  /** A client's layers in one state. Adds the items and conditions that it finds to the sets. */
+  /** What the searches for one client's layers have found. */
+  private static final class Reads {
+    final Set<String> items = new HashSet<>();
+    final Set<SortedMap<String, String>> conditions = new LinkedHashSet<>();
+    boolean hasSpringKey;
+    boolean hasSpringImport;
+
+    void add(Section section) {
+      conditions.add(new TreeMap<>(section.activation().labels()));
+      for (String key : section.properties().keySet()) {
+        hasSpringKey |= key.startsWith("spring.");
+        hasSpringImport |= key.startsWith("spring.config.import");
+      }
+    }
+  }
+
+  /** A client's layers in one state. */
   private final class Side {
     private Layers layers = NO_LAYERS;
     private @Nullable EffectiveException problem;
 
-    Side(
-        State state,
-        ClientSpec client,
-        Set<String> items,
-        Set<SortedMap<String, String>> conditions) {
+    Side(State state, ClientSpec client, Reads reads) {
+      ParsedItemCache parser = parsedItems.forClient(client);
       ParsedItemCache.Reader recording =
           (item, node) -> {
-            items.add(item);
+            reads.items.add(item);
             if (editedSecrets.contains(item) || Content.of(node).isEncrypted()) {
               return EMPTY;
             }
-            ParsedItem parsed = reader.read(item, node);
+            ParsedItem parsed = parser.get(item, node);
             processed = processed.plus(parsed.size());
-            for (Section section : parsed.sections()) {
-              conditions.add(new TreeMap<>(section.activation().labels()));
-            }
+            parsed.sections().forEach(reads::add);
             return parsed;
           };
       try {
@@ -267,7 +296,7 @@ public final class ChangePreview {
       for (Layers.Ignored ignored : layers.ignored()) {
         Node node = Configs.find(state, namespace, ignored.item());
         if (node != null) {
-          conditions.add(Variant.of(ignored.item(), node).conditions());
+          reads.conditions.add(Variant.of(ignored.item(), node).conditions());
         }
       }
     }

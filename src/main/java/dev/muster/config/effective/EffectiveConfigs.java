@@ -118,7 +118,7 @@ public class EffectiveConfigs {
 
   /** Returns a single-use comparison of a namespace before and after edits. Run it on a worker. */
   public ChangePreview changePreview(State state, String namespace, List<Preview.Edit> edits) {
-    return new ChangePreview(state, namespace, edits, parsed::get);
+    return new ChangePreview(state, namespace, edits, parsed);
   }
 
   /** Returns a single-use search over all items of a namespace. Run it on a worker. */

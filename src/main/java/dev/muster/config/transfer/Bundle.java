@@ -4,6 +4,7 @@ import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
+import dev.muster.format.Format;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
 import java.nio.charset.Charset;
@@ -97,15 +98,34 @@ public record Bundle(
     if (charset.equals(StandardCharsets.UTF_8)) {
       return this;
     }
+    return map(item -> lacksCharset(item) ? item.withType(typeWith(item, charset)) : item);
+  }
+
+  /**
+   * Declares ISO-8859-1, in which Java and Spring read them, for the properties files that have no
+   * charset and are not valid UTF-8. An existing item keeps a charset that suits its file.
+   */
+  public Bundle withLatin1Properties() {
     return map(
         item -> {
-          Content content = item.content;
-          boolean applies =
-              content.format(item.name).isText()
-                  && !content.type().contains(";")
-                  && content.text() == null;
-          return applies ? item.withType(content.type() + "; charset=" + charset) : item;
+          if (item.content.format(item.name) != Format.PROPERTIES || !lacksCharset(item)) {
+            return item;
+          }
+          var latin1 =
+              new Content(typeWith(item, StandardCharsets.ISO_8859_1), item.content.data());
+          return new Item(item.name, latin1, item.change, item.isTypeInferred);
         });
+  }
+
+  private static boolean lacksCharset(Item item) {
+    Content content = item.content;
+    return content.format(item.name).isText()
+        && !content.type().contains(";")
+        && content.text() == null;
+  }
+
+  private static String typeWith(Item item, Charset charset) {
+    return item.content.type() + "; charset=" + charset;
   }
 
   private Bundle map(UnaryOperator<Item> change) {

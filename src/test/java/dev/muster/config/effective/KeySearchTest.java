@@ -115,10 +115,10 @@ class KeySearchTest {
 
   @Test
   void reportsBrokenConfigurationsAndSkipsUnreadableItems() {
-    shop.put("a/application.yaml", "k: ${k}").put("other.yaml", "k: 1\n---\n- 2");
+    shop.put("a/application.yaml", "k: ${j}\nj: ${k}").put("other.yaml", "k: 1\n---\n- 2");
     KeySearch.Uses uses = uses("k");
     assertEquals(1, uses.definitions().size());
-    assertTrue(uses.affected().get(0).problem().contains("k -> k"));
+    assertTrue(uses.affected().get(0).problem().contains("j -> k -> j"));
   }
 
   @Test

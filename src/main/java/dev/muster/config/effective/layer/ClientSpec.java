@@ -1,5 +1,6 @@
 package dev.muster.config.effective.layer;
 
+import dev.muster.config.secret.TextCipher;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -70,6 +71,12 @@ public record ClientSpec(
   public ClientSpec withLabels(SortedMap<String, String> other) {
     return new ClientSpec(
         namespace, app, profiles, other, items, extensions, sharedApps, configServer);
+  }
+
+  /** Returns this client as a client of Config Server with the default search path. */
+  public ClientSpec throughConfigServer() {
+    var rules = new ConfigServerRules(apps(), TextCipher.NONE);
+    return new ClientSpec(namespace, app, profiles, labels, items, extensions, sharedApps, rules);
   }
 
   /** Returns whether the name follows {@link #PROFILE_RULE}. */

@@ -6,7 +6,9 @@ import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.merge.Merge.Definition;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -39,16 +41,32 @@ public final class ReferenceResolver {
   }
 
   private final Function<String, @Nullable Definition> merged;
+  private final boolean allowsSelfReferences;
   private final Map<String, Resolved> resolved = new HashMap<>();
 
   /** The keys that are being resolved, outermost first. */
-  private final Set<String> resolving = new LinkedHashSet<>();
+  private final Deque<String> resolving = new ArrayDeque<>();
 
   private long references;
   private long chars;
 
+  /**
+   * Creates a resolver for which {@code KEY=${KEY}} refers to an undefined key. Applications use
+   * that form for a value from their environment.
+   */
   public ReferenceResolver(Function<String, @Nullable Definition> merged) {
+    this(merged, true);
+  }
+
+  private ReferenceResolver(
+      Function<String, @Nullable Definition> merged, boolean allowsSelfReferences) {
     this.merged = merged;
+    this.allowsSelfReferences = allowsSelfReferences;
+  }
+
+  /** Creates a resolver that, like Config Server, reports {@code KEY=${KEY}} as a cycle. */
+  static ReferenceResolver ofConfigServer(Function<String, @Nullable Definition> merged) {
+    return new ReferenceResolver(merged, false);
   }
 
   /** Resolves the references in a text that is not itself a property. */
@@ -74,16 +92,17 @@ public final class ReferenceResolver {
     if (template == null) {
       result = Resolved.literal(definition);
     } else {
-      if (!resolving.add(key)) {
+      if (resolving.contains(key)) {
         throw cycle(key);
       }
+      resolving.addLast(key);
       EffectiveException.checkLimit(
           "chained references", resolving.size(), EffectiveLimits.REFERENCE_DEPTH_MAX);
       Set<String> keys = new LinkedHashSet<>();
       Set<String> unresolved = new LinkedHashSet<>();
       StringBuilder out = new StringBuilder();
       expand(template, out, keys, unresolved);
-      resolving.remove(key);
+      resolving.removeLast();
       result =
           new Resolved(
               out.toString(),
@@ -140,7 +159,8 @@ public final class ReferenceResolver {
     expand(reference.key(), name, keys, new LinkedHashSet<>());
     String key = name.toString();
     keys.add(key);
-    Definition target = merged.apply(key);
+    Definition target =
+        allowsSelfReferences && key.equals(resolving.peekLast()) ? null : merged.apply(key);
     if (target != null) {
       Resolved found = resolve(key, target);
       append(out, found.value()); // The target reports its own unresolved references.

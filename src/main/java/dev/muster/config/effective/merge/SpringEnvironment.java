@@ -27,7 +27,7 @@ public final class SpringEnvironment {
             properties.put(key, new Property(key, value, Property.ValueKind.STRING, 0, 0)));
     lowestFirst = new ArrayList<>(layers);
     lowestFirst.add(new Layer(OVERRIDES, 0, 0, "", OVERRIDES, false, false, -1, properties));
-    references = new ReferenceResolver(key -> Merge.Definition.find(lowestFirst, key));
+    references = ReferenceResolver.ofConfigServer(key -> Merge.Definition.find(lowestFirst, key));
   }
 
   /** Returns the layers, lowest precedence first. The last one holds the overrides. */

@@ -118,9 +118,15 @@ class ReferenceResolverTest {
         error.members().get("places"));
     shop.put("x/application.yaml", "b: 1");
     assertEquals("x1", shop.effective("x").properties().get("a").property().value());
-    shop.put("x/application.yaml", "b: ${b}");
-    error = assertThrows(EffectiveException.class, () -> shop.effective("x"));
-    assertEquals(List.of("b", "b"), error.members().get("cycle"));
+  }
+
+  @Test
+  void leavesSelfReferenceToTheClient() {
+    shop.put("application.yaml", "a: x${b}\nb: 1").put("x/application.yaml", "b: ${b}");
+    var effective = shop.effective("x");
+    assertEquals("x${b}", effective.properties().get("a").property().value());
+    assertEquals(
+        List.of("b"), effective.unresolved().stream().map(missing -> missing.key()).toList());
   }
 
   @Test

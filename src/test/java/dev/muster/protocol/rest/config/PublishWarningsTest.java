@@ -34,10 +34,10 @@ class PublishWarningsTest extends EffectiveConfigTestBase {
       value = {
         "cart/application.yml | - a | must be a mapping",
         "application.yml | muster.include: db.yml | includes 'db.yml'",
-        "cart-prod.yml | a: ${a} | with profile prod fails: Circular reference in cart-prod.yml",
-        "cart.properties | %qa.a=${a} | with profile qa",
+        "cart-prod.yml | {a: \"${b}\", b: \"${a}\"} | with profile prod fails: Circular reference in cart-prod.yml",
+        "cart.yml | {\"%qa.a\": \"${b}\", b: \"${a}\"} | with profile qa",
         "cart.yml | spring.profiles: (a | malformed",
-        "cart+eu.yml?labels=for.zone=eu | a: ${a} | a -> a"
+        "cart+eu.yml?labels=for.zone=eu | {a: \"${b}\", b: \"${a}\"} | a -> b -> a"
       })
   void aLayerThatBreaksAConfigurationIsPublishedWithAWarning(
       String item, String content, String warning) {
@@ -53,13 +53,13 @@ class PublishWarningsTest extends EffectiveConfigTestBase {
     assertWarns(
         send("PUT", "rollouts/shared/db.yml?percent=1", "host: ${url}"), "host -> url -> host");
     assertWarns(send("POST", "rollouts/shared/db.yml?promote=true", ""), "host -> url -> host");
-    assertWarns(send("PUT", "properties/shared/db.yml?key=host", "${host}"), "host -> host");
+    assertWarns(send("PUT", "properties/shared/db.yml?key=host", "x${url}"), "host -> url -> host");
     assertWarns(send("DELETE", "configs/shared/db.yml", ""), "includes 'shared/db.yml'");
   }
 
   @Test
   void doesNotWarnAboutUnrelatedBrokenConfiguration() {
-    put("cart.yml", "a: ${a}");
+    put("cart.yml", "a: ${b}\nb: ${a}");
     send("PUT", "configs/billing.yml", "b: ${c:1}").statusCode(201).body("warnings", nullValue());
     send("PUT", "configs/flow-rules.json", "[1]").statusCode(201).body("warnings", nullValue());
   }

@@ -78,6 +78,22 @@ class ImpactTest {
   }
 
   @Test
+  void listsTheImportersOfAChangedFile() {
+    shop.put("web.yaml", "spring.config.import: shared/db.yaml\nurl: /${pool}")
+        .put("cart.yaml", "spring.config.import: [shared/all.yaml]")
+        .put("pay.yaml", "pool: 1")
+        .put("shared/all.yaml", "spring.config.import: db.yaml")
+        .put("shared/db.yaml", "pool: 1");
+    Edit edit = put("shared/db.yaml", "pool: 2");
+    assertEquals(
+        List.of("cart [default] {} pool:1>2 []", "web [default] {} pool:1>2,url:/1>/2 []"),
+        lines(edit));
+
+    Address imported = Addresses.item("shop", "shared/db.yaml");
+    assertEquals(List.of(), lines(impact(address -> !address.equals(imported), List.of(edit))));
+  }
+
+  @Test
   void ignoresChangesThatKeepEveryValue() {
     shop.put("web.yaml", "timeout: 5");
     assertEquals(List.of(), lines(put("web.yaml", "# seconds\ntimeout: '5'"), put("a/b.txt", "x")));

@@ -126,7 +126,7 @@ class CanaryDeliveryTest extends EffectiveConfigTestBase {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"muster.include: missing.yml", "retries: ${retries}"})
+  @ValueSource(strings = {"muster.include: missing.yml", "retries: ${tries}\ntries: ${retries}"})
   void reportsUnmergeableCanaryAsFailed(String content) {
     put(ITEM, "retries: 3");
     put("application.yml", "timeout: 1");

@@ -128,7 +128,10 @@ class EffectivePreviewsTest extends EffectiveConfigTestBase {
         .body("properties.key", contains("a"))
         .body("changes", nullValue())
         .body("problemBefore", containsString("a -> b -> a"));
-    preview("x", "", "{\"changes\":[{\"item\":\"application.yaml\",\"content\":\"a: ${a}\"}]}")
+    preview(
+            "x",
+            "",
+            "{\"changes\":[{\"item\":\"application.yaml\",\"content\":\"a: ${b}\\nb: ${a}\"}]}")
         .statusCode(422)
         .body("code", equalTo("reference-cycle"));
   }
