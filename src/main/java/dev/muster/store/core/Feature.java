@@ -25,7 +25,12 @@ public enum Feature {
    * Allows {@link Change.Merge}, {@link Change.Prune} and {@link Guard.Attribute}, with which
    * concurrent writes of an item do not conflict.
    */
-  CONCURRENT_WRITES(6);
+  CONCURRENT_WRITES(6),
+  /**
+   * Allows rollouts of whole changes, sources with several repositories, exclusions, a pinned
+   * commit or labels, and reports of values that need a restart.
+   */
+  WHOLE_CHANGES(7);
 
   private final int number;
 
