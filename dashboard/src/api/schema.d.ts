@@ -3002,7 +3002,7 @@ export interface components {
             failure?: string;
             /** @description When the client last received the revision (RFC 3339) */
             reported: string;
-            /** @description The delivery status: `received`, `applied` or `failed` */
+            /** @description The delivery status: `received`, `applied` (in use), `needs-restart` (valid, and in use after the client's next restart) or `failed` */
             result: string;
             /**
              * Format: int64
@@ -3457,7 +3457,7 @@ export interface components {
             failure?: string;
             /** @description When the client last received the revision (RFC 3339) */
             reported: string;
-            /** @description The delivery status: `received`, `applied` or `failed` */
+            /** @description The delivery status: `received`, `applied` (in use), `needs-restart` (valid, and in use after the client's next restart) or `failed` */
             result: string;
             /**
              * Format: int64
@@ -5973,7 +5973,7 @@ export interface components {
         RevisionCounts: {
             /**
              * Format: int32
-             * @description The number of clients that reported applying it
+             * @description The number of clients that reported using it
              */
             applied: number;
             /**
@@ -5983,7 +5983,12 @@ export interface components {
             failed: number;
             /**
              * Format: int32
-             * @description The number of clients that received it, including those counted in `applied` and `failed`
+             * @description The number of clients that found it valid, but use it only after their next restart
+             */
+            needsRestart: number;
+            /**
+             * Format: int32
+             * @description The number of clients that received it, including those in the other counts
              */
             received: number;
             /**
@@ -13200,6 +13205,8 @@ export interface operations {
             query: {
                 /** @description The reason the content could not be applied. Omit it to report success */
                 failed?: string;
+                /** @description The content is valid, but takes effect at the client's next restart */
+                restart?: boolean;
                 /** @description The revision of the content: its `ETag` without the quotes */
                 revision: number;
             };

@@ -27,7 +27,13 @@ interface Row {
   readonly isShared?: boolean;
 }
 
-const COLORS = { failed: "red", behind: "orange", canary: "purple", current: "green" } as const;
+const COLORS = {
+  failed: "red",
+  behind: "orange",
+  "needs restart": "yellow",
+  canary: "purple",
+  current: "green",
+} as const;
 
 /** Limits the profiles checked, because finding the shared items of each takes a request. */
 const PROFILES_MAX = 16;
@@ -197,7 +203,7 @@ function columnsOf(namespace: string, service: string): Column<Row>[] {
         delivery && (
           <div className="application-cell">
             <div title={delivery.report.failure}>
-              Revision {delivery.report.revision} {delivery.report.result}
+              Revision {delivery.report.revision} {delivery.report.result.replace("-", " ")}
               {delivery.report.failure && `: ${delivery.report.failure}`}
             </div>
             <small>

@@ -1,13 +1,13 @@
 import type { Report, ReportPage } from "../api/items";
 
 /** The delivery statuses, most urgent first. */
-export const STATUSES = ["failed", "behind", "canary", "current"] as const;
+export const STATUSES = ["failed", "behind", "needs restart", "canary", "current"] as const;
 export type Status = (typeof STATUSES)[number];
 
 /** The configuration that one client runs, summarized over all items. */
 export interface Delivery {
   readonly status: Status;
-  /** The client's newest revision of any item, excluding failed deliveries; 0 if there is none. */
+  /** The client's newest revision of any item, excluding those that failed or need a restart; 0 if there is none. */
   readonly revision: number;
   /** The item that determines the status, and the client's report on it. */
   readonly item: string;
@@ -17,6 +17,7 @@ export interface Delivery {
 function statusOf({ result, behind, revision }: Report, ofRollout: number | undefined): Status {
   if (result === "failed") return "failed";
   if (behind) return "behind";
+  if (result === "needs-restart") return "needs restart";
   return revision === ofRollout ? "canary" : "current";
 }
 
@@ -28,7 +29,9 @@ export function deliveriesOf(
   for (const { name, ofRollout, reports } of pages) {
     for (const report of reports) {
       const revision =
-        [report, ...report.earlier].find(({ result }) => result !== "failed")?.revision ?? 0;
+        [report, ...report.earlier].find(
+          ({ result }) => result !== "failed" && result !== "needs-restart",
+        )?.revision ?? 0;
       const next = { status: statusOf(report, ofRollout), revision, item: name, report };
       const known = byClient.get(report.client) ?? next;
       const order =

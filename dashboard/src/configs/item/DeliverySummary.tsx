@@ -6,7 +6,7 @@ import type { ReportPage } from "../../api/items";
 /** The number of revisions shown until the user expands the list. */
 const SHOWN_MAX = 5;
 
-/** Charts how many clients received, applied and failed each revision. */
+/** Charts how many clients received each revision, and their results. */
 export function DeliverySummary({
   page: { revisions, current, ofRollout },
   labelOf,
@@ -24,7 +24,7 @@ export function DeliverySummary({
       <ul className="item-deliveries" aria-label="Deliveries by release">
         {revisions
           .slice(0, isExpanded ? undefined : SHOWN_MAX)
-          .map(({ revision, received, applied, failed }) => (
+          .map(({ revision, received, applied, needsRestart, failed }) => (
             <li key={revision}>
               <Button variant="link" isInline onClick={() => onChoose(revision, "")}>
                 {labelOf(revision)}
@@ -44,11 +44,18 @@ export function DeliverySummary({
               <svg viewBox={`0 0 ${receivedMax} 1`} preserveAspectRatio="none" aria-hidden>
                 <rect className="item-received" width={received} height={1} />
                 <rect className="item-applied" width={applied} height={1} />
-                <rect className="item-failed" x={applied} width={failed} height={1} />
+                <rect className="item-needs-restart" x={applied} width={needsRestart} height={1} />
+                <rect
+                  className="item-failed"
+                  x={applied + needsRestart}
+                  width={failed}
+                  height={1}
+                />
               </svg>
               <span>
                 {formatNumber(received)} received
                 {applied > 0 && ` · ${formatNumber(applied)} applied`}
+                {needsRestart > 0 && ` · ${formatNumber(needsRestart)} waiting for a restart`}
                 {failed > 0 && (
                   <>
                     {" · "}

@@ -85,14 +85,18 @@ export function ReportTable({
   );
 }
 
-const COLORS: Readonly<Record<string, LabelProps["color"]>> = { applied: "green", failed: "red" };
+const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
+  applied: "green",
+  "needs-restart": "yellow",
+  failed: "red",
+};
 
 /** The result of a delivery, with the failure message if there is one. */
 function Result({ report: { result, failure } }: { report: Pick<Report, "result" | "failure"> }) {
   return (
     <span>
       <Label isCompact color={COLORS[result] ?? "grey"}>
-        {result}
+        {result.replace("-", " ")}
       </Label>{" "}
       {failure}
     </span>

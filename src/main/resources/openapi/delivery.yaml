@@ -146,7 +146,7 @@ ClientReport, ReportRecorded, Confirmed:
 
 ClientReport, DeliveryStatus:
   revision: The item's revision that the client received
-  result: "The delivery status: `received`, `applied` or `failed`"
+  result: "The delivery status: `received`, `applied` (in use), `needs-restart` (valid, and in use after the client's next restart) or `failed`"
   failure: Why the client could not apply the revision; absent unless it failed
   reported: When the client last received the revision (RFC 3339)
 
@@ -168,8 +168,9 @@ ReportPage:
 
 RevisionCounts:
   revision: A revision of the item
-  received: The number of clients that received it, including those counted in `applied` and `failed`
-  applied: The number of clients that reported applying it
+  received: The number of clients that received it, including those in the other counts
+  applied: The number of clients that reported using it
+  needsRestart: The number of clients that found it valid, but use it only after their next restart
   failed: The number of clients that reported a failure
 
 ClientStatus, Listener, Subscriber:

@@ -44,11 +44,14 @@ public final class Deliveries {
   public enum Result {
     /** Sent to the client, which has not reported a result. */
     RECEIVED,
+    /** The client uses the values. */
     APPLIED,
+    /** The client found the values valid, but uses some of them only after its next restart. */
+    NEEDS_RESTART,
     FAILED;
 
     public String text() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
@@ -81,7 +84,7 @@ public final class Deliveries {
       return new DeliveryRecord(
           parts[3],
           Long.parseLong(parts[0]),
-          Result.valueOf(parts[2].toUpperCase(Locale.ROOT)),
+          Result.valueOf(parts[2].toUpperCase(Locale.ROOT).replace('-', '_')),
           parts[4],
           Long.parseLong(parts[1]));
     }

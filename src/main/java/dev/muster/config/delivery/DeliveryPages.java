@@ -86,8 +86,8 @@ final class DeliveryPages {
   }
 
   /**
-   * Accepts RECEIVED records up to half of the quota and APPLIED ones up to three quarters. This
-   * reserves capacity for failures, which halt rollouts.
+   * Accepts RECEIVED records up to half of the quota and successful reports up to three quarters.
+   * This reserves capacity for failures, which halt rollouts.
    */
   private static List<DeliveryRecord> withinQuota(
       State state, long capacityBytes, List<DeliveryRecord> records) {
@@ -102,7 +102,7 @@ final class DeliveryPages {
   private static int allowedQuarters(Result result) {
     return switch (result) {
       case RECEIVED -> 2;
-      case APPLIED -> 3;
+      case APPLIED, NEEDS_RESTART -> 3;
       case FAILED -> 4;
     };
   }

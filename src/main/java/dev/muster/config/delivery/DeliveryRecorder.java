@@ -7,6 +7,8 @@ import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -228,33 +230,62 @@ public final class DeliveryRecorder implements AutoCloseable {
    */
   public CompletableFuture<WriteResult> recordReport(
       String namespace, String item, String client, long revision, @Nullable String failure) {
-    if (Deliveries.checkRevision(store.local(), namespace, item, revision) == null) {
-      return enqueue(namespace, item, client, revision, failure);
+    return record(
+        new Item(namespace, item),
+        DeliveryRecord.of(client, revision, failure, clockMillis.getAsLong()));
+  }
+
+  /**
+   * Records a client's report that a revision is valid, but takes effect at its next restart.
+   * Completes like {@link #recordReport}, and also with a rejection until all members can read that
+   * result.
+   */
+  public CompletableFuture<WriteResult> recordNeedsRestart(
+      String namespace, String item, String client, long revision) {
+    if (!store.local().settings().has(Feature.WHOLE_CHANGES)) {
+      return CompletableFuture.completedFuture(
+          new WriteResult.Rejected(
+              ErrorCode.INAPPLICABLE_CHANGE,
+              "Reporting a needed restart requires all members of the cluster to be upgraded."));
+    }
+    return record(
+        new Item(namespace, item),
+        new DeliveryRecord(client, revision, Result.NEEDS_RESTART, "", clockMillis.getAsLong()));
+  }
+
+  private CompletableFuture<WriteResult> record(Item item, DeliveryRecord report) {
+    long revision = report.revision();
+    if (Deliveries.checkRevision(store.local(), item.namespace, item.name, revision) == null) {
+      return enqueueReport(item, report);
     }
     // The node that served the revision may be ahead of this one.
     return store
         .linearizable()
         .thenCompose(
             latest -> {
-              WriteResult rejection = Deliveries.checkRevision(latest, namespace, item, revision);
+              WriteResult rejection =
+                  Deliveries.checkRevision(latest, item.namespace, item.name, revision);
               return rejection == null
-                  ? enqueue(namespace, item, client, revision, failure)
+                  ? enqueueReport(item, report)
                   : CompletableFuture.completedFuture(rejection);
             });
   }
 
-  private CompletableFuture<WriteResult> enqueue(
-      String namespace, String item, String client, long revision, @Nullable String failure) {
+  private CompletableFuture<WriteResult> enqueueReport(Item item, DeliveryRecord report) {
     CompletableFuture<WriteResult> reply = new CompletableFuture<>();
-    boolean mayStoreReason =
-        failure == null || !Deliveries.mayQuoteSecret(store.local(), namespace, item);
+    boolean mustRedact =
+        report.result() == Result.FAILED
+            && Deliveries.mayQuoteSecret(store.local(), item.namespace, item.name);
     DeliveryRecord record =
-        DeliveryRecord.of(
-            client, revision, mayStoreReason ? failure : REDACTED_REASON, clockMillis.getAsLong());
-    Item key = new Item(namespace, item);
+        new DeliveryRecord(
+            report.client(),
+            report.revision(),
+            report.result(),
+            mustRedact ? REDACTED_REASON : report.failure(),
+            clockMillis.getAsLong());
     if (offer(
-        key, new PendingRecord(record, reply), Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX))) {
-      writeWithin(key, REPORT_DELAY_MILLIS);
+        item, new PendingRecord(record, reply), Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX))) {
+      writeWithin(item, REPORT_DELAY_MILLIS);
     } else {
       reply.completeExceptionally(
           notDone("This node is overloaded or shutting down. Send the report again."));

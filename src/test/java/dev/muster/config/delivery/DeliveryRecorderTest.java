@@ -20,6 +20,8 @@ import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.UnavailableException;
@@ -35,6 +37,18 @@ import org.junit.jupiter.api.Test;
 /** Tests how deliveries and reports are validated, batched and stored. */
 class DeliveryRecorderTest extends DeliveryFixture {
   private final DeliveryRecorder two = recorder("two");
+
+  @Test
+  void storesANeededRestartOnlyOnceAllMembersCanReadIt() {
+    assertInstanceOf(
+        WriteResult.Rejected.class, one.recordNeedsRestart("n", "a/x", "cart", 7).join());
+
+    store.submit(new Command.EnableFeature(Feature.WHOLE_CHANGES)).join();
+    one.recordNeedsRestart("n", "a/x", "cart", 7);
+    runScheduled();
+    assertEquals(List.of("cart: 7 needs-restart"), statusLines());
+    assertEquals(List.of(), Deliveries.failures(store.local(), "n", "a/x", 7));
+  }
 
   @Test
   void recordsRevisionsAndResultsPerClient() {

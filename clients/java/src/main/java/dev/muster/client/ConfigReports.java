@@ -18,9 +18,14 @@ import org.jspecify.annotations.Nullable;
  * a rollout. Unacknowledged reports are retried. Thread-safe.
  */
 final class ConfigReports {
-  private record Report(long revision, @Nullable String failure) {}
+  private record Report(long revision, @Nullable String failure, boolean needsRestart) {
+    /** Ranks a failure above a needed restart, and that above success, which is 0. */
+    int severity() {
+      return failure != null ? 2 : needsRestart ? 1 : 0;
+    }
+  }
 
-  /** A report and the listener it came from. Only that listener can withdraw a failure. */
+  /** A report and the listener it came from. Only that listener can improve the result. */
   private record ListenerReport(Report report, WeakReference<Object> reporter) {}
 
   private final Muster.ClientContext context;
@@ -49,7 +54,7 @@ final class ConfigReports {
       failure = String.valueOf(e);
       throw e;
     } finally {
-      record(listener, config.item(), config.revision(), failure);
+      record(listener, config.item(), config.revision(), failure, false);
       reportIfConfirmed(config);
     }
   }
@@ -61,9 +66,10 @@ final class ConfigReports {
     }
   }
 
-  /** Reports that a revision was applied, or why it was not. Repeats are not sent. */
-  void report(Object reporter, String item, long revision, @Nullable String failure) {
-    record(reporter, item, revision, failure);
+  /** Reports that a revision was applied, needs a restart, or failed. Repeats are not sent. */
+  void report(
+      Object reporter, String item, long revision, @Nullable String failure, boolean needsRestart) {
+    record(reporter, item, revision, failure, needsRestart);
     submit(item, revision);
   }
 
@@ -82,21 +88,23 @@ final class ConfigReports {
   }
 
   private synchronized void record(
-      Object reporter, String item, long revision, @Nullable String failure) {
+      Object reporter, String item, long revision, @Nullable String failure, boolean needsRestart) {
     ListenerReport before = latest.get(item);
-    boolean anotherFailed =
+    Report report = new Report(revision, reason(failure), needsRestart);
+    boolean anotherIsWorse =
         before != null
             && before.report.revision == revision
-            && before.report.failure != null
+            && before.report.severity() >= Math.max(1, report.severity())
             && before.reporter.get() != reporter;
-    if (!anotherFailed) {
-      String reason =
-          failure == null
-              ? null
-              : Texts.truncate(failure.isBlank() ? "Rejected" : failure, Limits.OUTPUT_BYTES_MAX);
-      latest.put(
-          item, new ListenerReport(new Report(revision, reason), new WeakReference<>(reporter)));
+    if (!anotherIsWorse) {
+      latest.put(item, new ListenerReport(report, new WeakReference<>(reporter)));
     }
+  }
+
+  private static @Nullable String reason(@Nullable String failure) {
+    return failure == null
+        ? null
+        : Texts.truncate(failure.isBlank() ? "Rejected" : failure, Limits.OUTPUT_BYTES_MAX);
   }
 
   private void submit(String item, long revision) {
@@ -121,7 +129,9 @@ final class ConfigReports {
     for (var next = takeNext(); next != null; next = takeNext()) {
       String item = next.getKey();
       Report report = next.getValue();
-      String path = ApiPaths.report(context.namespace(), item, report.revision, report.failure);
+      String path =
+          ApiPaths.report(
+              context.namespace(), item, report.revision, report.failure, report.needsRestart);
       Call call =
           Call.write("PUT", path, null, true).withHeader("Muster-Client", context.clientName());
       var unused =

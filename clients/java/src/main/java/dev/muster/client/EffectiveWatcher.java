@@ -29,18 +29,19 @@ final class EffectiveWatcher implements EffectiveWatch {
   private final Muster.ClientContext context;
   private final ConfigReports reports;
   private final String path;
-  private final Consumer<EffectiveConfig> listener;
+  private final ConfigApplier listener;
   private final Consumer<EffectiveWatch> onClose;
   private final Mailbox<State> mailbox;
   private final EffectivePoll poll;
   private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
+  private final PendingRestart pendingRestart = new PendingRestart();
   private @Nullable EffectiveConfig accepted;
 
   EffectiveWatcher(
       Muster.ClientContext context,
       ConfigReports reports,
       EffectiveQuery query,
-      Consumer<EffectiveConfig> listener,
+      ConfigApplier listener,
       Consumer<EffectiveWatch> onClose) {
     this.context = context;
     this.reports = reports;
@@ -133,7 +134,7 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   private @Nullable String offer(EffectiveConfig config) {
     try {
-      listener.accept(config);
+      pendingRestart.update(accepted, config, listener.apply(config));
       accepted = config;
       return null;
     } catch (ConfigRejectedException e) {
@@ -162,8 +163,13 @@ final class EffectiveWatcher implements EffectiveWatch {
   private void report(EffectiveConfig config, @Nullable String rejection) {
     List<Layer> running = acceptedLayers();
     for (Layer layer : config.layers()) {
+      String failure = running.contains(layer) ? null : rejection;
       reports.report(
-          this, layer.item(), layer.revision(), running.contains(layer) ? null : rejection);
+          this,
+          layer.item(),
+          layer.revision(),
+          failure,
+          failure == null && pendingRestart.affects(layer));
     }
   }
 

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -213,8 +214,22 @@ public final class Muster implements AutoCloseable {
    * halts their rollouts. A watch that starts during a canary receives the stable version first.
    */
   public EffectiveWatch watchEffective(EffectiveQuery query, Consumer<EffectiveConfig> listener) {
+    return applyEffective(
+        query,
+        config -> {
+          listener.accept(config);
+          return Set.of();
+        });
+  }
+
+  /**
+   * Like {@link #watchEffective}, for an application that reads some keys only when it starts. A
+   * layer that changed such a key is reported as {@code needs-restart} instead of as applied, which
+   * does not halt its rollout. On servers without that result, the layer stays {@code received}.
+   */
+  public EffectiveWatch applyEffective(EffectiveQuery query, ConfigApplier applier) {
     requireOpen();
-    return watches.watchEffective(query, listener, reports);
+    return watches.watchEffective(query, applier, reports);
   }
 
   /** Writes an item as UTF-8 text. See {@link #put(String, byte[], String, Precondition)}. */

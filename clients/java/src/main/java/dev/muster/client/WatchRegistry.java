@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -198,7 +197,7 @@ final class WatchRegistry {
   }
 
   EffectiveWatch watchEffective(
-      EffectiveQuery query, Consumer<EffectiveConfig> listener, ConfigReports reports) {
+      EffectiveQuery query, ConfigApplier listener, ConfigReports reports) {
     EffectiveWatcher watcher =
         new EffectiveWatcher(context, reports, query, listener, this::remove);
     synchronized (this) {

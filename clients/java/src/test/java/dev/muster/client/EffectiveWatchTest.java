@@ -8,6 +8,7 @@ import dev.muster.client.FakeServer.Response;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,6 +63,22 @@ class EffectiveWatchTest extends ClientFixture {
     assertEquals(
         "/api/v1/namespaces/shop/effective/cart?resolve=false&profile=prod,eu",
         server.awaitRequest(0).path());
+  }
+
+  @Test
+  void reportsANeededRestartAndGoesOnIfTheServerLacksThatResult() throws Exception {
+    client.applyEffective(
+        EffectiveQuery.ofApp("cart"),
+        config ->
+            config.properties().get("retries").value().equals("3") ? Set.of() : Set.of("retries"));
+    respond(null, version(7, 7, "3"));
+    expectReport("revision=7");
+    respond("\"v7\"", version(9, 9, "4"));
+    server.respondTo(
+        request -> request.path().endsWith("?revision=9&restart=true"),
+        FakeServer.problem(400, "unknown-parameter", ""));
+    respond("\"v9\"", version(12, 12, "3"));
+    expectReport("revision=12");
   }
 
   @Test

@@ -49,7 +49,8 @@ public class ReportService {
   public record ReportRecorded(String name, String client, long revision) {}
 
   /**
-   * The status of one revision at a client: {@code received}, {@code applied} or {@code failed}.
+   * The status of one revision at a client: {@code received}, {@code applied}, {@code
+   * needs-restart} or {@code failed}.
    */
   public record DeliveryStatus(
       long revision, String result, @Nullable String failure, String reported) {
@@ -72,19 +73,25 @@ public class ReportService {
       boolean behind,
       List<DeliveryStatus> earlier) {}
 
-  /** Client counts for one revision. {@code received} includes the other two. */
-  public record RevisionCounts(long revision, int received, int applied, int failed) {
+  /** Client counts for one revision. {@code received} includes the others. */
+  public record RevisionCounts(
+      long revision, int received, int applied, int needsRestart, int failed) {
     static RevisionCounts of(DeliveryRecord delivery) {
       return new RevisionCounts(
           delivery.revision(),
           1,
           delivery.result() == Result.APPLIED ? 1 : 0,
+          delivery.result() == Result.NEEDS_RESTART ? 1 : 0,
           delivery.result() == Result.FAILED ? 1 : 0);
     }
 
     RevisionCounts plus(RevisionCounts other) {
       return new RevisionCounts(
-          revision, received + other.received, applied + other.applied, failed + other.failed);
+          revision,
+          received + other.received,
+          applied + other.applied,
+          needsRestart + other.needsRestart,
+          failed + other.failed);
     }
   }
 
@@ -114,13 +121,25 @@ public class ReportService {
     }
   }
 
-  /** Records that a client applied a revision or, with a reason, failed to. */
+  /**
+   * Records that a client applied a revision, needs a restart to apply it or, with a reason, failed
+   * to.
+   */
   public Uni<Versioned<ReportRecorded>> report(
-      Call call, ItemKey key, String client, long revision, @Nullable String failure) {
+      Call call,
+      ItemKey key,
+      String client,
+      long revision,
+      boolean needsRestart,
+      @Nullable String failure) {
     key.path(); // Validates the name.
     return call.perform(Action.DELIVERY_REPORT_PUT, key.address())
         .submit(
-            () -> deliveries.recordReport(key.namespace(), key.name(), client, revision, failure),
+            () ->
+                needsRestart
+                    ? deliveries.recordNeedsRestart(key.namespace(), key.name(), client, revision)
+                    : deliveries.recordReport(
+                        key.namespace(), key.name(), client, revision, failure),
             outcome ->
                 Versioned.at(
                     WriteResults.written(outcome).revision(),

@@ -56,7 +56,14 @@ public class ReportsResource {
               description =
                   "The reason the content could not be applied. Omit it to report success")
           @RestQuery
-          @Nullable String failed) {
+          @Nullable String failed,
+      @Parameter(
+              description = "The content is valid, but takes effect at the client's next restart")
+          @RestQuery
+          boolean restart) {
+    if (restart && failed != null) {
+      throw MusterException.invalidParameter("restart", "cannot be combined with 'failed'");
+    }
     if (revision == null) {
       throw MusterException.invalidParameter(
           "revision", "is required. Send the content's ETag without the quotes");
@@ -69,7 +76,7 @@ public class ReportsResource {
               "The " + header + " header is required to identify the client.")
           .with("header", header);
     }
-    return reports.report(call(), path.key(), client, revision, failed);
+    return reports.report(call(), path.key(), client, revision, restart, failed);
   }
 
   @GET

@@ -92,6 +92,33 @@ class ReportsResourceTest extends LongPollTestBase {
     assertEquals(List.of(), clients("?failed=true&revision=" + first));
   }
 
+  @Test
+  void countsAClientThatNeedsARestartAsAppliedOnlyAfterIt() {
+    String report = reports + "?revision=" + read("cart");
+    given().header("Muster-Client", "cart").put(report + "&restart=true").then().statusCode(200);
+    given()
+        .get(reports)
+        .then()
+        .body("reports.result", contains("needs-restart"))
+        .body("revisions.applied", contains(0))
+        .body("revisions.needsRestart", contains(1))
+        .body("failed", equalTo(0));
+
+    given()
+        .header("Muster-Client", "cart")
+        .put(report + "&restart=true&failed=no")
+        .then()
+        .statusCode(400)
+        .body("code", equalTo("invalid-parameter"));
+
+    given().header("Muster-Client", "cart").put(report);
+    given()
+        .get(reports)
+        .then()
+        .body("reports.result", contains("applied"))
+        .body("revisions.needsRestart", contains(0));
+  }
+
   /** A client might send the release number instead of the revision, for example. */
   @Test
   void rejectsUnknownRevisionAndReturnsActualOne() {

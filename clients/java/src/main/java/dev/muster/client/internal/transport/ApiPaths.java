@@ -25,12 +25,19 @@ public final class ApiPaths {
   /**
    * Returns the path of a delivery report.
    *
-   * @param failure why the item could not be applied, or null if it was
+   * @param failure why the item could not be applied, or null if it is valid
    */
   public static String report(
-      String namespace, String item, long revision, @Nullable String failure) {
+      String namespace,
+      String item,
+      long revision,
+      @Nullable String failure,
+      boolean needsRestart) {
     String path = namespace(namespace) + "/reports/" + encode(item, "/") + "?revision=" + revision;
-    return failure == null ? path : path + "&failed=" + encode(failure, "");
+    if (failure != null) {
+      return path + "&failed=" + encode(failure, "");
+    }
+    return needsRestart ? path + "&restart=true" : path;
   }
 
   /**

@@ -1,0 +1,18 @@
+package dev.muster.client;
+
+import java.util.Set;
+
+/** Applies effective configurations to an application that reads some keys only when it starts. */
+@FunctionalInterface
+public interface ConfigApplier {
+  /**
+   * Applies a version as far as that is possible without a restart.
+   *
+   * @return all keys for which the application still uses another value than this version gives it,
+   *     including removed keys and those changed by earlier versions; empty if it uses the whole
+   *     version
+   * @throws ConfigRejectedException if the version is invalid, in which case none of it may be
+   *     applied
+   */
+  Set<String> apply(EffectiveConfig config);
+}
