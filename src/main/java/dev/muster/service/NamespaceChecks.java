@@ -1,11 +1,15 @@
 package dev.muster.service;
 
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import io.smallrye.mutiny.Uni;
 
-/** Validates the namespace that a call names. */
+/** Validates the namespace that a call names, or creates it. */
 public final class NamespaceChecks {
   private NamespaceChecks() {}
 
@@ -21,6 +25,20 @@ public final class NamespaceChecks {
     if (!NamespaceNodes.exists(state, name)) {
       throw unknown(name).at(state.revision());
     }
+  }
+
+  /** Creates a namespace on first use. The caller has checked the permissions. */
+  public static Uni<Void> create(ReplicatedStore store, String name) {
+    return Workers.resumeOnEventLoop(
+            Uni.createFrom().completionStage(() -> new Namespaces(store).ensure(name)))
+        .invoke(
+            result -> {
+              if (result instanceof Rejected rejection) {
+                throw new MusterException(rejection.code(), rejection.detail())
+                    .with(rejection.members());
+              }
+            })
+        .replaceWithVoid();
   }
 
   public static MusterException unknown(String name) {

@@ -7,6 +7,7 @@ import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutcome;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.store.namespace.NamespaceNodes;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,7 +60,10 @@ public final class ServiceOperation {
                 () -> {
                   checkPermissions();
                   policy.checkRateLimit(call.caller(), action, call.auditAddressOr(address()));
-                  return work.get();
+                  return needsDefaultNamespace()
+                      ? NamespaceChecks.create(policy.store(), NamespaceNodes.DEFAULT)
+                          .chain(work::get)
+                      : work.get();
                 })
             .onItemOrFailure()
             .transformToUni(
@@ -80,6 +84,22 @@ public final class ServiceOperation {
     for (Permission permission : permissions) {
       policy.require(call.caller().identity(), permission);
     }
+  }
+
+  /**
+   * Returns whether the work uses the namespace {@code default} before it exists. Reading,
+   * creating, deleting or restoring the namespace itself is not a use.
+   */
+  private boolean needsDefaultNamespace() {
+    if (!NamespaceNodes.DEFAULT.equals(Addresses.namespaceOf(address()))
+        || NamespaceNodes.exists(policy.store().local(), NamespaceNodes.DEFAULT)) {
+      return false;
+    }
+    return switch (action) {
+      case NAMESPACE_PUT, NAMESPACE_DELETE, NAMESPACE_RESTORE -> false;
+      default ->
+          action.countsAsWrite() || !address().equals(Addresses.namespace(NamespaceNodes.DEFAULT));
+    };
   }
 
   private Address address() {

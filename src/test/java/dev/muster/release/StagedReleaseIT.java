@@ -89,7 +89,7 @@ class StagedReleaseIT {
     shell.run("tar -xzf \"$staged/" + archive + "\"");
     try {
       shell.run("env -u MUSTER_URL muster-cluster up");
-      shell.run("muster namespace create default; echo 'pool: 8' | muster config put a.yaml -");
+      shell.run("echo 'pool: 8' | muster config put a.yaml -");
       assertTrue(shell.run("curl -fsS $MUSTER_URL").contains("<title>Muster"));
       shell.run("unset MUSTER_URL; muster-cluster kill 1; muster-cluster start 1");
       assertEquals("pool: 8\n", shell.run("muster config get a.yaml"));

@@ -154,6 +154,13 @@ public class Namespaces {
     return put(name, NamespaceUpdate.ofDescription(description), precondition);
   }
 
+  /** Creates a namespace with the default settings, unless it exists. */
+  public CompletableFuture<WriteResult> ensure(String name) {
+    var defaults =
+        new NamespaceUpdate(null, Retention.Update.NONE, null, NamespaceQuota.Update.NONE);
+    return put(name, defaults, new Precondition.None());
+  }
+
   /** Creates a namespace, or updates the settings of an existing one. */
   public CompletableFuture<WriteResult> put(
       String name, NamespaceUpdate update, Precondition precondition) {

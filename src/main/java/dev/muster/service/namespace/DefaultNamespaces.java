@@ -1,19 +1,13 @@
 package dev.muster.service.namespace;
 
 import dev.muster.access.permission.Address;
-import dev.muster.config.change.NamespaceQuota;
-import dev.muster.config.history.Retention;
-import dev.muster.config.namespace.Namespaces;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
-import dev.muster.service.config.WriteResults;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 
@@ -21,11 +15,9 @@ import jakarta.inject.Singleton;
 @Singleton
 public class DefaultNamespaces {
   private final ReplicatedStore store;
-  private final Namespaces namespaces;
 
-  DefaultNamespaces(ReplicatedStore store, Namespaces namespaces) {
+  DefaultNamespaces(ReplicatedStore store) {
     this.store = store;
-    this.namespaces = namespaces;
   }
 
   /**
@@ -38,7 +30,7 @@ public class DefaultNamespaces {
         || !call.isAllowed(null, Addresses.namespace(name))) {
       return Uni.createFrom().voidItem();
     }
-    return create(name).replaceWithVoid();
+    return NamespaceChecks.create(store, name);
   }
 
   /** Creates a namespace that a request names, if it is missing and the caller may create it. */
@@ -49,17 +41,10 @@ public class DefaultNamespaces {
       return Uni.createFrom().voidItem();
     }
     return call.perform(Action.NAMESPACE_PUT, address)
-        .run(() -> create(name).map(created -> Versioned.at(store.local().revision(), name)))
+        .run(
+            () ->
+                NamespaceChecks.create(store, name)
+                    .map(created -> Versioned.at(store.local().revision(), name)))
         .replaceWithVoid();
-  }
-
-  private Uni<?> create(String name) {
-    var defaults =
-        new Namespaces.NamespaceUpdate(
-            null, Retention.Update.NONE, null, NamespaceQuota.Update.NONE);
-    return Workers.resumeOnEventLoop(
-            Uni.createFrom()
-                .completionStage(() -> namespaces.put(name, defaults, new Precondition.None())))
-        .map(WriteResults::written);
   }
 }

@@ -17,6 +17,10 @@ public final class NamespaceNodes {
   public static final Path SOURCES = Path.of("/muster/sources");
   public static final Path WEBHOOKS = Path.of("/muster/webhooks");
   public static final Path BRIDGES = Path.of("/muster/bridges");
+
+  /** The namespace of clients that name none. It is created on first use. */
+  public static final String DEFAULT = "default";
+
   public static final String NAME_RULE =
       "1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit";
 

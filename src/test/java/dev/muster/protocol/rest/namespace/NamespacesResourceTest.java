@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasKey;
 import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.oneOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -17,14 +18,41 @@ import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class NamespacesResourceTest {
   private static final String ALL = "/api/v1/namespaces";
+
+  @Test
+  void theDefaultNamespaceIsCreatedOnFirstUse() {
+    String namespace = ALL + "/default";
+    List<Supplier<Response>> uses =
+        List.of(
+            () ->
+                given()
+                    .contentType("application/yaml")
+                    .body("a: 1".getBytes(StandardCharsets.UTF_8))
+                    .put(namespace + "/configs/a.yaml"),
+            () ->
+                given()
+                    .contentType("application/json")
+                    .body("{\"address\":\"10.0.0.1\",\"port\":80}")
+                    .put(namespace + "/services/cart/instances/a"),
+            () -> given().get(namespace + "/effective/cart"),
+            () -> given().get(namespace + "/services"));
+    for (Supplier<Response> use : uses) {
+      given().delete(namespace + "?force=true");
+      given().get(namespace).then().statusCode(404);
+      use.get().then().statusCode(oneOf(200, 201));
+      given().get(namespace).then().statusCode(200);
+    }
+  }
 
   @Test
   void putIsIdempotent() {
