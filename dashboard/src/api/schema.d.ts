@@ -6659,6 +6659,20 @@ export interface components {
             /** @description The repository */
             url: string;
         };
+        SpringConfiguration: {
+            /** @description The items and documents that were read, lowest precedence first */
+            layers: components["schemas"]["EffectiveLayer"][];
+            /** @description The property sources, lowest precedence first */
+            sources: components["schemas"]["SpringSource"][];
+        };
+        SpringSource: {
+            /** @description The item that defines the values; absent for the node's `muster.spring.overrides` */
+            item?: string;
+            /** @description The strings, numbers and booleans by key, with placeholders as written */
+            values: {
+                [key: string]: unknown;
+            };
+        };
         Subscriber: {
             /** @description The client's network address */
             address: string;
@@ -10905,8 +10919,8 @@ export interface operations {
     getEffective: {
         parameters: {
             query?: {
-                /** @description The output format. Only `json` includes the origin of each value */
-                as?: "json" | "properties" | "yaml" | "flat";
+                /** @description The output format. Only `json` includes the origin of each value. `spring` returns the property sources that Spring Cloud Config Server would */
+                as?: "json" | "properties" | "yaml" | "flat" | "spring";
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
                 /** @description File extensions of the application's layers, lowest first, or `none` */
@@ -10998,7 +11012,7 @@ export interface operations {
                      *       "unresolved": []
                      *     }
                      */
-                    "application/json": components["schemas"]["Configuration"] | components["schemas"]["FlatConfiguration"];
+                    "application/json": components["schemas"]["Configuration"] | components["schemas"]["FlatConfiguration"] | components["schemas"]["SpringConfiguration"];
                     "application/yaml": string;
                     /** @example db.host=prod-db */
                     "text/x-java-properties": string;
@@ -11018,8 +11032,8 @@ export interface operations {
     previewEffective: {
         parameters: {
             query?: {
-                /** @description The output format. Only `json` includes the origin of each value */
-                as?: "json" | "properties" | "yaml" | "flat";
+                /** @description The output format. Only `json` includes the origin of each value. `spring` returns the property sources that Spring Cloud Config Server would */
+                as?: "json" | "properties" | "yaml" | "flat" | "spring";
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
                 /** @description Lists the changed keys with their old and new values. Requires `as=json` */

@@ -214,6 +214,14 @@ Configuration:
   changes: The properties that a preview changes; only with `diff=true`
   problemBefore: Why a preview could not be compared with the current configuration; absent if it could
 
+SpringConfiguration:
+  layers: The items and documents that were read, lowest precedence first
+  sources: The property sources, lowest precedence first
+
+SpringSource:
+  item: The item that defines the values; absent for the node's `muster.spring.overrides`
+  values: The strings, numbers and booleans by key, with placeholders as written
+
 EffectiveLayer, Ignored:
   item: The item's name
 

@@ -1,6 +1,7 @@
 package dev.muster.protocol.spring;
 
 import dev.muster.config.secret.TextCipher;
+import dev.muster.service.config.effective.ConfigServerSettings;
 import io.quarkus.runtime.Startup;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.enterprise.inject.Produces;
@@ -29,6 +30,14 @@ class CipherProducer {
       throw new ConfigurationException(
           "Cannot load the key in muster.spring.encrypt: " + e.getMessage());
     }
+  }
+
+  /** Shares the settings with the REST API, which serves the Spring Boot starter. */
+  @Produces
+  @Singleton
+  ConfigServerSettings settings(SpringConfig config, TextCipher cipher) {
+    return new ConfigServerSettings(
+        config.searchPaths(), config.defaultLabels().get(0), config.overrides(), cipher);
   }
 
   private static TextCipher ofKeyStore(SpringConfig.KeyStore settings, SpringConfig.Rsa rsa)

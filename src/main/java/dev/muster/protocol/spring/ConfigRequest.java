@@ -1,16 +1,13 @@
 package dev.muster.protocol.spring;
 
 import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.config.effective.layer.ConfigServerRules;
 import dev.muster.config.effective.layer.EffectiveLimits;
-import dev.muster.config.secret.TextCipher;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.config.ItemKey;
-import java.util.LinkedHashSet;
+import dev.muster.service.config.effective.ConfigServerSettings;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -43,7 +40,7 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
   }
 
   /** Validates the request and returns the configuration that it selects. */
-  ClientSpec select(Exchange exchange, SpringConfig config, TextCipher cipher, Labels namespaces) {
+  ClientSpec select(Exchange exchange, ConfigServerSettings settings, Labels namespaces) {
     List<String> apps = split("application", name, APPS_MAX);
     List<String> requested = split("profile", profiles, EffectiveLimits.PROFILES_MAX);
     if (!requested.stream().allMatch(ClientSpec::isProfile)) {
@@ -64,7 +61,7 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
         List.of(),
         ClientSpec.EXTENSIONS,
         apps.subList(0, last),
-        new ConfigServerRules(searchPaths(config, apps, requested), cipher));
+        settings.rules(apps, requested, label));
   }
 
   /** Like Config Server, assumes that the client runs on the server's cloud platform. */
@@ -76,22 +73,6 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
       labels.putIfAbsent("cloud-platform", "kubernetes");
     }
     return labels;
-  }
-
-  private List<String> searchPaths(SpringConfig config, List<String> apps, List<String> requested) {
-    String branch = label == null ? config.defaultLabels().get(0) : label;
-    Set<String> paths = new LinkedHashSet<>();
-    for (String path : config.searchPaths()) {
-      for (String profile : requested) {
-        for (String app : apps) {
-          paths.add(
-              path.replace("{application}", app)
-                  .replace("{profile}", profile)
-                  .replace("{label}", branch));
-        }
-      }
-    }
-    return List.copyOf(paths);
   }
 
   private static List<String> split(String parameter, String text, int max) {

@@ -4,9 +4,7 @@ import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.merge.SpringEnvironment;
 import dev.muster.format.Property;
-import dev.muster.format.Property.ValueKind;
 import dev.muster.format.json.Json;
-import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -80,34 +78,12 @@ record EnvironmentEncoder(
   }
 
   private Map<String, Object> values(Layer layer) {
-    Map<String, Object> values = new LinkedHashMap<>();
-    layer
-        .properties()
-        .forEach(
-            (key, property) -> {
-              if (property.kind() != ValueKind.EMPTY_MAPPING) {
-                values.put(key, withOrigins ? withOrigin(property) : value(property));
-              }
-            });
-    return values;
+    return SpringEnvironment.values(
+        layer, withOrigins ? EnvironmentEncoder::withOrigin : SpringEnvironment::typedValue);
   }
 
   private static Object withOrigin(Property property) {
     String origin = property.line() + ":" + property.column();
-    return new TreeMap<>(Map.of("value", value(property), "origin", origin));
-  }
-
-  private static Object value(Property property) {
-    String text = property.value();
-    try {
-      return switch (property.kind()) {
-        case BOOLEAN -> Boolean.valueOf(text);
-        case INTEGER -> new BigInteger(text);
-        case DECIMAL -> Double.valueOf(text);
-        default -> text;
-      };
-    } catch (NumberFormatException notFinite) {
-      return text;
-    }
+    return new TreeMap<>(Map.of("value", SpringEnvironment.typedValue(property), "origin", origin));
   }
 }

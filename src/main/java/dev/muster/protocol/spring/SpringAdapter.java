@@ -5,7 +5,6 @@ import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.config.effective.merge.SpringEnvironment;
 import dev.muster.config.item.Content;
-import dev.muster.config.secret.TextCipher;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Authenticator;
@@ -22,6 +21,7 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.Renderer;
 import dev.muster.service.config.Tracking;
 import dev.muster.service.config.effective.AppQuery;
+import dev.muster.service.config.effective.ConfigServerSettings;
 import dev.muster.service.config.effective.EffectiveService;
 import dev.muster.service.config.fallback.Fallback;
 import dev.muster.service.config.fallback.FallbackService;
@@ -47,11 +47,10 @@ public class SpringAdapter extends HttpAdapter {
   private static final String V2_MEDIA_TYPE = "application/vnd.spring-cloud.config-server.v2+json";
   static final String TEXT = "text/plain;charset=UTF-8";
 
-  private final SpringConfig config;
+  private final ConfigServerSettings settings;
   private final EffectiveService configurations;
   private final FallbackService files;
   private final ResponseCache cache;
-  private final TextCipher cipher;
   private final Labels labels;
   private final Authenticator authenticator;
 
@@ -61,16 +60,15 @@ public class SpringAdapter extends HttpAdapter {
       EffectiveService configurations,
       FallbackService files,
       ResponseCache cache,
-      TextCipher cipher,
+      ConfigServerSettings settings,
       CipherEndpoints cipherEndpoints,
       Labels labels,
       MonitorEndpoint monitor) {
     super("spring", "/spring/", config, support);
-    this.config = config;
+    this.settings = settings;
     this.configurations = configurations;
     this.files = files;
     this.cache = cache;
-    this.cipher = cipher;
     this.labels = labels;
     this.authenticator = support.authenticator();
     cipherEndpoints.addTo(routes);
@@ -177,7 +175,7 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   private SpringEnvironment withOverrides(EffectiveConfig effective) {
-    return new SpringEnvironment(effective.layers().layers(), config.overrides());
+    return new SpringEnvironment(effective.layers().layers(), settings.overrides());
   }
 
   private Uni<HttpResult> resolve(
@@ -232,7 +230,7 @@ public class SpringAdapter extends HttpAdapter {
   private Uni<HttpResult> text(Exchange exchange, ClientSpec client, String text, boolean resolve) {
     Uni<String> body =
         resolve && text.contains("${")
-            ? configurations.interpolate(exchange.call(), client, config.overrides(), text)
+            ? configurations.interpolate(exchange.call(), client, settings.overrides(), text)
             : Uni.createFrom().item(text);
     return body.flatMap(
         filled ->
@@ -257,7 +255,7 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   private ClientSpec select(Exchange exchange, ConfigRequest request) {
-    ClientSpec client = request.select(exchange, config, cipher, labels);
+    ClientSpec client = request.select(exchange, settings, labels);
     exchange.identify(
         String.join(".", client.apps()), exchange.call().caller().address(), Map.of());
     return client;

@@ -15,4 +15,12 @@ public interface ConfigApplier {
    *     applied
    */
   Set<String> apply(EffectiveConfig config);
+
+  /**
+   * Returns whether a watch that starts during a canary offers the canary at once. By default, it
+   * offers the stable version first, and the canary as an update.
+   */
+  default boolean startsOnCanary() {
+    return false;
+  }
 }

@@ -1,9 +1,12 @@
 package dev.muster.client;
 
 import dev.muster.client.MusterException.Outcome;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An application's configuration as merged by the server. References such as {@code ${db.host}} are
@@ -11,9 +14,11 @@ import java.util.Map;
  *
  * @param layers the merged items, lowest precedence first
  * @param isStale whether it was read from the disk cache
+ * @param sources the unmerged values, lowest precedence first; empty unless the query is {@link
+ *     EffectiveQuery#ofSpringApp}
  */
 public record EffectiveConfig(
-    List<Layer> layers, Map<String, Property> properties, boolean isStale) {
+    List<Layer> layers, Map<String, Property> properties, boolean isStale, List<Source> sources) {
   /** How servers without the {@code withheld} field mark a withheld secret. */
   private static final String LEGACY_WITHHELD_REASON = "it is secret, and you may not reveal it";
 
@@ -38,14 +43,43 @@ public record EffectiveConfig(
     }
   }
 
+  /**
+   * The strings, numbers and booleans of one document, in its order.
+   *
+   * @param layer null for the servers' overrides, which {@link #properties} does not include
+   */
+  public record Source(@Nullable Layer layer, Map<String, Object> values) {
+    /** Omits the values, which may be secrets. */
+    @Override
+    public String toString() {
+      return "values from " + layer;
+    }
+  }
+
   public EffectiveConfig {
     layers = List.copyOf(layers);
     properties = Map.copyOf(properties);
+    sources = List.copyOf(sources);
+  }
+
+  /** Creates a configuration without sources. */
+  public EffectiveConfig(List<Layer> layers, Map<String, Property> properties, boolean isStale) {
+    this(layers, properties, isStale, List.of());
   }
 
   /** Decodes a response body. Fails if it is malformed or the server withheld a secret layer. */
   static EffectiveConfig decode(byte[] json, boolean isStale) {
     JsonBody body = JsonBody.of(json);
+    List<Layer> layers =
+        body.objects("layers").stream().map(EffectiveConfig::layer).distinct().toList();
+    Map<String, Layer> byItem = new HashMap<>();
+    layers.forEach(layer -> byItem.put(layer.item(), layer));
+    if (body.has("sources")) {
+      return ofSources(
+          layers,
+          body.objects("sources").stream().map(source -> source(source, byItem)).toList(),
+          isStale);
+    }
     for (JsonBody ignored : body.objects("ignored")) {
       if (isSet(ignored, "withheld") || ignored.text("reason").equals(LEGACY_WITHHELD_REASON)) {
         String detail =
@@ -53,21 +87,44 @@ public record EffectiveConfig(
         throw new MusterException("not-allowed", 403, detail, Outcome.NOT_DONE, -1, 0, null);
       }
     }
-    List<Layer> layers =
-        body.objects("layers").stream().map(EffectiveConfig::layer).distinct().toList();
-    Map<String, Layer> byItem = new HashMap<>();
-    layers.forEach(layer -> byItem.put(layer.item(), layer));
     Map<String, Property> properties = new HashMap<>();
     for (JsonBody property : body.objects("properties")) {
-      Layer layer = byItem.get(property.text("item"));
-      if (layer == null) {
-        throw new MusterException(
-            MusterException.INVALID_ANSWER,
-            "The response lacks the layer " + property.text("item"));
-      }
-      properties.put(property.text("key"), new Property(property.text("value"), layer));
+      properties.put(
+          property.text("key"), new Property(property.text("value"), layerOf(property, byItem)));
     }
     return new EffectiveConfig(layers, properties, isStale);
+  }
+
+  private static EffectiveConfig ofSources(
+      List<Layer> layers, List<Source> sources, boolean isStale) {
+    Map<String, Property> properties = new HashMap<>();
+    for (Source source : sources) {
+      Layer layer = source.layer();
+      if (layer != null) {
+        source
+            .values()
+            .forEach((key, value) -> properties.put(key, new Property(value.toString(), layer)));
+      }
+    }
+    return new EffectiveConfig(layers, properties, isStale, sources);
+  }
+
+  private static Source source(JsonBody json, Map<String, Layer> byItem) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    json.object("values")
+        .members()
+        .forEach((key, value) -> values.put(key, value == null ? "" : value));
+    return new Source(
+        json.has("item") ? layerOf(json, byItem) : null, Collections.unmodifiableMap(values));
+  }
+
+  private static Layer layerOf(JsonBody json, Map<String, Layer> byItem) {
+    Layer layer = byItem.get(json.text("item"));
+    if (layer == null) {
+      throw new MusterException(
+          MusterException.INVALID_ANSWER, "The response lacks the layer " + json.text("item"));
+    }
+    return layer;
   }
 
   private static Layer layer(JsonBody json) {

@@ -9,18 +9,32 @@ public final class EffectiveQuery {
   private final List<String> profiles;
   private final List<String> items;
   private final List<String> extensions;
+  private final boolean isSpring;
 
   private EffectiveQuery(
-      String app, List<String> profiles, List<String> items, List<String> extensions) {
+      String app,
+      List<String> profiles,
+      List<String> items,
+      List<String> extensions,
+      boolean isSpring) {
     this.app = app;
     this.profiles = List.copyOf(profiles);
     this.items = List.copyOf(items);
     this.extensions = List.copyOf(extensions);
+    this.isSpring = isSpring;
   }
 
   /** Selects the namespace's defaults and the items of an application. */
   public static EffectiveQuery ofApp(String app) {
-    return new EffectiveQuery(app, List.of(), List.of(), List.of());
+    return new EffectiveQuery(app, List.of(), List.of(), List.of(), false);
+  }
+
+  /**
+   * Selects an application's items by the rules of Spring Cloud Config Server. The result also has
+   * {@link EffectiveConfig#sources}. The servers reject additional items or extensions.
+   */
+  public static EffectiveQuery ofSpringApp(String app) {
+    return new EffectiveQuery(app, List.of(), List.of(), List.of(), true);
   }
 
   /** Selects only these items; see {@link #withItems}. */
@@ -30,7 +44,7 @@ public final class EffectiveQuery {
 
   /** Sets the active profiles. A later profile overrides an earlier one. */
   public EffectiveQuery withProfiles(List<String> newProfiles) {
-    return new EffectiveQuery(app, newProfiles, items, extensions);
+    return new EffectiveQuery(app, newProfiles, items, extensions, isSpring);
   }
 
   /**
@@ -38,13 +52,13 @@ public final class EffectiveQuery {
    * item must exist unless its name is followed by {@code ?}.
    */
   public EffectiveQuery withItems(List<String> newItems) {
-    return new EffectiveQuery(app, profiles, newItems, extensions);
+    return new EffectiveQuery(app, profiles, newItems, extensions, isSpring);
   }
 
   /** Restricts the application's items to these file extensions, lowest precedence first. */
   public EffectiveQuery withExtensions(List<String> newExtensions) {
     return new EffectiveQuery(
-        app, profiles, items, newExtensions.isEmpty() ? List.of("none") : newExtensions);
+        app, profiles, items, newExtensions.isEmpty() ? List.of("none") : newExtensions, isSpring);
   }
 
   boolean hasRequiredItems() {
@@ -56,7 +70,7 @@ public final class EffectiveQuery {
     return ApiPaths.namespace(namespace)
         + "/effective/"
         + ApiPaths.encode(app, "/")
-        + "?resolve=false"
+        + (isSpring ? "?as=spring" : "?resolve=false")
         + parameter("profile", profiles)
         + parameter("labels", labels.isEmpty() ? List.of() : List.of(labels))
         + parameter("items", items)

@@ -88,7 +88,9 @@ final class EffectiveWatcher implements EffectiveWatch {
   }
 
   private void deliver(Version version) {
-    if (accepted == null && version.config().layers().stream().anyMatch(Layer::isCanary)) {
+    if (accepted == null
+        && !listener.startsOnCanary()
+        && version.config().layers().stream().anyMatch(Layer::isCanary)) {
       // Apply the stable version first, so the listener validates the canary as an update.
       fetchStable().ifPresent(this::apply);
     }

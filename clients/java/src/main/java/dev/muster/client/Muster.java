@@ -13,7 +13,9 @@ import dev.muster.client.internal.transport.Call;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -355,6 +357,22 @@ public final class Muster implements AutoCloseable {
     requireOpen();
     return ServiceInstances.of(
         service, watches.read(Resource.instances(namespace(), service, selection, context.calls)));
+  }
+
+  /**
+   * Returns the sorted names of the namespace's services. Unlike instances, they are not cached.
+   */
+  public List<String> services() {
+    requireOpen();
+    String path = ApiPaths.namespace(namespace()) + "/services?limit=" + Limits.INSTANCE_PAGE_SIZE;
+    List<String> names = new ArrayList<>();
+    String cursor = "";
+    do {
+      JsonBody page = JsonBody.of(sendChecked(Call.get(path + cursor)));
+      page.objects("services").forEach(service -> names.add(service.text("name")));
+      cursor = page.has("next") ? "&cursor=" + ApiPaths.encode(page.text("next"), "") : "";
+    } while (!cursor.isEmpty());
+    return names;
   }
 
   /** Watches a service without a listener. Read it with {@link ServiceWatch#instances()}. */

@@ -3,11 +3,13 @@ package dev.muster.config.effective.merge;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.Layer;
 import dev.muster.format.Property;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Merges layers and resolves placeholders as Config Server does. It is not thread-safe. */
@@ -60,6 +62,35 @@ public final class SpringEnvironment {
     }
     lists.values().forEach(merged::putAll);
     return merged;
+  }
+
+  /** Returns a layer's properties as a Spring property source has them, in the item's order. */
+  public static Map<String, Object> values(Layer layer, Function<Property, Object> encoding) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    layer
+        .properties()
+        .forEach(
+            (key, property) -> {
+              if (property.kind() != Property.ValueKind.EMPTY_MAPPING) {
+                values.put(key, encoding.apply(property));
+              }
+            });
+    return values;
+  }
+
+  /** Returns a property's value as a boolean, a number or a string. */
+  public static Object typedValue(Property property) {
+    String text = property.value();
+    try {
+      return switch (property.kind()) {
+        case BOOLEAN -> Boolean.valueOf(text);
+        case INTEGER -> new BigInteger(text);
+        case DECIMAL -> Double.valueOf(text);
+        default -> text;
+      };
+    } catch (NumberFormatException notFinite) {
+      return text;
+    }
   }
 
   /**

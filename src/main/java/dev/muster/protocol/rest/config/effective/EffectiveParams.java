@@ -4,6 +4,7 @@ import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.error.MusterException;
 import dev.muster.service.config.effective.AppQuery;
+import dev.muster.service.config.effective.ConfigServerSettings;
 import jakarta.ws.rs.DefaultValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +27,11 @@ public record EffectiveParams(
         @Nullable String profile,
     @Parameter(description = "The client's labels, for example `zone=a,tier=gold`") @RestQuery
         @Nullable String labels,
-    @Parameter(description = "The output format. Only `json` includes the origin of each value")
+    @Parameter(
+            description =
+                "The output format. Only `json` includes the origin of each value. `spring` returns the property sources that Spring Cloud Config Server would")
         @RestQuery
-        @Schema(enumeration = {"json", "properties", "yaml", "flat"})
+        @Schema(enumeration = {"json", "properties", "yaml", "flat", "spring"})
         @DefaultValue("json")
         String as,
     @Parameter(description = "`false` leaves references unresolved")
@@ -65,6 +68,33 @@ public record EffectiveParams(
             parseExtensions(extensions)),
         resolve,
         isDetailed());
+  }
+
+  boolean isSpring() {
+    return as.equals("spring");
+  }
+
+  /** Returns the query that a Config Server client with these parameters would cause. */
+  AppQuery springQuery(ConfigServerSettings settings) {
+    if (items != null || extensions != null) {
+      throw MusterException.invalidParameter("as", "must not be spring with items or extensions");
+    }
+    if (app.contains("*")) {
+      throw MusterException.invalidParameter("app", "must not contain '*'");
+    }
+    List<String> requested = parseProfiles(profile);
+    List<String> profiles = requested.isEmpty() ? List.of("default") : requested;
+    ClientSpec client =
+        new ClientSpec(
+            namespace,
+            app,
+            profiles,
+            parseLabels(labels),
+            List.of(),
+            ClientSpec.EXTENSIONS,
+            List.of(),
+            settings.rules(List.of(app), profiles, null));
+    return new AppQuery(client, false, false);
   }
 
   private static List<String> parseProfiles(@Nullable String text) {

@@ -23,8 +23,10 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.effective.AppQuery;
+import dev.muster.service.config.effective.ConfigServerSettings;
 import dev.muster.service.config.effective.Configuration;
 import dev.muster.service.config.effective.EffectiveService;
+import dev.muster.service.config.effective.SpringConfiguration;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
@@ -50,10 +52,12 @@ import org.jboss.resteasy.reactive.RestQuery;
 public class EffectiveResource {
   private final EffectiveService configs;
   private final ResponseCache cache;
+  private final ConfigServerSettings spring;
 
-  EffectiveResource(EffectiveService configs, ResponseCache cache) {
+  EffectiveResource(EffectiveService configs, ResponseCache cache, ConfigServerSettings spring) {
     this.configs = configs;
     this.cache = cache;
+    this.spring = spring;
   }
 
   /** Documents the response to {@code as=flat}. */
@@ -73,7 +77,13 @@ public class EffectiveResource {
       content = {
         @Content(
             mediaType = HttpResult.JSON,
-            schema = @Schema(oneOf = {Configuration.class, FlatConfiguration.class})),
+            schema =
+                @Schema(
+                    oneOf = {
+                      Configuration.class,
+                      FlatConfiguration.class,
+                      SpringConfiguration.class
+                    })),
         @Content(mediaType = "text/x-java-properties", schema = @Schema(type = SchemaType.STRING)),
         @Content(mediaType = "application/yaml", schema = @Schema(type = SchemaType.STRING))
       })
@@ -85,13 +95,16 @@ public class EffectiveResource {
           @DefaultValue("true")
           boolean rollouts,
       @BeanParam PollParams poll) {
-    AppQuery query = params.query();
+    AppQuery query = params.isSpring() ? params.springQuery(spring) : params.query();
     String format = params.as();
     var renderer =
         new CachingRenderer<EffectiveConfig>(
             cache,
             format,
-            merged -> encode(format, merged, () -> Configuration.of(query.client(), merged)));
+            merged ->
+                params.isSpring()
+                    ? Json.encode(SpringConfiguration.of(merged.layers(), spring.overrides()))
+                    : encode(format, merged, () -> Configuration.of(query.client(), merged)));
     return configs
         .resolve(call(), query, rollouts, poll.options(), ConfigHttp.tracking(poll), renderer)
         .map(
@@ -120,6 +133,9 @@ public class EffectiveResource {
           boolean diff,
       @BeanParam ReadParams read,
       @MaxBytes(RequestLimits.BODY_BYTES_MAX) PreviewBody body) {
+    if (params.isSpring()) {
+      throw MusterException.invalidParameter("as", "must not be spring in a preview");
+    }
     if (diff && !params.isDetailed()) {
       throw MusterException.invalidParameter("diff", "requires as=json");
     }

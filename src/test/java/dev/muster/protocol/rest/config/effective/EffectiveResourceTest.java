@@ -37,6 +37,28 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
   }
 
   @Test
+  void springFormHasThePropertySourcesOfConfigServer() {
+    put("application.yml", "maxSize: 010\nspring.config.import: shared.yml\nurl: ${host:a}");
+    put("shared.yml", "debug: off\nid: 12345678901234567890");
+    put("cart/cart-prod.yml", "max-size: 1.10");
+    put("cart.json", "{}");
+    get("cart", "?as=spring&profile=prod")
+        .body("layers.item", contains("application.yml", "shared.yml", "cart/cart-prod.yml"))
+        .body("sources.item", contains("application.yml", "shared.yml", "cart/cart-prod.yml"))
+        .body("sources[0].values.maxSize", equalTo(8))
+        .body("sources[0].values.url", equalTo("${host:a}"))
+        .body("sources[1].values.debug", equalTo(false))
+        .body("sources[1].values.id", equalTo("12345678901234567890"))
+        .body("sources[2].values.'max-size'", equalTo(1.1f));
+    put("cart-default.yml", "k: 1");
+    get("cart", "?as=spring").body("sources[-1].item", equalTo("cart-default.yml"));
+    get("cart", "?as=spring&items=shared.yml").statusCode(400);
+    get("c%2A", "?as=spring").statusCode(400);
+    preview("cart", "?as=spring", "{\"changes\": [{\"item\": \"a.yml\", \"content\": \"k: 1\"}]}")
+        .statusCode(400);
+  }
+
+  @Test
   void listsLayersInOrderAndPropertyOrigins() {
     put("application.yaml", "k: 0\nonly: root\n");
     put("checkout/application.properties", "k=1");
