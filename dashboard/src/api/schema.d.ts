@@ -1908,6 +1908,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/source/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Show what connecting a Git source would create, replace and delete
+         * @description Fetches the commit and stores nothing. Responds with 409 if the sync would fail.
+         */
+        post: operations["previewSource"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/source/sync": {
         parameters: {
             query?: never;
@@ -3749,10 +3769,36 @@ export interface components {
             /** @description The end of the freeze (RFC 3339), exclusive */
             until: string;
         };
+        FurtherRepository: {
+            /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
+            caCertificate: string;
+            /** @description This repository's last commit that reached all clients; absent before the first one */
+            commit?: components["schemas"]["SourceCommit"];
+            /** @description The files to leave out, as patterns of `.gitignore`; a sync leaves their items alone */
+            exclude: string[];
+            /** @description The folder of the repository to read; empty for all of it */
+            folder: string;
+            /** @description Whether a token or an SSH key is stored */
+            hasCredential: boolean;
+            /** @description The SSH server's public keys, as `ssh-keyscan` prints them; required for SSH */
+            hostKeys: string;
+            /** @description The repository's name; its items are in the folder `@{name}` */
+            name: string;
+            /** @description The applications that read it instead of the layer before it, such as `cart*` or `cart/prod`; empty to make it a layer */
+            patterns: string[];
+            /** @description The full id of a commit to stay at; empty for the newest commit of `ref` */
+            pin: string;
+            /** @description The branch or tag to follow; the default `HEAD` is the repository's default branch */
+            ref: string;
+            /** @description The repository, as `https://`, `http://`, `ssh://`, `git://` or `user@host:path`, without a password */
+            url: string;
+            /** @description The HTTP user for `token`; `git` is sent if it is empty */
+            username: string;
+        };
         GitSource: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
             caCertificate: string;
-            /** @description The last commit that reached all clients; absent before the first one */
+            /** @description The last commit that reached all clients, from any of the repositories; absent before the first one */
             commit?: components["schemas"]["SourceCommit"];
             /** @description The first 200 of those items, by name */
             drift: components["schemas"]["DriftedItem"][];
@@ -3763,6 +3809,8 @@ export interface components {
             driftCount: number;
             /** @description Why the last sync failed or is blocked; absent if it succeeded */
             error?: components["schemas"]["SourceError"];
+            /** @description The files to leave out, as patterns of `.gitignore`; a sync leaves their items alone */
+            exclude: string[];
             /** @description The folder of the repository to read; empty for all of it */
             folder: string;
             /** @description Whether a token or an SSH key is stored */
@@ -3778,12 +3826,25 @@ export interface components {
             intervalSeconds: number;
             /** @description The folder of the namespace that mirrors the files; empty for the whole namespace */
             into: string;
+            /** @description The branches and tags to serve as Spring labels, as patterns with `*`; a leading `!` leaves them out */
+            labels: string[];
+            /**
+             * Format: int32
+             * @description How many labels get a namespace; 100 by default
+             */
+            labelsMax: number;
             /** @description The namespace's name */
             namespace: string;
+            /** @description The namespace whose source has created this one for a label; absent otherwise */
+            owner?: string;
+            /** @description The full id of a commit to stay at; empty for the newest commit of `ref` */
+            pin: string;
             /** @description A later commit that is in review, is being rolled out or was rejected */
             proposed?: components["schemas"]["SourceCommit"];
             /** @description The branch or tag to follow; the default `HEAD` is the repository's default branch */
             ref: string;
+            /** @description Further repositories, highest precedence first */
+            repositories: components["schemas"]["FurtherRepository"][];
             /**
              * Format: int64
              * @description The number of the change request of `proposed`
@@ -3796,13 +3857,15 @@ export interface components {
             revision: number;
             /** @description The canary for the items that a commit changes; without it, all clients get a commit at once */
             rollout?: components["schemas"]["PlannedRollout"];
+            /** @description The branches and tags that have a namespace because of `labels` */
+            servedLabels: components["schemas"]["ServedLabel"][];
             /** @description One of `syncing`, `synced`, `in-review`, `rolling-out`, `halted`, `rejected`, `blocked` and `failed` */
             state: string;
             /** @description The repository, as `https://`, `http://`, `ssh://`, `git://` or `user@host:path`, without a password */
             url: string;
             /** @description The HTTP user for `token`; `git` is sent if it is empty */
             username: string;
-            /** @description The files of the last applied commit that were skipped or do not parse, at most 20 */
+            /** @description The files of the last applied commit that were skipped or do not parse, and the labels that are not served; at most 20 of each */
             warnings: string[];
         };
         GrantInfo: {
@@ -5793,6 +5856,32 @@ export interface components {
              */
             revision: number;
         };
+        RepositoryBody: {
+            /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
+            caCertificate?: string;
+            /** @description The files to leave out, as patterns of `.gitignore`; a sync leaves their items alone */
+            exclude?: string[];
+            /** @description The folder of the repository to read; empty for all of it */
+            folder?: string;
+            /** @description The SSH server's public keys, as `ssh-keyscan` prints them; required for SSH */
+            hostKeys?: string;
+            /** @description The repository's name; its items are in the folder `@{name}` */
+            name: string;
+            /** @description The applications that read it instead of the layer before it, such as `cart*` or `cart/prod`; empty to make it a layer */
+            patterns?: string[];
+            /** @description The full id of a commit to stay at; empty for the newest commit of `ref` */
+            pin?: string;
+            /** @description The branch or tag to follow; the default `HEAD` is the repository's default branch */
+            ref?: string;
+            /** @description The SSH private key, without a passphrase; kept if omitted and the server is the same */
+            sshKey?: string;
+            /** @description The HTTP password or access token; kept if omitted and the server is the same, removed if empty */
+            token?: string;
+            /** @description The repository, as `https://`, `http://`, `ssh://`, `git://` or `user@host:path`, without a password */
+            url: string;
+            /** @description The HTTP user for `token`; `git` is sent if it is empty */
+            username?: string;
+        };
         RequestComment: {
             /** @description The action that the comment came with: `comment`, `approve`, `unapprove` or `reject` */
             action: string;
@@ -6289,6 +6378,14 @@ export interface components {
              */
             waiters: number;
         };
+        ServedLabel: {
+            /** @description The branch or tag */
+            label: string;
+            /** @description The namespace that holds its items */
+            namespace: string;
+            /** @description The state of that namespace's source */
+            state: string;
+        };
         Service: {
             /** @description A free-text description of the service, if set */
             description: string;
@@ -6597,6 +6694,8 @@ export interface components {
         SourceBody: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
             caCertificate?: string;
+            /** @description The files to leave out, as patterns of `.gitignore`; a sync leaves their items alone */
+            exclude?: string[];
             /** @description The folder of the repository to read; empty for all of it */
             folder?: string;
             /** @description The SSH server's public keys, as `ssh-keyscan` prints them; required for SSH */
@@ -6608,8 +6707,19 @@ export interface components {
             intervalSeconds?: number;
             /** @description The folder of the namespace that mirrors the files; empty for the whole namespace */
             into?: string;
+            /** @description The branches and tags to serve as Spring labels, as patterns with `*`; a leading `!` leaves them out */
+            labels?: string[];
+            /**
+             * Format: int32
+             * @description How many labels get a namespace; 100 by default
+             */
+            labelsMax?: number;
+            /** @description The full id of a commit to stay at; empty for the newest commit of `ref` */
+            pin?: string;
             /** @description The branch or tag to follow; the default `HEAD` is the repository's default branch */
             ref?: string;
+            /** @description Further repositories, highest precedence first */
+            repositories?: components["schemas"]["RepositoryBody"][];
             /** @description The canary for the items that a commit changes; without it, all clients get a commit at once */
             rollout?: components["schemas"]["PlannedRollout"];
             /** @description The SSH private key, without a passphrase; kept if omitted and the server is the same */
@@ -6648,6 +6758,25 @@ export interface components {
             next?: string;
             /** @description The sources on this page, sorted by namespace */
             sources: components["schemas"]["SourceSummary"][];
+        };
+        SourcePreview: {
+            /** @description The id of the commit that was planned */
+            commit: string;
+            /** @description The items that the sync would create */
+            created: string[];
+            /** @description The items that it would delete */
+            deleted: string[];
+            /** @description Whether the commit would become a change request */
+            opensRequest: boolean;
+            /** @description The items whose content or metadata it would change */
+            replaced: string[];
+            /**
+             * Format: int32
+             * @description The number of items that equal their files
+             */
+            unchanged: number;
+            /** @description The files that would be skipped or do not parse, and what the sync would wait for */
+            warnings: string[];
         };
         SourceSummary: {
             /** @description Why the last sync failed; absent if it succeeded or only waits for a freeze or rollout */
@@ -15172,6 +15301,46 @@ export interface operations {
             403: components["responses"]["Status403"];
             404: components["responses"]["Status404"];
             409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    previewSource: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SourceBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SourcePreview"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];

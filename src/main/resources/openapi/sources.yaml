@@ -1,30 +1,64 @@
 # Git sources. ApiDescriptions explains the format.
 
-SourceBody, GitSource:
+SourceBody, GitSource, RepositoryBody, FurtherRepository:
   url: The repository, as `https://`, `http://`, `ssh://`, `git://` or `user@host:path`, without a password
   ref: The branch or tag to follow; the default `HEAD` is the repository's default branch
   folder: The folder of the repository to read; empty for all of it
-  into: The folder of the namespace that mirrors the files; empty for the whole namespace
-  intervalSeconds: How often the leader asks for a new commit; 30 by default
+  pin: The full id of a commit to stay at; empty for the newest commit of `ref`
+  exclude: The files to leave out, as patterns of `.gitignore`; a sync leaves their items alone
   username: The HTTP user for `token`; `git` is sent if it is empty
   hostKeys: The SSH server's public keys, as `ssh-keyscan` prints them; required for SSH
   caCertificate: The PEM certificates to trust for HTTPS, instead of the JVM's
+
+SourceBody, GitSource:
+  into: The folder of the namespace that mirrors the files; empty for the whole namespace
+  intervalSeconds: How often the leader asks for a new commit; 30 by default
+  repositories: Further repositories, highest precedence first
+  labels: The branches and tags to serve as Spring labels, as patterns with `*`; a leading `!` leaves them out
+  labelsMax: How many labels get a namespace; 100 by default
   rollout: The canary for the items that a commit changes; without it, all clients get a commit at once
 
-SourceBody:
+RepositoryBody, FurtherRepository:
+  name: The repository's name; its items are in the folder `@{name}`
+  patterns: The applications that read it instead of the layer before it, such as `cart*` or `cart/prod`; empty to make it a layer
+
+SourceBody, RepositoryBody:
   token: The HTTP password or access token; kept if omitted and the server is the same, removed if empty
   sshKey: The SSH private key, without a passphrase; kept if omitted and the server is the same
+
+SourceBody:
   webhookSecret: The secret that signs push webhooks; kept if omitted, removed if empty
 
-GitSource:
+GitSource, FurtherRepository:
   hasCredential: Whether a token or an SSH key is stored
+
+FurtherRepository:
+  commit: This repository's last commit that reached all clients; absent before the first one
+
+ServedLabel:
+  label: The branch or tag
+  namespace: The namespace that holds its items
+  state: The state of that namespace's source
+
+SourcePreview:
+  commit: The id of the commit that was planned
+  created: The items that the sync would create
+  replaced: The items whose content or metadata it would change
+  deleted: The items that it would delete
+  unchanged: The number of items that equal their files
+  opensRequest: Whether the commit would become a change request
+  warnings: The files that would be skipped or do not parse, and what the sync would wait for
+
+GitSource:
+  servedLabels: The branches and tags that have a namespace because of `labels`
+  owner: The namespace whose source has created this one for a label; absent otherwise
   hasWebhookSecret: Whether a secret for push webhooks is stored
   state: One of `syncing`, `synced`, `in-review`, `rolling-out`, `halted`, `rejected`, `blocked` and `failed`
-  commit: The last commit that reached all clients; absent before the first one
+  commit: The last commit that reached all clients, from any of the repositories; absent before the first one
   proposed: A later commit that is in review, is being rolled out or was rejected
   request: The number of the change request of `proposed`
   error: Why the last sync failed or is blocked; absent if it succeeded
-  warnings: The files of the last applied commit that were skipped or do not parse, at most 20
+  warnings: The files of the last applied commit that were skipped or do not parse, and the labels that are not served; at most 20 of each
   driftCount: The number of items whose content differs from `commit`
   drift: The first 200 of those items, by name
   revision: The revision that last changed the settings

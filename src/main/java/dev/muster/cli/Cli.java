@@ -64,6 +64,7 @@ public final class Cli {
             new NamespaceCommands(connection, terminal),
             new ConfigCommands(connection, terminal),
             new ApplyCommand(connection, terminal),
+            new SourceCommands(connection, terminal),
             new PromoteCommand(connection, terminal),
             new RequestCommands(connection, terminal),
             new RolloutCommands(connection, terminal),

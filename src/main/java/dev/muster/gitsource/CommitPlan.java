@@ -17,8 +17,6 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.InvalidFiles;
-import dev.muster.config.transfer.archive.DirectoryArchive;
-import dev.muster.gitsource.git.Checkout;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
@@ -56,14 +54,12 @@ final class CommitPlan {
    * @throws SyncException if the metadata file is invalid or the names are too long
    */
   CommitPlan(
-      ChangePipeline pipeline, State state, Source source, Checkout checkout, long openRequest) {
+      ChangePipeline pipeline, State state, Source source, SourceFiles checkout, long openRequest) {
     SourceSettings settings = source.settings();
     this.state = state;
     this.namespace = source.namespace();
-    Bundle files =
-        DirectoryArchive.read(checkout.files(), checkout.links())
-            .withLatin1Properties()
-            .inFolder(settings.into());
+    SourceFiles.Items items = checkout.items(state, source);
+    Bundle files = items.bundle();
     // Without valid metadata the secrets are unknown, and no other file's error may be shown.
     CommitProblem.requireNone(
         files.problems().stream().map(at -> CommitProblem.of(at.file(), at.message())).toList());
@@ -76,7 +72,13 @@ final class CommitPlan {
     Fingerprints.checkNames(bundle.items().keySet());
     this.publication = publication(checkout.commit());
     var changes =
-        BundleChanges.of(state, namespace, settings.prefix(), bundle, BundleChanges.Mode.MIRROR);
+        BundleChanges.of(state, namespace, settings.prefix(), bundle, BundleChanges.Mode.MIRROR)
+            .stream()
+            .filter(
+                change ->
+                    bundle.items().containsKey(change.item())
+                        || !items.isKept().test(change.item()))
+            .toList();
     // Without the right to compare secrets, each commit would publish all of them again.
     var changeSet = new ChangeSet(namespace, changes, publication).withReveal(item -> true);
     SourceSettings.Canary canary = settings.canary();

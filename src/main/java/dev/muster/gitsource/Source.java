@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A namespace's source in one state. The node {@code /muster/sources/{namespace}} holds the {@link
  * Definition}. Its children are {@code trigger}, whose change asks the leader to sync, {@code
- * status}, and the {@link Fingerprints} of the status's commits as {@code tree-{id}}.
+ * status}, the warnings of its {@link LabelNamespaces} as {@code labels}, and the {@link
+ * Fingerprints} of the status's commits as {@code tree-{id}}.
  */
 public record Source(String namespace, Node node) {
   static final String CREDENTIAL = "source/credential";
@@ -33,6 +34,7 @@ public record Source(String namespace, Node node) {
 
   private static final String STATUS = "status";
   private static final String TRIGGER = "trigger";
+  private static final String LABELS = "labels";
   private static final String TREE = "tree-";
   private static final String REAPPLY = "reapply";
   private static final ObjectMapper JSON =
@@ -41,9 +43,29 @@ public record Source(String namespace, Node node) {
   /**
    * The settings and the encrypted credentials, which are empty if unset.
    *
-   * @param credential the HTTP token or the SSH key
+   * @param credential the HTTP token or the SSH key of the first repository
+   * @param credentials those of the further repositories, by name
+   * @param owner the namespace that has created this one for a label, or empty. Its source holds
+   *     the credentials.
    */
-  public record Definition(SourceSettings settings, String credential, String webhookSecret) {}
+  public record Definition(
+      SourceSettings settings,
+      String credential,
+      String webhookSecret,
+      Map<String, String> credentials,
+      String owner) {
+    /** Fills in the fields that an older member did not store. */
+    public Definition {
+      credentials = Objects.requireNonNullElse(credentials, Map.of());
+      owner = Objects.requireNonNullElse(owner, "");
+    }
+
+    public String credentialOf(SourceRepository repository) {
+      return repository.name().isEmpty()
+          ? credential
+          : credentials.getOrDefault(repository.name(), "");
+    }
+  }
 
   public static @Nullable Source find(State state, String namespace) {
     Node node = state.tree().find(NamespaceNodes.source(namespace));
@@ -87,6 +109,16 @@ public record Source(String namespace, Node node) {
   public SourceStatus status() {
     Node status = node.child(STATUS);
     return status == null ? SourceStatus.NEW : decode(status.data(), SourceStatus.class);
+  }
+
+  /** Returns why some branches or tags that should be labels are not. */
+  public List<String> labelWarnings() {
+    Node warnings = node.child(LABELS);
+    return warnings == null ? List.of() : warnings.data().utf8().lines().toList();
+  }
+
+  Change putLabelWarnings(List<String> warnings) {
+    return put(path().child(LABELS), Bytes.utf8(String.join("\n", warnings)));
   }
 
   /** Returns when the status was last written. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * server delays no other source. A new leader checks all sources at once.
  */
 public final class SourceScheduler implements LeaderTask {
-  /** The syncs that run at once. Sources that cannot be fetched get only half of them. */
+  /** The syncs that run at once. Labels and unreachable sources get only half of them. */
   public static final int SYNCS_MAX = 64;
 
   /** The delay after a sync that could not record its result. */
@@ -99,6 +99,7 @@ public final class SourceScheduler implements LeaderTask {
   private final class Schedule {
     private final long revision;
     private final long intervalMillis;
+    private final String owner;
     private long startedMillis = Long.MIN_VALUE / 2;
     private List<Object> obstaclesAtStart = List.of();
     private long statusRevision = -1;
@@ -109,6 +110,7 @@ public final class SourceScheduler implements LeaderTask {
 
     Schedule(Source source) {
       revision = source.revision();
+      owner = source.definition().owner();
       intervalMillis = TimeUnit.SECONDS.toMillis(source.settings().intervalSeconds());
     }
 
@@ -123,8 +125,12 @@ public final class SourceScheduler implements LeaderTask {
       }
       Failure failure = status.failure();
       boolean unreachable = failure != null && failure.commit() == null;
-      if ((unreachable && slots.availablePermits() <= SYNCS_MAX / 2)
-          || !isDue(state, source, termMillis - startedMillis)
+      Source owning = owner.isEmpty() ? null : Source.find(state, owner);
+      boolean isOrphan = !owner.isEmpty() && owning == null;
+      // A label waits for its owner's sync, which shows what items are secrets.
+      if (((unreachable || !owner.isEmpty()) && slots.availablePermits() <= SYNCS_MAX / 2)
+          || (owning != null && owning.isTriggered())
+          || !((isOrphan && !crashed) || isDue(state, source, termMillis - startedMillis))
           || !slots.tryAcquire()) {
         return;
       }
@@ -132,7 +138,7 @@ public final class SourceScheduler implements LeaderTask {
       obstaclesAtStart = obstacles(state, source.namespace());
       running = true;
       var guarded = new GuardedStore(store, term.fence(), source.definitionUnchanged());
-      threads.execute(() -> sync(guarded, source));
+      threads.execute(() -> sync(guarded, source, isOrphan));
     }
 
     private long subtree(Source source) {
@@ -168,10 +174,14 @@ public final class SourceScheduler implements LeaderTask {
       return changed && SourceProgress.of(state, source).status().proposal() == null;
     }
 
-    private void sync(ReplicatedStore guarded, Source source) {
+    private void sync(ReplicatedStore guarded, Source source, boolean isOrphan) {
       crashed = true;
       try {
-        new SourceSync(guarded, secrets, git.get(), clockMillis, source).run();
+        if (isOrphan) {
+          LabelNamespaces.delete(guarded, source);
+        } else {
+          new SourceSync(guarded, secrets, git.get(), clockMillis, source).run();
+        }
         crashed = false;
       } catch (RuntimeException failure) {
         log(source.namespace(), failure);

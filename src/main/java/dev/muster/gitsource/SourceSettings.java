@@ -1,28 +1,36 @@
 package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
+import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.error.MusterException;
+import dev.muster.format.Wildcards;
 import dev.muster.format.selector.Selector;
-import dev.muster.gitsource.git.GitUrl;
-import dev.muster.gitsource.git.SshKeys;
+import dev.muster.gitsource.git.Exclusions;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Path;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
-import org.eclipse.jgit.lib.Repository;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a namespace follows, without the credentials. Unused fields are empty.
  *
- * @param folder the part of the repository to read
+ * <p>The fields that a {@link SourceRepository} has too describe the first repository.
+ *
  * @param into the folder of the namespace that mirrors it
  * @param canary null to publish a commit to all clients at once
+ * @param repositories the further repositories, highest precedence first
+ * @param labels the patterns of the branches and tags that get {@link LabelNamespaces}
  */
 public record SourceSettings(
     String url,
@@ -33,16 +41,35 @@ public record SourceSettings(
     String username,
     String hostKeys,
     String caCertificate,
-    @Nullable Canary canary) {
+    @Nullable Canary canary,
+    String pin,
+    List<String> exclude,
+    List<SourceRepository> repositories,
+    List<String> labels,
+    int labelsMax) {
   public static final String REF_DEFAULT = "HEAD";
   public static final int INTERVAL_SECONDS_DEFAULT = 30;
   public static final int INTERVAL_SECONDS_MAX = 86_400;
+  public static final int LABELS_DEFAULT = 100;
+  public static final int LABELS_MAX = 1_000;
+
+  /** The patterns in one list. */
+  public static final int PATTERNS_MAX = 100;
 
   /** The length of a URL, ref, folder or username. */
   public static final int NAME_CHARS_MAX = 1_024;
 
   /** The length of a credential, of the host keys and of the CA certificates. */
   public static final int KEY_CHARS_MAX = 16_384;
+
+  /** Fills in the fields that an older member did not store. */
+  public SourceSettings {
+    pin = Objects.requireNonNullElse(pin, "");
+    exclude = Objects.requireNonNullElse(exclude, List.of());
+    repositories = Objects.requireNonNullElse(repositories, List.of());
+    labelsMax = labels == null ? LABELS_DEFAULT : labelsMax;
+    labels = Objects.requireNonNullElse(labels, List.of());
+  }
 
   /** The rollout that a commit's change request starts for each item that it changes. */
   public record Canary(String steps, String where, int failures, String service) {
@@ -55,8 +82,66 @@ public record SourceSettings(
     }
   }
 
-  public GitUrl gitUrl() {
-    return GitUrl.parse(url);
+  /** Returns all repositories, highest precedence first. */
+  public List<SourceRepository> allRepositories() {
+    var first =
+        new SourceRepository(
+            "", url, ref, pin, folder, exclude, List.of(), username, hostKeys, caCertificate);
+    return Stream.concat(Stream.of(first), repositories.stream()).toList();
+  }
+
+  /** Returns whether a member without {@code Feature.WHOLE_CHANGES} would sync this correctly. */
+  boolean suitsOlderMembers() {
+    return pin.isEmpty() && exclude.isEmpty() && repositories.isEmpty() && labels.isEmpty();
+  }
+
+  /** Returns whether a branch or tag is a label. The last pattern that matches decides. */
+  boolean isLabel(String name) {
+    return labels.stream()
+        .filter(pattern -> Wildcards.matches(pattern.replaceFirst("^!", ""), name))
+        .reduce((earlier, later) -> later)
+        .filter(pattern -> !pattern.startsWith("!"))
+        .isPresent();
+  }
+
+  /**
+   * Returns the settings of a label's namespace. It rarely polls, because its owner triggers it.
+   */
+  SourceSettings forLabel(String label) {
+    return new SourceSettings(
+        url,
+        label,
+        folder,
+        into,
+        INTERVAL_SECONDS_MAX,
+        username,
+        hostKeys,
+        caCertificate,
+        null,
+        "",
+        exclude,
+        repositories.stream().map(repository -> repository.at(label)).toList(),
+        List.of(),
+        LABELS_DEFAULT);
+  }
+
+  /**
+   * Returns a test for the items that the source leaves alone, because their files are excluded.
+   */
+  public Predicate<String> excludedItems() {
+    Map<String, Exclusions> byPrefix = new HashMap<>();
+    allRepositories().forEach(at -> byPrefix.put(at.prefix(), new Exclusions(at.exclude())));
+    return item -> {
+      if (!item.startsWith(prefix()) || item.equals(RepositoryLayout.ITEM)) {
+        return false;
+      }
+      String path = item.substring(prefix().length());
+      String top = path.substring(0, path.indexOf('/') + 1);
+      String repository = byPrefix.containsKey(top) ? top : "";
+      return byPrefix
+          .getOrDefault(repository, Exclusions.NONE)
+          .contains(path.substring(repository.length()));
+    };
   }
 
   /** Returns the prefix of the items that the source manages. */
@@ -66,23 +151,28 @@ public record SourceSettings(
 
   /** Throws a {@link MusterException} that names the first invalid field. */
   void validate() {
-    checkName("url", url, GitUrl::parse);
-    checkName("ref", ref, SourceSettings::checkRef);
-    checkName("folder", folder, SourceSettings::checkFolder);
+    Limits.requireAtMost(
+        "source.repositories",
+        repositories.size() + 1,
+        RepositoryLayout.REPOSITORIES_MAX,
+        "repositories");
+    Set<String> names = new HashSet<>();
+    for (SourceRepository repository : repositories) {
+      if (!NamespaceNodes.isName(repository.name()) || !names.add(repository.name())) {
+        throw MusterException.invalidField(
+            "repositories", "needs a unique 'name' for each, of " + NamespaceNodes.NAME_RULE);
+      }
+    }
+    allRepositories().forEach(SourceRepository::validate);
     checkName("into", into, SourceSettings::checkFolder);
-    checkName("username", username, name -> require(!name.contains(":"), "must not contain ':'"));
+    if (!into.isEmpty() && !repositories.isEmpty()) {
+      throw MusterException.invalidField("into", "cannot be combined with 'repositories'");
+    }
+    checkPatterns("labels", labels, SourceSettings::checkWord);
+    Limits.requireBetween("source.labelsMax", labelsMax, 1, LABELS_MAX, "labels");
     Limits.requireBetween(
         "source.intervalSeconds", intervalSeconds, 1, INTERVAL_SECONDS_MAX, "seconds");
-    GitUrl parsed = gitUrl();
-    requireOnlyFor("username", username, parsed.isHttp(), "HTTP");
-    requireOnlyFor("hostKeys", hostKeys, parsed.isSsh(), "SSH");
-    requireOnlyFor("caCertificate", caCertificate, parsed.isHttp(), "HTTP");
-    if (parsed.isSsh()) {
-      checkKey("hostKeys", hostKeys, SshKeys::hostKeys);
-    }
-    if (!caCertificate.isEmpty()) {
-      checkKey("caCertificate", caCertificate, SourceSettings::checkCertificates);
-    }
+
     Canary rollout = canary;
     if (rollout != null) {
       checkKey("rollout", rollout.steps + rollout.where, text -> rollout.toPlan());
@@ -99,7 +189,14 @@ public record SourceSettings(
     check(field, value, KEY_CHARS_MAX, parser);
   }
 
-  private static void checkName(String field, String value, Consumer<String> parser) {
+  static void checkPatterns(String field, List<String> patterns, Consumer<String> parser) {
+    Limits.requireAtMost("source." + field, patterns.size(), PATTERNS_MAX, "patterns");
+    for (String pattern : patterns) {
+      checkName(field, Objects.requireNonNullElse(pattern, ""), parser);
+    }
+  }
+
+  static void checkName(String field, String value, Consumer<String> parser) {
     DisplayText.requirePlain(field, value);
     check(field, value, NAME_CHARS_MAX, parser);
   }
@@ -114,28 +211,16 @@ public record SourceSettings(
     }
   }
 
-  private static void checkRef(String ref) {
-    require(
-        !ref.startsWith("+") && Repository.isValidRefName("refs/" + ref),
-        "must be the name of a branch or tag");
+  static void checkWord(String pattern) {
+    require(pattern.matches("(?U)\\S+"), "needs patterns that are not empty and have no spaces");
   }
 
-  private static void checkFolder(String folder) {
+  static void checkFolder(String folder) {
     require(!folder.startsWith("/") && !folder.endsWith("/"), "must not start or end with '/'");
     Path.of("/" + folder);
   }
 
-  private static void checkCertificates(String pem) {
-    try {
-      var stream = new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8));
-      CertificateFactory.getInstance("X.509").generateCertificate(stream);
-    } catch (CertificateException malformed) {
-      throw new IllegalArgumentException("must be certificates in PEM format", malformed);
-    }
-    require(!pem.contains("PRIVATE KEY"), "must not contain a private key");
-  }
-
-  private static void require(boolean condition, String rule) {
+  static void require(boolean condition, String rule) {
     if (!condition) {
       throw new IllegalArgumentException(rule);
     }

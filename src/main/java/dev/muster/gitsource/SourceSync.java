@@ -11,15 +11,12 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollout;
-import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.SourceStatus.Failure;
 import dev.muster.gitsource.SourceStatus.Proposal;
-import dev.muster.gitsource.git.Checkout;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.gitsource.git.GitClient;
-import dev.muster.gitsource.git.Remote;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -102,25 +99,13 @@ final class SourceSync {
     // A trigger may come from new settings, under which the same commit has other files.
     boolean isRoutine =
         !atStart.isTriggered() && before.status().failure() == null && !mustReapply(before);
-    try (var download = git.fetch(remote(), atStart.settings().ref(), isRoutine ? latest : null)) {
-      if (download != null) {
-        apply(download.checkout(atStart.settings().folder()));
+    try (var fetch = new SourceFetch(git, secrets, store.local(), atStart)) {
+      new LabelNamespaces(store, before.source()).update(fetch);
+      SourceFiles files = fetch.files(latest, isRoutine);
+      if (files != null) {
+        apply(files);
       }
     }
-  }
-
-  private Remote remote() {
-    SourceSettings settings = atStart.settings();
-    String encrypted = atStart.definition().credential();
-    String credential =
-        new Credentials(secrets)
-            .decryptIfSet(store.local(), namespace, Source.CREDENTIAL, encrypted);
-    return new Remote(
-        settings.gitUrl(),
-        settings.username(),
-        credential,
-        settings.hostKeys(),
-        settings.caCertificate());
   }
 
   /** Returns whether the commit must be planned even if its files have been seen before. */
@@ -131,7 +116,7 @@ final class SourceSync {
         || progress.stage() == Phase.SYNCING;
   }
 
-  private void apply(Checkout checkout) {
+  private void apply(SourceFiles checkout) {
     Commit commit = checkout.commit();
     fetched = commit;
     State state = store.linearizable().join();
@@ -152,7 +137,7 @@ final class SourceSync {
     }
   }
 
-  private void submit(State state, SourceProgress progress, Checkout checkout) {
+  private void submit(State state, SourceProgress progress, SourceFiles checkout) {
     Proposal earlier = progress.status().proposal();
     ChangeRequest open =
         earlier != null && progress.hasOpenRequest()

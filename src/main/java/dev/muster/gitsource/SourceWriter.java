@@ -4,6 +4,7 @@ import static dev.muster.gitsource.SourceSettings.checkKey;
 import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
 
 import dev.muster.config.DisplayText;
+import dev.muster.config.effective.Preview;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -19,6 +20,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.WriteDecision;
@@ -27,6 +29,9 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -44,16 +49,36 @@ public class SourceWriter {
     this.outbound = outbound;
   }
 
-  /** New credentials in plain text. Null keeps the stored one, and an empty string removes it. */
+  /**
+   * New credentials in plain text. Null keeps the stored one, and an empty string removes it.
+   *
+   * @param repositories those of the further repositories, by name
+   */
   public record CredentialUpdate(
-      @Nullable String token, @Nullable String sshKey, @Nullable String webhookSecret) {
+      @Nullable String token,
+      @Nullable String sshKey,
+      @Nullable String webhookSecret,
+      Map<String, CredentialUpdate> repositories) {
     public static final CredentialUpdate NONE = new CredentialUpdate(null, null, null);
 
-    private void validate(GitUrl url) {
-      requireOnlyFor("token", token, url.isHttp(), "HTTP");
-      requireOnlyFor("sshKey", sshKey, url.isSsh(), "SSH");
+    public CredentialUpdate(
+        @Nullable String token, @Nullable String sshKey, @Nullable String webhookSecret) {
+      this(token, sshKey, webhookSecret, Map.of());
+    }
+
+    private CredentialUpdate of(SourceRepository repository) {
+      return repository.name().isEmpty()
+          ? this
+          : repositories.getOrDefault(repository.name(), NONE);
+    }
+
+    private void validate(SourceRepository repository) {
+      GitUrl url = repository.gitUrl();
+      requireOnlyFor(repository.field("token"), token, url.isHttp(), "HTTP");
+      requireOnlyFor(repository.field("sshKey"), sshKey, url.isSsh(), "SSH");
       if (token != null) {
-        checkKey("token", token, text -> DisplayText.requirePlain("token", text));
+        String field = repository.field("token");
+        checkKey(field, token, text -> DisplayText.requirePlain(field, text));
       }
       if (webhookSecret != null) {
         checkKey(
@@ -62,7 +87,7 @@ public class SourceWriter {
             text -> DisplayText.requirePlain("webhookSecret", text));
       }
       if (sshKey != null && !sshKey.isEmpty()) {
-        checkKey("sshKey", sshKey, SshKeys::privateKey);
+        checkKey(repository.field("sshKey"), sshKey, SshKeys::privateKey);
       }
     }
 
@@ -78,21 +103,39 @@ public class SourceWriter {
   public CompletableFuture<Written> put(
       String namespace, SourceSettings settings, CredentialUpdate update) {
     return CompletableFuture.runAsync(
-            () -> {
-              settings.validate();
-              update.validate(settings.gitUrl());
-              outbound.checkHost("url", settings.gitUrl().host());
-            },
-            Infrastructure.getDefaultWorkerPool())
+            () -> validate(settings, update), Infrastructure.getDefaultWorkerPool())
         .thenCompose(valid -> write(namespace, state -> put(state, namespace, settings, update)));
   }
 
-  private WriteDecision<Written> put(
+  /** Returns the state that {@link #put} would produce, without writing it. Blocks. */
+  State preview(State state, String namespace, SourceSettings settings, CredentialUpdate update) {
+    validate(settings, update);
+    var result = Preview.apply(state, put(state, namespace, settings, update).command().changes());
+    if (result.rejection() != null) {
+      throw new RejectedException(result.rejection());
+    }
+    return result.state();
+  }
+
+  private void validate(SourceSettings settings, CredentialUpdate update) {
+    settings.validate();
+    for (SourceRepository repository : settings.allRepositories()) {
+      update.of(repository).validate(repository);
+      outbound.checkHost(repository.field("url"), repository.gitUrl().host());
+    }
+  }
+
+  private WriteDecision.Submit<Written> put(
       State state, String namespace, SourceSettings settings, CredentialUpdate update) {
     if (!state.settings().has(Feature.CHANGE_PIPELINE)) {
       throw new MusterException(
           ErrorCode.INAPPLICABLE_CHANGE,
           "Git sources need all members of the cluster to be upgraded.");
+    }
+    if (!settings.suitsOlderMembers() && !state.settings().has(Feature.WHOLE_CHANGES)) {
+      throw new MusterException(
+          ErrorCode.INAPPLICABLE_CHANGE,
+          "'exclude', 'pin', 'labels' and 'repositories' need all members of the cluster to be upgraded.");
     }
     Path path = NamespaceNodes.source(namespace);
     Source before = Source.find(state, namespace);
@@ -102,26 +145,30 @@ public class SourceWriter {
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(NamespaceNodes.SOURCES, NodeLifetime.persistent()));
 
-    GitUrl url = settings.gitUrl();
-    // Otherwise an administrator could read a credential by pointing the source at their server.
-    boolean sameServer = before != null && before.settings().gitUrl().origin().equals(url.origin());
-    String credential = before != null && sameServer ? before.definition().credential() : "";
-    String webhookSecret = before == null ? "" : before.definition().webhookSecret();
-    String newCredential = url.isSsh() ? update.sshKey : update.token;
-    if (newCredential != null) {
-      credential = encrypt(state, namespace, Source.CREDENTIAL, newCredential, guards, changes);
+    Map<String, String> encrypted = new TreeMap<>();
+    for (SourceRepository repository : settings.allRepositories()) {
+      boolean isSsh = repository.gitUrl().isSsh();
+      String text = isSsh ? update.of(repository).sshKey : update.of(repository).token;
+      String credential =
+          text == null
+              ? storedCredential(before, repository)
+              : encrypt(state, namespace, repository.credentialOwner(), text, guards, changes);
+      if (isSsh && credential.isEmpty()) {
+        throw MusterException.invalidField(
+            repository.field("sshKey"), "is required for an SSH URL");
+      }
+      encrypted.put(repository.name(), credential);
     }
+    String first = Objects.requireNonNull(encrypted.remove(""));
+    String webhookSecret = before == null ? "" : before.definition().webhookSecret();
     if (update.webhookSecret != null) {
       webhookSecret =
           encrypt(state, namespace, Source.WEBHOOK_SECRET, update.webhookSecret, guards, changes);
     }
-    if (url.isSsh() && credential.isEmpty()) {
-      throw MusterException.invalidField("sshKey", "is required for an SSH URL");
-    }
 
     changes.add(
         Source.putDefinition(
-            namespace, new Source.Definition(settings, credential, webhookSecret)));
+            namespace, new Source.Definition(settings, first, webhookSecret, encrypted, "")));
     if (before != null && !before.settings().into().equals(settings.into())) {
       guards.add(before.unchanged());
       changes.addAll(before.putStatus(before.status().withoutFiles()));
@@ -130,6 +177,19 @@ public class SourceWriter {
     return new WriteDecision.Submit<>(
         new Command.Transact(guards, changes),
         done -> new Written(done.revision(), before == null));
+  }
+
+  /**
+   * Returns a repository's credential if its server is the same. Otherwise an administrator could
+   * read a credential by pointing the source at their server.
+   */
+  private static String storedCredential(@Nullable Source before, SourceRepository repository) {
+    return before != null
+            && before.settings().allRepositories().stream()
+                .filter(stored -> stored.name().equals(repository.name()))
+                .anyMatch(stored -> stored.gitUrl().origin().equals(repository.gitUrl().origin()))
+        ? before.definition().credentialOf(repository)
+        : "";
   }
 
   private String encrypt(

@@ -36,6 +36,7 @@ public enum Action {
   ROLLOUT_PROMOTE("rollout.promote", Verb.PUBLISH, Audit.ALWAYS),
   ROLLOUT_DELETE("rollout.delete", Verb.PUBLISH, Audit.ALWAYS),
   SOURCE_PUT("source.put", Verb.ADMIN, Audit.ALWAYS),
+  SOURCE_PREVIEW("source.preview", Verb.ADMIN, Audit.ALWAYS),
   SOURCE_DELETE("source.delete", Verb.ADMIN, Audit.ALWAYS),
   SOURCE_SYNC("source.sync", Verb.PUBLISH, Audit.ALWAYS),
   DELIVERY_REPORT_PUT("report.put", Verb.READ, Audit.DENIALS),

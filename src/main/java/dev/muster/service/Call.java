@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ public final class Call {
   private String declaredAuthor = "";
   private String message = "";
   private List<Fence> fences = List.of();
+  private UnaryOperator<Address> checkedAs = UnaryOperator.identity();
   private volatile @Nullable ServiceOperation operation;
   private volatile @Nullable AuditedOperation auditRecord;
   private volatile boolean revealedSecret;
@@ -114,6 +116,17 @@ public final class Call {
     return this;
   }
 
+  /** Checks this call's permissions in a namespace against the roles for the one that owns it. */
+  public Call withPermissionsOf(String owner, String namespace) {
+    checkedAs =
+        address ->
+            namespace.equals(Addresses.namespaceOf(address))
+                ? Addresses.namespace(
+                    owner, address.segments().stream().skip(2).toArray(String[]::new))
+                : address;
+    return this;
+  }
+
   /** Audits a request that failed before it reached a service. Does nothing if it reached one. */
   public Uni<Void> reject(Action action, MusterException error) {
     return operation == null ? perform(action).auditFailure(error) : Uni.createFrom().voidItem();
@@ -170,11 +183,11 @@ public final class Call {
   }
 
   public boolean isAllowed(@Nullable Verb verb, Address resource) {
-    return policy.allows(caller.identity(), new Permission(verb, resource));
+    return policy.allows(caller.identity(), new Permission(verb, checkedAs.apply(resource)));
   }
 
   public void require(@Nullable Verb verb, Address resource) {
-    policy.require(caller.identity(), new Permission(verb, resource));
+    policy.require(caller.identity(), new Permission(verb, checkedAs.apply(resource)));
   }
 
   /** Checks credentials and permissions again. Either may be revoked while a call waits. */

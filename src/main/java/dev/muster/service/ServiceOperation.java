@@ -82,7 +82,7 @@ public final class ServiceOperation {
 
   void checkPermissions() {
     for (Permission permission : permissions) {
-      policy.require(call.caller().identity(), permission);
+      call.require(permission.verb(), permission.resource());
     }
   }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.NamespaceQuota;
@@ -121,13 +123,48 @@ abstract class SourceFixture {
 
   static SourceSettings settings(
       String url, String folder, String into, SourceSettings.Canary canary) {
-    return new SourceSettings(url, "main", folder, into, 30, "", "", "", canary);
+    return new SourceSettings(
+        url, "main", folder, into, 30, "", "", "", canary, "", List.of(), List.of(), List.of(),
+        100);
   }
 
   void follow(String folder, String into, SourceSettings.Canary canary) {
     var settings = settings(daemon.url(repository.name()), folder, into, canary);
     sources.put(NS, settings, SourceWriter.CredentialUpdate.NONE).join();
     tick();
+  }
+
+  /** Returns the settings that follow {@code main}, with more fields as they are stored. */
+  SourceSettings settings(Map<String, ?> fields) {
+    var json = new ObjectMapper();
+    ObjectNode all = json.valueToTree(settings(daemon.url(repository.name()), "", "", null));
+    return json.convertValue(
+        all.setAll(json.<ObjectNode>valueToTree(fields)), SourceSettings.class);
+  }
+
+  void followWith(Map<String, ?> fields) {
+    sources.put(NS, settings(fields), SourceWriter.CredentialUpdate.NONE).join();
+    tick();
+  }
+
+  TestRepository newRepository(String... files) {
+    var created = new TestRepository(root, "r" + REPOSITORIES.incrementAndGet());
+    created.commit("First", files);
+    return created;
+  }
+
+  static SourceRepository further(String name, TestRepository repository, String... patterns) {
+    return new SourceRepository(
+        name,
+        daemon.url(repository.name()),
+        "main",
+        "",
+        "",
+        List.of(),
+        List.of(patterns),
+        "",
+        "",
+        "");
   }
 
   /** Commits files, and makes the namespace follow them. */

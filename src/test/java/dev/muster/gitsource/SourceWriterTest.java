@@ -20,6 +20,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.watch.Scope;
 import io.vertx.core.http.HttpServerOptions;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -81,7 +82,20 @@ class SourceWriterTest extends SourceFixture {
         "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ1mJYljeKjPBYNPVcXhuf+SdFLpea/1GeWFO1HBkF1w";
     var settings =
         new SourceSettings(
-            url, ref, folder, "", 30, "", hostKeys.replace("@KEY@", hostKey), "", null);
+            url,
+            ref,
+            folder,
+            "",
+            30,
+            "",
+            hostKeys.replace("@KEY@", hostKey),
+            "",
+            null,
+            "",
+            List.of(),
+            List.of(),
+            List.of(),
+            100);
     MusterException error =
         failure(sources.put(NS, settings, new CredentialUpdate(token, key, null)));
     assertEquals(field, error.member("field"), error::getMessage);
@@ -128,7 +142,22 @@ class SourceWriterTest extends SourceFixture {
 
   @Test
   void namesTheIntervalByItsField() {
-    var settings = new SourceSettings("git://127.0.0.1/a", "main", "", "", 0, "", "", "", null);
+    var settings =
+        new SourceSettings(
+            "git://127.0.0.1/a",
+            "main",
+            "",
+            "",
+            0,
+            "",
+            "",
+            "",
+            null,
+            "",
+            List.of(),
+            List.of(),
+            List.of(),
+            100);
     String message = assertThrows(RuntimeException.class, settings::validate).getMessage();
     assertTrue(message.contains("intervalSeconds"), message);
   }

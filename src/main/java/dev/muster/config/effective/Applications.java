@@ -4,6 +4,7 @@ import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.ConfigSize;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.item.ConfigPages;
@@ -86,13 +87,16 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
       State state, String namespace, String folder, ParsedItemCache.Reader reader) {
     List<File> files = new ArrayList<>();
     boolean truncated = false;
+    RepositoryLayout layout = RepositoryLayout.of(state, namespace);
     for (String prefix :
-        folder.isEmpty() ? List.of("") : List.of(LayerName.DEFAULTS, folder + "/")) {
+        folder.isEmpty() || layout.entries().size() > 1
+            ? List.of("")
+            : List.of(LayerName.DEFAULTS, folder + "/")) {
       ConfigPages.Page page =
           ConfigPages.page(state, namespace, prefix, "", EffectiveLimits.KEYS_ITEMS_MAX);
       truncated |= page.more();
       for (ConfigPages.Item item : page.items()) {
-        LayerName name = LayerName.parse(item.name());
+        LayerName name = LayerName.parse(layout.pathOf(item.name()));
         if (name != null) {
           files.add(new File(item.name(), item.node(), name));
         }

@@ -17,6 +17,7 @@ import dev.muster.config.effective.search.Variant;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -215,7 +216,10 @@ public final class ChangePreview {
       changed.merge();
     }
     EffectiveException error = changed.problem;
-    return old.problem == null && error != null ? new Regression(client, error, reads.items) : null;
+    // A label that one of the client's repositories no longer has is meant to get a 404.
+    return old.problem == null && error != null && error.code() != ErrorCode.NOT_FOUND
+        ? new Regression(client, error, reads.items)
+        : null;
   }
 
   /** Counts a comparison. Returns false once the limits on work are reached. */

@@ -94,7 +94,8 @@ public final class Preview {
                 Namespaces.withAppNamedLayers(node.attributes(), enabled))));
   }
 
-  private static PreviewResult apply(State state, List<Change> changes) {
+  /** Applies any changes to a copy of a state. */
+  public static PreviewResult apply(State state, List<Change> changes) {
     Command command = new Command.Transact(List.of(), changes);
     long incarnation =
         state.proposers().containsKey(NO_PROPOSER)

@@ -1,15 +1,18 @@
 package dev.muster.gitsource.git;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A commit, with its text shortened for display.
  *
- * @param tree the id of the source's folder, which is the same in commits that do not change it
+ * @param tree a hash of the source's files, which is the same in commits that do not change them
  * @param author as {@code Name <address>}
  * @param refNames the names of the ref that the commit was fetched from, such as {@code HEAD} and
  *     {@code trunk}. Null if an older member stored the commit.
+ * @param parts the commit of each repository by its name, if a source has several. The other fields
+ *     then describe the one that changed last.
  */
 public record Commit(
     String id,
@@ -17,13 +20,14 @@ public record Commit(
     String author,
     String subject,
     long timeMillis,
-    @Nullable List<String> refNames) {
+    @Nullable List<String> refNames,
+    @Nullable Map<String, Commit> parts) {
   public boolean hasFilesOf(@Nullable Commit other) {
     return other != null && tree.equals(other.tree);
   }
 
   /** Returns a copy whose files differ from those of every fetched commit. */
   public Commit withoutTree() {
-    return new Commit(id, "", author, subject, timeMillis, refNames);
+    return new Commit(id, "", author, subject, timeMillis, refNames, parts);
   }
 }

@@ -7,7 +7,10 @@ import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +20,8 @@ import org.eclipse.jgit.internal.storage.dfs.DfsBlockCache;
 import org.eclipse.jgit.internal.storage.dfs.DfsBlockCacheConfig;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.NullProgressMonitor;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectIdRef;
 import org.eclipse.jgit.lib.ObjectReader;
 import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.Repository;
@@ -74,9 +79,9 @@ public final class GitClient {
     }
 
     /** Unpacks a folder, or the whole commit if the name is empty. */
-    public Checkout checkout(String folder) throws IOException {
+    public Checkout checkout(String folder, Exclusions exclusions) throws IOException {
       try (ObjectReader objects = repository.newObjectReader()) {
-        return Checkout.read(objects, ref.getObjectId(), refNames, folder);
+        return new CheckoutReader(objects, ref.getObjectId(), folder, exclusions).read(refNames);
       }
     }
 
@@ -90,12 +95,13 @@ public final class GitClient {
   /**
    * Downloads the commit that a ref points to.
    *
+   * @param pin the id of the commit to download instead, or empty
    * @param known a commit that the caller does not need again
    * @return null if the ref points to the known commit and has the same names
    * @throws IOException with a message for the user, which contains no credential. Its cause is a
    *     {@link MissingRefException} if the repository has no such ref.
    */
-  public @Nullable Download fetch(Remote remote, String refName, @Nullable Commit known)
+  public @Nullable Download fetch(Remote remote, String refName, String pin, @Nullable Commit known)
       throws IOException {
     var budget = new FetchBudget(policy, limits, downloadBytes, unpacking);
     var repository = new MemoryRepository(limits, budget);
@@ -105,9 +111,13 @@ public final class GitClient {
         var connection = new UploadPackConnection(repository, remote.url())) {
       channel.open();
       connection.listRefs(channel, refName, MAIN);
-      Ref ref = find(connection, refName).orElseThrow(() -> new MissingRefException(refName));
-      List<String> names = names(connection, refName, ref);
-      var commit = Objects.requireNonNullElse(ref.getPeeledObjectId(), ref.getObjectId());
+      Ref tip = find(connection, refName).orElseThrow(() -> new MissingRefException(refName));
+      List<String> names = names(connection, refName, tip);
+      Ref ref =
+          pin.isEmpty()
+              ? tip
+              : new ObjectIdRef.Unpeeled(Ref.Storage.NETWORK, pin, ObjectId.fromString(pin));
+      ObjectId commit = target(ref);
       if (known == null || !commit.name().equals(known.id()) || !names.equals(known.refNames())) {
         connection.fetch(NullProgressMonitor.INSTANCE, List.of(ref), Set.of());
         download = new Download(repository, budget, ref, names);
@@ -122,6 +132,47 @@ public final class GitClient {
         budget.close();
       }
     }
+  }
+
+  /**
+   * A repository's branches and tags.
+   *
+   * @param tips commit ids by short name, branches first. A branch hides a tag with its name.
+   * @param followed the {@link Commit#refNames} of the ref that the caller follows
+   */
+  public record Refs(Map<String, String> tips, List<String> followed) {}
+
+  /** Lists the branches and tags, without a download. Fails like {@link #fetch}. */
+  public Refs list(Remote remote, String followed) throws IOException {
+    var budget = new FetchBudget(policy, limits, downloadBytes, unpacking);
+    Channel channel = channel(remote, budget);
+    try (budget;
+        var repository = new MemoryRepository(limits, budget);
+        channel;
+        var connection = new UploadPackConnection(repository, remote.url())) {
+      channel.open();
+      connection.listRefs(
+          channel, followed, "refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*");
+      Map<String, String> tips = new LinkedHashMap<>();
+      connection.getRefs().stream()
+          .filter(ref -> ref.getObjectId() != null && ref.getName().matches("refs/(heads|tags)/.+"))
+          .sorted(Comparator.comparing(Ref::getName))
+          .forEach(
+              ref ->
+                  tips.putIfAbsent(Repository.shortenRefName(ref.getName()), target(ref).name()));
+      return new Refs(
+          tips,
+          find(connection, followed)
+              .map(ref -> names(connection, followed, ref))
+              .orElse(List.of()));
+    } catch (IOException | RuntimeException failure) {
+      throw new IOException(describe(remote, failure, channel.errorOutput()), failure);
+    }
+  }
+
+  /** Returns the commit that a branch or an annotated tag points to. */
+  private static ObjectId target(Ref ref) {
+    return Objects.requireNonNullElse(ref.getPeeledObjectId(), ref.getObjectId());
   }
 
   private Channel channel(Remote remote, FetchBudget budget) {

@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class MissingRefException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  MissingRefException(String name) {
+  public MissingRefException(String name) {
     super("The repository has no branch or tag '" + name + "'.");
   }
 }

@@ -21,7 +21,7 @@ final class UploadPackConnection extends BasePackFetchConnection {
     statelessRPC = url.isHttp();
   }
 
-  /** Reads the refs that the names could mean. Older servers send all of their refs. */
+  /** Reads the refs that the names or refspecs could mean. Older servers send all of their refs. */
   void listRefs(Channel channel, String... names) throws IOException {
     init(channel.input(), channel.output());
     if (!readAdvertisedRefs()) {

@@ -1,7 +1,9 @@
 package dev.muster.gitsource.service;
 
+import dev.muster.gitsource.LabelNamespaces;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceProgress;
+import dev.muster.gitsource.SourceRepository;
 import dev.muster.gitsource.SourceSettings;
 import dev.muster.gitsource.SourceStatus;
 import dev.muster.gitsource.git.Commit;
@@ -10,6 +12,8 @@ import dev.muster.store.core.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A source's settings and status. It tells which credentials are set, never their values. */
@@ -26,6 +30,13 @@ public record GitSource(
     boolean hasCredential,
     boolean hasWebhookSecret,
     @Nullable PlannedRollout rollout,
+    String pin,
+    List<String> exclude,
+    List<FurtherRepository> repositories,
+    List<String> labels,
+    int labelsMax,
+    List<ServedLabel> servedLabels,
+    @Nullable String owner,
     String state,
     @Nullable SourceCommit commit,
     @Nullable SourceCommit proposed,
@@ -60,6 +71,47 @@ public record GitSource(
     }
   }
 
+  public record FurtherRepository(
+      String name,
+      String url,
+      String ref,
+      String pin,
+      String folder,
+      List<String> exclude,
+      List<String> patterns,
+      String username,
+      String hostKeys,
+      String caCertificate,
+      boolean hasCredential,
+      @Nullable SourceCommit commit) {
+    static FurtherRepository of(
+        SourceRepository repository, Source.Definition definition, @Nullable Commit current) {
+      Map<String, Commit> parts = current == null ? null : current.parts();
+      return new FurtherRepository(
+          repository.name(),
+          repository.url(),
+          repository.ref(),
+          repository.pin(),
+          repository.folder(),
+          repository.exclude(),
+          repository.patterns(),
+          repository.username(),
+          repository.hostKeys(),
+          repository.caCertificate(),
+          !definition.credentialOf(repository).isEmpty(),
+          SourceCommit.of(parts == null ? null : parts.get(repository.name())));
+    }
+  }
+
+  public record ServedLabel(String label, String namespace, String state) {
+    static ServedLabel of(State state, Source source) {
+      return new ServedLabel(
+          source.settings().ref(),
+          source.namespace(),
+          SourceProgress.of(state, source).phase().text());
+    }
+  }
+
   public record DriftedItem(String item, String change) {}
 
   /**
@@ -76,6 +128,7 @@ public record GitSource(
     SourceStatus.Proposal proposal = status.proposal();
     SourceStatus.Failure failure = withItems ? status.failure() : null;
     var drift = progress.drift(state);
+    drift.keySet().removeIf(settings.excludedItems());
     return new GitSource(
         source.namespace(),
         settings.url(),
@@ -89,12 +142,25 @@ public record GitSource(
         !definition.credential().isEmpty(),
         !definition.webhookSecret().isEmpty(),
         canary == null ? null : PlannedRollout.of(canary.toPlan()),
+        settings.pin(),
+        settings.exclude(),
+        settings.repositories().stream()
+            .map(at -> FurtherRepository.of(at, definition, status.current()))
+            .toList(),
+        settings.labels(),
+        settings.labelsMax(),
+        LabelNamespaces.find(state, source.namespace()).values().stream()
+            .map(label -> ServedLabel.of(state, label))
+            .toList(),
+        definition.owner().isEmpty() ? null : definition.owner(),
         progress.phase().text(),
         SourceCommit.of(status.current()),
         proposal == null ? null : SourceCommit.of(proposal.commit()),
         proposal == null ? null : proposal.request(),
         failure == null ? null : SourceError.of(failure),
-        withItems ? status.warnings() : List.of(),
+        withItems
+            ? Stream.concat(source.labelWarnings().stream(), status.warnings().stream()).toList()
+            : List.of(),
         drift.size(),
         drift.entrySet().stream()
             .limit(withItems ? DRIFT_LISTED_MAX : 0)

@@ -2,13 +2,17 @@ package dev.muster.gitsource.service;
 
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
+import dev.muster.concurrent.Threads;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.gitsource.LabelNamespaces;
 import dev.muster.gitsource.PushSignature;
 import dev.muster.gitsource.PushVerifier;
 import dev.muster.gitsource.ServedCommit;
 import dev.muster.gitsource.ServedCommits;
 import dev.muster.gitsource.Source;
+import dev.muster.gitsource.SourceDryRun;
+import dev.muster.gitsource.SourceDryRun.SourcePreview;
 import dev.muster.gitsource.SourceProgress;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.SourceSettings;
@@ -32,7 +36,10 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Configures, reads and triggers the Git sources of namespaces. */
@@ -41,12 +48,20 @@ public class SourceService {
   /** How long a caller waits for the sync that it triggered. Git hosts give up after 10 seconds. */
   public static final int SYNC_WAIT_SECONDS = 8;
 
+  /** The dry runs that one node runs at once. As many more can wait. */
+  public static final int DRY_RUNS_MAX = 4;
+
   private final ReplicatedStore store;
   private final SourceWriter sources;
+  private final SourceDryRun dryRun;
   private final BlockingQueries queries;
+  private final Executor dryRuns =
+      Threads.boundedPool("muster-git-dry-run", DRY_RUNS_MAX, DRY_RUNS_MAX);
   private final ServedCommits commits = new ServedCommits();
 
-  SourceService(ReplicatedStore store, SourceWriter sources, BlockingQueries queries) {
+  SourceService(
+      ReplicatedStore store, SourceWriter sources, SourceDryRun dryRun, BlockingQueries queries) {
+    this.dryRun = dryRun;
     this.store = store;
     this.sources = sources;
     this.queries = queries;
@@ -66,31 +81,70 @@ public class SourceService {
         .run(() -> queries.readOnWorker(call, options, state -> view(call, state, namespace)));
   }
 
-  /**
-   * Stores a source. The leader then syncs it in the background. A sync publishes, and shows
-   * whether a file equals its item, which would confirm a guess of a secret.
-   */
+  /** Stores a source. The leader then syncs it in the background. */
   public Uni<Versioned<GitSource>> put(
       Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
-    return administer(call, Action.SOURCE_PUT, namespace)
-        .requiring(Verb.PUBLISH, configs(namespace))
-        .requiring(Verb.READ, configs(namespace))
-        .requiring(Verb.REVEAL, configs(namespace))
+    ServiceOperation operation = connect(call, Action.SOURCE_PUT, namespace);
+    if (createsNamespaces(namespace, settings)) {
+      operation.requiring(Verb.ADMIN, Addresses.NAMESPACES);
+    }
+    return operation.run(
+        () ->
+            Uni.createFrom()
+                .completionStage(sources.put(namespace, settings, update))
+                .invoke(() -> audit(call, Action.SOURCE_PUT, namespace, settings))
+                .flatMap(
+                    written ->
+                        current(call, namespace).map(view -> view.createdIf(written.created()))));
+  }
+
+  /** Returns whether settings allow label namespaces that the stored ones do not. */
+  private boolean createsNamespaces(String namespace, SourceSettings settings) {
+    Source stored = Source.find(store.local(), namespace);
+    return !settings.labels().isEmpty()
+        && (stored == null
+            || stored.settings().labels().isEmpty()
+            || settings.labelsMax() > stored.settings().labelsMax());
+  }
+
+  /** Returns what the first sync with these settings would do, without storing them. */
+  public Uni<Versioned<SourcePreview>> preview(
+      Call call, String namespace, SourceSettings settings, SourceWriter.CredentialUpdate update) {
+    Function<State, Versioned<SourcePreview>> plan =
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          return Versioned.at(state.revision(), dryRun.run(state, namespace, settings, update))
+              .largeIf(true);
+        };
+    return connect(call, Action.SOURCE_PREVIEW, namespace)
         .run(
             () ->
-                Uni.createFrom()
-                    .completionStage(sources.put(namespace, settings, update))
-                    .invoke(() -> audit(call, namespace, settings))
-                    .flatMap(
-                        written ->
-                            current(call, namespace)
-                                .map(view -> view.createdIf(written.created()))));
+                Workers.resumeOnEventLoop(
+                        Uni.createFrom()
+                            .completionStage(store.linearizable().thenApplyAsync(plan, dryRuns)))
+                    .onFailure(RejectedExecutionException.class)
+                    .transform(
+                        full ->
+                            new MusterException(
+                                ErrorCode.TOO_MANY_TRANSFERS,
+                                "This node is busy with other dry runs. Retry in a moment."))
+                    .invoke(() -> audit(call, Action.SOURCE_PREVIEW, namespace, settings)));
+  }
+
+  /**
+   * A sync publishes, and shows whether a file equals its item, which confirms a guess of a secret.
+   */
+  private static ServiceOperation connect(Call call, Action action, String namespace) {
+    return administer(call, action, namespace)
+        .requiring(Verb.PUBLISH, configs(namespace))
+        .requiring(Verb.READ, configs(namespace))
+        .requiring(Verb.REVEAL, configs(namespace));
   }
 
   /** Runs only after validation, which rejects a URL with a password. */
-  private static void audit(Call call, String namespace, SourceSettings settings) {
+  private static void audit(Call call, Action action, String namespace, SourceSettings settings) {
     call.recordAuditDetails(
-        Action.SOURCE_PUT,
+        action,
         String.join("/", address(namespace).segments()),
         Map.of("url", settings.url(), "ref", settings.ref()));
   }
@@ -177,7 +231,14 @@ public class SourceService {
               String url = Source.require(store.local(), namespace).settings().url();
               List<Uni<Void>> syncs =
                   all.stream()
-                      .filter(source -> source.settings().url().equals(url))
+                      .filter(
+                          source ->
+                              source.namespace().equals(namespace)
+                                  || source.definition().owner().isEmpty())
+                      .filter(
+                          source ->
+                              source.settings().allRepositories().stream()
+                                  .anyMatch(at -> at.url().equals(url)))
                       .map(Source::namespace)
                       .map(
                           name ->
@@ -234,16 +295,20 @@ public class SourceService {
     return Uni.createFrom().completionStage(() -> sources.trigger(namespace, reapply));
   }
 
+  /** Waits for the sync of a source, and for those of its labels that it has triggered. */
   private Uni<Void> awaitSync(String namespace, long trigger) {
     return StateWait.until(
         store,
-        NamespaceNodes.source(namespace),
+        NamespaceNodes.SOURCES,
         Duration.ofSeconds(SYNC_WAIT_SECONDS),
         state -> {
           Source source = Source.find(state, namespace);
           // A later trigger, such as the webhook of the same push, would hide the result.
           return source == null
-              || (source.status().handledTrigger() >= trigger && !source.isTriggered());
+              || (source.status().handledTrigger() >= trigger
+                  && !source.isTriggered()
+                  && LabelNamespaces.find(state, namespace).values().stream()
+                      .noneMatch(Source::isTriggered));
         });
   }
 

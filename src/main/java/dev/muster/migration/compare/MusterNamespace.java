@@ -16,6 +16,13 @@ public record MusterNamespace(ComparedServer server, String namespace) {
       return List.of(name.split("/", -1));
     }
 
+    /**
+     * Returns the folder of a further Git repository that holds the item, with its slash, or "".
+     */
+    String repository() {
+      return name.startsWith("@") ? name.substring(0, name.indexOf('/') + 1) : "";
+    }
+
     String file() {
       return name.substring(name.lastIndexOf('/') + 1);
     }

@@ -17,6 +17,9 @@ final class SpringApplications {
   /** The name of the files that every application gets. */
   static final String SHARED = "application";
 
+  /** The item that lists the folders and patterns of a namespace's Git repositories. */
+  static final String LAYOUT = ".muster-repositories";
+
   private static final Pattern EXTENSION = Pattern.compile("\\.(ya?ml|properties)$");
   private static final String VALUE =
       "(?:\\[\\d+])?[\"']?[ \\t]*[:=]([^#\\n]*+(?:\\s+- [^#\\n]*)*+)";
@@ -70,6 +73,28 @@ final class SpringApplications {
     return apps;
   }
 
+  /**
+   * Returns a client for each pattern of the namespace's Git repositories, by the repository's
+   * folder. A client is an application and its profiles, separated by a slash.
+   */
+  static Map<String, List<String>> patternClients(List<Item> items) {
+    Map<String, List<String>> clients = new TreeMap<>();
+    items.stream()
+        .filter(item -> item.name().equals(LAYOUT))
+        .flatMap(item -> item.content().lines())
+        .map(line -> List.of(line.split(" ", -1)))
+        .forEach(
+            words ->
+                clients.put(
+                    words.get(0),
+                    words.stream()
+                        .skip(1)
+                        .map(pattern -> pattern.contains("/") ? pattern : pattern + "/default")
+                        .map(pattern -> pattern.replace("*", "x"))
+                        .toList()));
+    return clients;
+  }
+
   static Set<String> platforms(List<Item> items) {
     return Stream.concat(
             Stream.of(SpringClient.NO_PLATFORM),
@@ -83,7 +108,9 @@ final class SpringApplications {
   /** Returns the name of the item's folder, which the search path {@code {application}} selects. */
   static String folder(Item item) {
     List<String> segments = item.segments();
-    return segments.size() == 1 ? SHARED : segments.get(segments.size() - 2);
+    return segments.size() == (item.repository().isEmpty() ? 1 : 2)
+        ? SHARED
+        : segments.get(segments.size() - 2);
   }
 
   private static String stem(Item file) {

@@ -28,6 +28,7 @@ public final class SpringReader {
   private final boolean musterHasLabel;
   private final List<Item> items;
   private final Set<String> encryptedKeys;
+  private final Map<String, List<String>> patternClients;
 
   private SpringReader(
       ComparedServer old, @Nullable String label, boolean musterHasLabel, List<Item> items) {
@@ -35,6 +36,7 @@ public final class SpringReader {
     this.label = label == null ? null : escape(label);
     this.musterHasLabel = musterHasLabel;
     this.items = items;
+    this.patternClients = SpringApplications.patternClients(items);
     this.encryptedKeys =
         items.stream()
             .filter(item -> item.content().contains("{cipher}"))
@@ -73,7 +75,7 @@ public final class SpringReader {
     }
     if (muster.mayHaveSource()) {
       throw new ReadException(
-          "Muster does not serve the label '" + label + "'. Make a namespace follow that branch.",
+          "Muster does not serve the label '" + label + "'. Add it to the source's 'labels'.",
           true);
     }
     return null;
@@ -90,7 +92,12 @@ public final class SpringReader {
         .flatMap(source -> source.values().keySet().stream())
         .flatMap(key -> GROUP.matcher(key).results())
         .forEach(group -> shared.add(group.group(1)));
-    Map<String, Set<String>> apps = SpringApplications.profiles(items, extraApps, shared);
+    List<String> named = new ArrayList<>(extraApps);
+    for (String client : patternClients.values().stream().flatMap(List::stream).toList()) {
+      named.add(client.substring(0, client.lastIndexOf('/')));
+      shared.add(client.substring(client.lastIndexOf('/') + 1));
+    }
+    Map<String, Set<String>> apps = SpringApplications.profiles(items, named, shared);
     List<Query> queries = new ArrayList<>();
     Set<String> allProfiles = new TreeSet<>();
     for (String platform : SpringApplications.platforms(items)) {
@@ -109,6 +116,7 @@ public final class SpringReader {
     }
     items.stream()
         .filter(item -> !SpringApplications.isPropertySource(item))
+        .filter(item -> !item.name().equals(SpringApplications.LAYOUT))
         .forEach(
             item -> queries.add(Query.of("file " + item.name(), server -> file(server, item))));
     List<String> notes = new ArrayList<>();
@@ -150,12 +158,17 @@ public final class SpringReader {
   }
 
   private Optional<Map<String, ComparedValue>> file(ComparedServer server, Item item) {
-    String app = SpringApplications.folder(item);
+    // Only a client that matches a repository's pattern gets its files.
+    String client =
+        patternClients.getOrDefault(item.repository(), List.of()).stream().findFirst().orElse("");
+    int slash = client.lastIndexOf('/');
+    String app = slash < 0 ? SpringApplications.folder(item) : escape(client.substring(0, slash));
+    String profile = slash < 0 ? SpringClient.DEFAULT : client.substring(slash + 1);
     ComparedServer any = server.with("Accept", "*/*");
     var response =
         label != null && (musterHasLabel || server.equals(old))
-            ? any.get("/%s/default/%s/%s", app, label, item.file())
-            : any.get("/%s/default/%s?useDefaultLabel", app, item.file());
+            ? any.get("/%s/%s/%s/%s", app, profile, label, item.file())
+            : any.get("/%s/%s/%s?useDefaultLabel", app, profile, item.file());
     if (response.isMissing()) {
       return Optional.empty();
     }
@@ -169,7 +182,14 @@ public final class SpringReader {
    */
   private boolean isSecret(String key, Property property) {
     return encryptedKeys.contains(key.substring(key.lastIndexOf('.') + 1))
-        || items.stream().anyMatch(item -> item.secret() && property.source().contains(item.name()))
+        || items.stream()
+            .anyMatch(
+                item ->
+                    item.secret()
+                        && property
+                            .source()
+                            .replace('~', '-')
+                            .contains(item.name().replace('~', '-')))
         || !(property.value().isNumber()
             || property.value().isBoolean()
             || isPlaintext(text(property.value())));

@@ -64,16 +64,17 @@ record EnvironmentEncoder(
 
   /**
    * Names a layer regardless of the profiles: the client fetches without and with them, and keeps
-   * one source per name. The namespace's hyphens become tildes so as not to look like a profile.
+   * one source per name. The hyphens of the namespace and the repository become tildes so as not to
+   * look like a profile.
    */
   private String name(Layer layer) {
     if (layer.reason().equals(SpringEnvironment.OVERRIDES)) {
       return SpringEnvironment.OVERRIDES;
     }
+    int repositoryEnd = layer.item().startsWith("@") ? layer.item().indexOf('/') + 1 : 0;
     return "muster:"
-        + namespace.replace('-', '~')
-        + "/"
-        + layer.item()
+        + (namespace + "/" + layer.item().substring(0, repositoryEnd)).replace('-', '~')
+        + layer.item().substring(repositoryEnd)
         + (layer.section() == 0 ? "" : " (document #" + layer.section() + ")");
   }
 

@@ -2,6 +2,7 @@ package dev.muster.protocol.spring;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.gitsource.LabelNamespaces;
 import dev.muster.gitsource.ServedCommit;
 import dev.muster.gitsource.service.SourceService;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -14,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Maps a request's label to the namespace that serves it. A label never gets the values of another
  * branch. It gets a 404 instead, which is the only status that makes a client try its next label.
  *
- * <p>Only the base namespace, which the URL selects, and those named after the label are
- * considered. Otherwise the administrator of any namespace could serve other teams' applications.
+ * <p>Only the base namespace, which the URL selects, those named after the label and its {@link
+ * LabelNamespaces} are considered. Otherwise the administrator of any namespace could serve other
+ * teams' applications.
  */
 @Singleton
 class Labels {
@@ -60,16 +62,23 @@ class Labels {
     if (label != null && !match(base, label).equals(new Match(selected, true))) {
       throw new MusterException(
           ErrorCode.NOT_FOUND,
-          "Namespace '%s' does not serve the label '%s'. It serves only the branch or tag that it follows, while that exists, and its current commit."
+          "Namespace '%s' does not serve the label '%s'. It serves its current commit, and the branches and tags of its source's 'ref' and 'labels' while they exist."
               .formatted(selected, label));
     }
     return commit == null ? null : commit.id();
   }
 
+  /** Returns whether a namespace is one of the base's {@link LabelNamespaces}. */
+  boolean isManagedBy(String base, String namespace) {
+    ServedCommit commit = namespace.equals(base) ? null : sources.servedCommit(namespace);
+    return commit != null && commit.owner().equals(base);
+  }
+
   /**
-   * Prefers a namespace that follows the label. A namespace whose branch is unknown, as it is
-   * without a source, serves the label that it is named after, or the default labels if it is the
-   * base. Any other label can only be the base's current commit.
+   * Prefers a namespace that follows the label, and among those one that a person has created. A
+   * namespace whose branch is unknown, as it is without a source, serves the label that it is named
+   * after, or the default labels if it is the base. Any other label can only be the base's current
+   * commit.
    */
   private Match match(String base, String label) {
     boolean isDefault = config.defaultLabels().contains(label);
@@ -84,6 +93,14 @@ class Labels {
       }
     }
     ServedCommit inBase = sources.servedCommit(base);
+    boolean hasLabels = inBase != null && inBase.hasLabels();
+    for (String branch : label.equals("main") ? List.of(label, "master") : List.of(label)) {
+      String managed = LabelNamespaces.name(base, branch);
+      ServedCommit commit = hasLabels ? sources.servedCommit(managed) : null;
+      if (commit != null && commit.owner().equals(base) && commit.refNames().contains(label)) {
+        return new Match(managed, commit.id() != null && !commit.isRefMissing());
+      }
+    }
     if (isDefault && (inBase == null || !inBase.isRefKnown())) {
       return new Match(base, true);
     }
@@ -95,7 +112,7 @@ class Labels {
       String id = inBase.id();
       return new Match(base, id != null && id.startsWith(label));
     }
-    // A token for the base alone gets a 404 for a default label, not a 403.
-    return new Match(isDefault ? base : named, false);
+    // A token for the base alone gets a 404 for a label that the base could serve, not a 403.
+    return new Match(isDefault || hasLabels ? base : named, false);
   }
 }

@@ -198,9 +198,7 @@ public class SpringAdapter extends HttpAdapter {
     boolean resolve = resolvesPlaceholders(exchange);
     List<String> searchPaths = Objects.requireNonNull(client.configServer()).searchPaths();
     return readLatest(
-            options ->
-                configurations.searchFolders(
-                    exchange.call(), client.namespace(), searchPaths, options))
+            options -> configurations.searchFolders(exchange.call(), client, searchPaths, options))
         .flatMap(
             folders ->
                 files.read(
@@ -256,6 +254,9 @@ public class SpringAdapter extends HttpAdapter {
 
   private ClientSpec select(Exchange exchange, ConfigRequest request) {
     ClientSpec client = request.select(exchange, settings, labels);
+    if (labels.isManagedBy(exchange.namespace(), client.namespace())) {
+      exchange.call().withPermissionsOf(exchange.namespace(), client.namespace());
+    }
     exchange.identify(
         String.join(".", client.apps()), exchange.call().caller().address(), Map.of());
     return client;

@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.LimitsPage;
+import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.gitsource.Fingerprints;
 import dev.muster.gitsource.SourceScheduler;
+import dev.muster.gitsource.SourceSettings;
 import dev.muster.gitsource.git.GitSshServer.SshKey;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.store.raft.tls.TestAuthority;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -86,8 +89,8 @@ class GitClientTest {
   }
 
   private Checkout fetch(Remote remote, String ref, String folder) throws IOException {
-    try (var download = client.fetch(remote, ref, null)) {
-      return download.checkout(folder);
+    try (var download = client.fetch(remote, ref, "", null)) {
+      return download.checkout(folder, Exclusions.NONE);
     }
   }
 
@@ -95,7 +98,7 @@ class GitClientTest {
     Checkout checkout = fetch(remote, "main", "config");
     assertEquals(head, checkout.commit().id());
     assertEquals("a: 2", new String(checkout.files().get("a.yaml"), UTF_8));
-    assertNull(client.fetch(remote, "main", checkout.commit()));
+    assertNull(client.fetch(remote, "main", "", checkout.commit()));
     assertEquals(List.of("HEAD", "main"), fetch(remote, "HEAD", "").commit().refNames());
   }
 
@@ -109,14 +112,14 @@ class GitClientTest {
     Remote remote = remote(daemon.url("shop"));
     assertFetches(remote);
     Checkout checkout = fetch(remote, "HEAD", "config");
-    assertEquals(Set.of("a.yaml", "ü/b.txt"), checkout.files().keySet());
-    assertEquals(List.of("link"), checkout.links());
+    assertEquals(Set.of("a.yaml", "link", "ü/b.txt"), checkout.files().keySet());
+    assertEquals(Map.of("link", new Checkout.Link("a.yaml", false)), checkout.links());
     assertEquals(TestRepository.AUTHOR, checkout.commit().author());
     assertEquals("Second", checkout.commit().subject());
     assertEquals(first, fetch(remote, "v1", "").commit().id());
     Commit tagged = fetch(remote, "refs/tags/v1", "").commit();
     assertEquals(List.of("refs/tags/v1", "v1"), tagged.refNames());
-    assertNull(client.fetch(remote, "refs/tags/v1", tagged));
+    assertNull(client.fetch(remote, "refs/tags/v1", "", tagged));
   }
 
   @Test
@@ -270,8 +273,8 @@ class GitClientTest {
             vertx, LOOPBACK, new GitLimits(1 << 20, 500_000, 100, MINUTE, MINUTE), permits);
     assertFails("more than 500000 bytes", remote, "large");
     assertEquals(1, acquired.get());
-    try (var download = client.fetch(remote, "main", null)) {
-      assertEquals(Set.of("zeros"), download.checkout("").files().keySet());
+    try (var download = client.fetch(remote, "main", "", null)) {
+      assertEquals(Set.of("zeros"), download.checkout("", Exclusions.NONE).files().keySet());
       assertEquals(0, permits.availablePermits());
     }
     assertEquals(1, permits.availablePermits());
@@ -310,6 +313,12 @@ class GitClientTest {
                 "%d s, or %d s without a response",
                 GitLimits.TOTAL_SECONDS_MAX,
                 GitLimits.IDLE_SECONDS_MAX),
+            row(
+                "Repositories of a source, which share the limit on files",
+                "%d",
+                RepositoryLayout.REPOSITORIES_MAX),
+            row("Labels of a source (`labelsMax`)", "%,d", SourceSettings.LABELS_MAX),
+            row("Patterns in one list", "%d", SourceSettings.PATTERNS_MAX),
             row("Redirects", "%d", GitLimits.REDIRECTS_MAX),
             row("Concurrent syncs", "%d", SourceScheduler.SYNCS_MAX)));
   }

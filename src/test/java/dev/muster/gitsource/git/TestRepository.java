@@ -50,6 +50,18 @@ public final class TestRepository {
     return git("rev-parse", "HEAD");
   }
 
+  /** Replaces a file with a symbolic link, for the next commit. */
+  public void link(String name, String target) {
+    try {
+      Path link = directory.resolve(name);
+      Files.createDirectories(link.getParent());
+      Files.deleteIfExists(link);
+      Files.createSymbolicLink(link, Path.of(target));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   public String git(String... arguments) {
     return run(directory, Stream.concat(Stream.of("git"), Stream.of(arguments)).toList());
   }

@@ -89,6 +89,7 @@ class EndpointPolicyTest {
       replaceChangeRequest {"changes":[{"item":"a","content":"a"}]}
       previewEffective {"changes":[{"item":"a.yaml","content":"a: 1"}]}
       putSource {"url":"a"}
+      previewSource {"url":"a"}
       previewBridge {"type":"consul","url":"a"}
       putBridge {"type":"consul","url":"a"}
       putRollout percent=5

@@ -38,6 +38,11 @@ public record LayerName(String folder, String base) {
         .toList();
   }
 
+  /** Returns this name in the folder with a prefix, which is empty or ends in a slash. */
+  public LayerName below(String prefix) {
+    return prefix.isEmpty() ? this : new LayerName((prefix + folder).replaceFirst("/$", ""), base);
+  }
+
   public LayerName forProfile(String profile) {
     return new LayerName(folder, base + "-" + profile);
   }

@@ -1,8 +1,10 @@
 package dev.muster.config.effective.search;
 
 import com.google.re2j.Pattern;
+import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -21,15 +23,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Folders {
   private final @Nullable Node root;
+  private final RepositoryLayout layout;
 
   public Folders(State state, String namespace) {
     root = state.tree().find(NamespaceNodes.configs(namespace));
+    layout = RepositoryLayout.of(state, namespace);
   }
 
-  /** Returns the prefixes of the root and of the folders that each search path matches. */
-  public List<String> search(List<String> searchPaths) {
-    Set<String> prefixes = new LinkedHashSet<>(List.of(""));
-    searchPaths.forEach(path -> prefixes.addAll(matching(path)));
+  /** Returns the folders in which a client's plain files are looked up, the first to try first. */
+  public List<String> search(ClientSpec client, List<String> searchPaths) {
+    List<String> prefixes = new ArrayList<>();
+    layout.prefixes(client).forEach(at -> prefixes.addAll(0, search(at, searchPaths)));
+    return prefixes;
+  }
+
+  /** Returns the prefixes of a repository and of its folders that each search path matches. */
+  List<String> search(String repository, List<String> searchPaths) {
+    Set<String> prefixes = new LinkedHashSet<>(List.of(repository));
+    searchPaths.forEach(path -> prefixes.addAll(matching(repository + path)));
+    prefixes.removeIf(prefix -> !layout.prefixOf(prefix).equals(repository));
     return List.copyOf(prefixes);
   }
 

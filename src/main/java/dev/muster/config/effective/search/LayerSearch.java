@@ -10,6 +10,7 @@ import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Layers.Ignored;
+import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.parse.Activation;
 import dev.muster.config.effective.parse.Include;
@@ -79,7 +80,13 @@ public final class LayerSearch {
     dependOn(namespace == null ? 0 : namespace.stat().modifiedRevision());
     boolean optedIn = namespace != null && Namespaces.hasAppNamedLayers(namespace);
     List<Include> requested = client.items().stream().map(item -> Include.parse(item, 0)).toList();
-    List<LayerName> names = LayerName.of(client.apps());
+    Node layout = lookUp(RepositoryLayout.ITEM);
+    dependOn(layout == null ? 0 : layout.stat().modifiedRevision());
+    List<LayerName> inRepository = LayerName.of(client.apps());
+    List<LayerName> names =
+        RepositoryLayout.of(state, client.namespace()).prefixes(client).stream()
+            .flatMap(prefix -> inRepository.stream().map(name -> name.below(prefix)))
+            .toList();
 
     requested.forEach(item -> include(item, "requested"));
     for (LayerName name : names) {

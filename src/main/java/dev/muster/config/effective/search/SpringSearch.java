@@ -10,6 +10,7 @@ import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.SpringEnvironment;
 import dev.muster.config.effective.parse.Include;
@@ -25,6 +26,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,16 +106,16 @@ final class SpringSearch {
   private record File(String item, Node node, boolean isProfileSpecific) {}
 
   private SpringSearch(
-      State state,
       ClientSpec client,
-      ConfigServerRules rules,
       Viewer viewer,
-      ParsedItemCache.Reader reader) {
+      Folders folders,
+      LayerLoader loader,
+      List<String> searchFolders) {
     this.client = client;
     this.viewer = viewer;
-    folders = new Folders(state, client.namespace());
-    loader = new LayerLoader(state, client.namespace(), viewer, reader);
-    searchFolders = folders.search(rules.searchPaths());
+    this.folders = folders;
+    this.loader = loader;
+    this.searchFolders = searchFolders;
     baseNames =
         Stream.concat(Stream.of(LayerName.DEFAULTS), client.apps().stream()).distinct().toList();
   }
@@ -130,12 +132,23 @@ final class SpringSearch {
       ConfigServerRules rules,
       Viewer viewer,
       ParsedItemCache.Reader reader) {
-    SpringSearch search = new SpringSearch(state, client, rules, viewer, reader);
-    search.expand(search.root, 0);
-    search.profiles = ActiveProfiles.ofConfigServer(client.profiles(), search.layers());
-    search.expand(search.root, 0);
+    var folders = new Folders(state, client.namespace());
+    var loader = new LayerLoader(state, client.namespace(), viewer, reader);
+    List<Layer> layers = new ArrayList<>();
+    Set<String> profiles = new LinkedHashSet<>();
+    // Config Server loads each repository by itself, so one cannot activate profiles in another.
+    for (String repository : RepositoryLayout.of(state, client.namespace()).prefixes(client)) {
+      var search =
+          new SpringSearch(
+              client, viewer, folders, loader, folders.search(repository, rules.searchPaths()));
+      search.expand(search.root, 0);
+      search.profiles = ActiveProfiles.ofConfigServer(client.profiles(), search.layers());
+      search.expand(search.root, 0);
+      layers.addAll(search.layers());
+      profiles.addAll(search.profiles);
+    }
     long revision = state.tree().subtreeRevision(NamespaceNodes.configs(client.namespace()));
-    return search.loader.result(search.layers(), search.profiles, revision);
+    return loader.result(layers, List.copyOf(profiles), revision);
   }
 
   /** Returns the active documents, lowest precedence first. */

@@ -12,9 +12,16 @@ import java.util.stream.Stream;
 
 /** Reads plain files, and their {@link MetadataFile}. Each becomes the item named by its path. */
 public final class DirectoryArchive {
+  public static final String METADATA_NAME = MetadataFile.NAME;
+
   private static final Pattern METADATA_FILE = Pattern.compile("(^|/)\\.muster\\.ya?ml$");
 
   private DirectoryArchive() {}
+
+  /** Returns whether a file is named like a metadata file, in any folder. */
+  public static boolean isMetadataFile(String path) {
+    return METADATA_FILE.matcher(path).find();
+  }
 
   /**
    * Reads a directory in memory. Invalid entries are returned in {@link Bundle#problems}.
@@ -34,7 +41,7 @@ public final class DirectoryArchive {
         (path, content) -> {
           if (path.startsWith(".git") || path.contains("/.git")) {
             bundle.skip(path, "belongs to git");
-          } else if (!METADATA_FILE.matcher(path).find()) {
+          } else if (!isMetadataFile(path)) {
             files.put(path, content);
           }
         });
@@ -61,7 +68,7 @@ public final class DirectoryArchive {
     Stream.concat(
             archive.paths().filter(path -> !path.equals(MetadataFile.NAME)),
             archive.links().stream())
-        .filter(path -> METADATA_FILE.matcher(path).find())
+        .filter(DirectoryArchive::isMetadataFile)
         .forEach(
             path ->
                 bundle.reject(

@@ -111,13 +111,14 @@ public class EffectiveService {
         .flatMap(result -> Workers.offload(() -> result.get().configuration().resolve(text)));
   }
 
-  /** Returns the prefixes of the root and of the folders that match the search paths. */
+  /** Returns the prefixes of the folders in which a Spring client's plain files are looked up. */
   public Uni<List<String>> searchFolders(
-      Call call, String namespace, List<String> searchPaths, ReadOptions options) {
+      Call call, ClientSpec client, List<String> searchPaths, ReadOptions options) {
+    String namespace = client.namespace();
     Function<State, List<String>> search =
         state -> {
           try {
-            return new Folders(state, namespace).search(searchPaths);
+            return new Folders(state, namespace).search(client, searchPaths);
           } catch (EffectiveException e) {
             throw e.at(state.revision());
           }

@@ -4,6 +4,7 @@ import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.effective.Applications;
+import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.item.Content;
 import dev.muster.store.core.Node;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -27,9 +28,12 @@ final class PlanWarnings {
                 .formatted(step.item()));
       }
     }
+    var layout = RepositoryLayout.of(submission.plan().state(), submission.plan().namespace());
     steps.stream()
         .filter(
-            step -> step.action() == Plan.Action.CREATE && Applications.isMisplaced(step.item()))
+            step ->
+                step.action() == Plan.Action.CREATE
+                    && Applications.isMisplaced(layout.pathOf(step.item())))
         .findFirst()
         .ifPresent(
             step ->

@@ -4,10 +4,15 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.gitsource.SourceRepository;
 import dev.muster.gitsource.SourceSettings;
 import dev.muster.gitsource.SourceWriter;
 import dev.muster.service.config.review.RequestedItem.PlannedRollout;
 import dev.muster.service.config.rollout.RolloutSpec;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +31,55 @@ public record SourceBody(
     @Nullable String hostKeys,
     @Nullable String caCertificate,
     @Nullable String webhookSecret,
-    @Nullable PlannedRollout rollout) {
+    @Nullable PlannedRollout rollout,
+    @Nullable String pin,
+    @Nullable List<String> exclude,
+    @Nullable List<RepositoryBody> repositories,
+    @Nullable List<String> labels,
+    @Schema(minimum = "1", maximum = "" + SourceSettings.LABELS_MAX) @Nullable Integer labelsMax) {
+
+  /** A further repository of a source. */
+  @Schema(requiredProperties = {"name", "url"})
+  public record RepositoryBody(
+      @Nullable String name,
+      @Nullable String url,
+      @Nullable String ref,
+      @Nullable String pin,
+      @Nullable String folder,
+      @Nullable List<String> exclude,
+      @Nullable List<String> patterns,
+      @Nullable String username,
+      @Nullable String token,
+      @Nullable String sshKey,
+      @Nullable String hostKeys,
+      @Nullable String caCertificate) {
+    SourceRepository toRepository() {
+      return new SourceRepository(
+          orEmpty(name),
+          orEmpty(url),
+          requireNonNullElse(ref, SourceSettings.REF_DEFAULT),
+          orEmpty(pin),
+          folderName(folder),
+          orEmpty(exclude),
+          orEmpty(patterns),
+          orEmpty(username),
+          orEmpty(hostKeys),
+          orEmpty(caCertificate));
+    }
+
+    @Override
+    public String toString() {
+      return "RepositoryBody"; // Omits the credentials.
+    }
+  }
 
   SourceSettings toSettings() {
     if (url == null) {
       throw new MusterException(ErrorCode.MISSING_FIELD, "A source requires 'url'.")
           .with("field", "url");
+    }
+    if (orEmpty(repositories).stream().anyMatch(Objects::isNull)) {
+      throw MusterException.invalidField("repositories", "must not contain null");
     }
     return new SourceSettings(
         url,
@@ -48,16 +96,31 @@ public record SourceBody(
                 orEmpty(rollout.steps()),
                 orEmpty(rollout.where()),
                 requireNonNullElse(rollout.failures(), 0),
-                RolloutSpec.checkService(orEmpty(rollout.service()))));
+                RolloutSpec.checkService(orEmpty(rollout.service()))),
+        orEmpty(pin),
+        orEmpty(exclude),
+        orEmpty(repositories).stream().map(RepositoryBody::toRepository).toList(),
+        orEmpty(labels),
+        requireNonNullElse(labelsMax, SourceSettings.LABELS_DEFAULT));
   }
 
   SourceWriter.CredentialUpdate toCredentials() {
-    return new SourceWriter.CredentialUpdate(token, sshKey, webhookSecret);
+    Map<String, SourceWriter.CredentialUpdate> further = new HashMap<>();
+    for (RepositoryBody repository : orEmpty(repositories)) {
+      further.put(
+          orEmpty(repository.name),
+          new SourceWriter.CredentialUpdate(repository.token, repository.sshKey, null));
+    }
+    return new SourceWriter.CredentialUpdate(token, sshKey, webhookSecret, further);
   }
 
   /** Accepts the usual spellings, such as {@code ./config/}. */
   private static String folderName(@Nullable String text) {
     return orEmpty(text).replaceFirst("^(\\.?/|\\.$)", "").replaceFirst("/$", "");
+  }
+
+  private static <T> List<T> orEmpty(@Nullable List<T> list) {
+    return requireNonNullElse(list, List.of());
   }
 
   private static String orEmpty(@Nullable String text) {

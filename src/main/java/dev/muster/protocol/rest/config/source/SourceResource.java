@@ -4,6 +4,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.gitsource.PushSignature;
+import dev.muster.gitsource.SourceDryRun.SourcePreview;
 import dev.muster.gitsource.service.GitSource;
 import dev.muster.gitsource.service.SourceService;
 import dev.muster.gitsource.service.SourceService.SyncTriggered;
@@ -54,6 +55,18 @@ public class SourceResource {
   @Statuses(201)
   public Uni<Versioned<GitSource>> put(@RestPath String namespace, SourceBody body) {
     return sources.put(call(), namespace, body.toSettings(), body.toCredentials());
+  }
+
+  @POST
+  @Path("/preview")
+  @Operation(
+      operationId = "previewSource",
+      summary = "Show what connecting a Git source would create, replace and delete",
+      description =
+          "Fetches the commit and stores nothing. Responds with 409 if the sync would fail.")
+  @Performs(Action.SOURCE_PREVIEW)
+  public Uni<Versioned<SourcePreview>> preview(@RestPath String namespace, SourceBody body) {
+    return sources.preview(call(), namespace, body.toSettings(), body.toCredentials());
   }
 
   @DELETE

@@ -1,0 +1,238 @@
+package dev.muster.gitsource;
+
+import dev.muster.config.DisplayText;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.history.Retention;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.gitsource.git.Commit;
+import dev.muster.gitsource.git.GitClient;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.hash.Sha256;
+import dev.muster.store.leader.GuardedStore;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a namespace for each branch and tag that a source serves as a Spring label. Each of them
+ * has a source of its own, so a broken branch holds up no other. Only their owner polls: it
+ * creates, triggers and deletes them. Blocks throughout.
+ */
+public final class LabelNamespaces {
+  private static final int READABLE_CHARS_MAX = 115;
+  private static final int HASH_CHARS = 12;
+
+  private final ReplicatedStore store;
+  private final Source owner;
+  private final SourceSettings settings;
+  private final List<String> warnings = new ArrayList<>();
+
+  /**
+   * Prepares one update.
+   *
+   * @param store must reject writes once the leader is deposed or the owner has changed
+   */
+  LabelNamespaces(ReplicatedStore store, Source owner) {
+    this.store = store;
+    this.owner = owner;
+    this.settings = owner.settings();
+  }
+
+  /** Returns the name of a label's namespace. Its hash keeps similar labels apart. */
+  public static String name(String owner, String label) {
+    String hash = Sha256.hex(Bytes.utf8(owner + "/" + label).array()).substring(0, HASH_CHARS);
+    return shorten(owner + "." + label.replaceAll("[^A-Za-z0-9._-]", "-")) + "." + hash;
+  }
+
+  private static String shorten(String name) {
+    return name.substring(0, Math.min(name.length(), READABLE_CHARS_MAX));
+  }
+
+  /** Returns the sources of a namespace's labels, by label. */
+  public static SortedMap<String, Source> find(State state, String owner) {
+    String prefix = shorten(owner + ".");
+    SortedMap<String, Source> found = new TreeMap<>();
+    Node all = state.tree().find(NamespaceNodes.SOURCES);
+    if (all != null) {
+      all.children().tailMap(prefix).entrySet().stream()
+          .takeWhile(child -> child.getKey().startsWith(prefix))
+          .map(child -> new Source(child.getKey(), child.getValue()))
+          .filter(source -> source.definition().owner().equals(owner))
+          .forEach(source -> found.put(source.settings().ref(), source));
+    }
+    return found;
+  }
+
+  /** Deletes a label's namespace. Throws if that is not allowed, as during a freeze. */
+  static void delete(ReplicatedStore store, Source label) {
+    requireDone(
+        new Namespaces(store).delete(label.namespace(), true, new Precondition.None()).join());
+  }
+
+  /** Brings the namespaces in line with the repositories, and records which labels are left out. */
+  void update(SourceFetch fetch) throws IOException {
+    Map<String, Map<String, String>> wanted =
+        settings.labels().isEmpty() ? Map.of() : labels(fetch.refs());
+    SortedMap<String, Source> existing = find(store.local(), owner.namespace());
+    existing.forEach(
+        (label, source) -> attempt(label, () -> update(label, source, wanted.get(label))));
+
+    // A new branch never takes the place of a label that is being served.
+    List<String> added =
+        wanted.keySet().stream().filter(label -> !existing.containsKey(label)).toList();
+    int room = Math.max(0, settings.labelsMax() - (wanted.size() - added.size()));
+    added.stream().limit(room).forEach(label -> attempt(label, () -> create(label)));
+    if (added.size() > room) {
+      warnings.add(
+          0,
+          "Only %d labels are served, so '%s' and %d more are not. Narrow 'labels', or raise 'labelsMax'."
+              .formatted(
+                  wanted.size() - added.size() + room, added.get(room), added.size() - room - 1));
+    }
+    List<String> listed =
+        warnings.stream()
+            .limit(CommitPlan.LISTED_MAX)
+            .map(warning -> DisplayText.oneLine(warning, CommitPlan.DETAIL_CHARS_MAX))
+            .toList();
+    if (!listed.equals(owner.labelWarnings())) {
+      write(List.of(), List.of(owner.putLabelWarnings(listed)));
+    }
+  }
+
+  /** Returns the labels that need a namespace, each with its commit ids by repository. */
+  private Map<String, Map<String, String>> labels(Map<String, GitClient.Refs> refs) {
+    Map<String, Map<String, String>> labels = new LinkedHashMap<>();
+    refs.forEach(
+        (repository, listed) ->
+            listed
+                .tips()
+                .forEach(
+                    (name, id) ->
+                        labels
+                            .computeIfAbsent(name, first -> new HashMap<>())
+                            .put(repository, id)));
+    List<String> servedByOwner =
+        SourceFiles.sharedNames(refs.values().stream().map(GitClient.Refs::followed).toList());
+    labels.keySet().removeIf(name -> servedByOwner.contains(name) || !settings.isLabel(name));
+    return labels;
+  }
+
+  /**
+   * Updates one existing namespace.
+   *
+   * @param tips null if the label is no longer wanted
+   */
+  private void update(String label, Source source, @Nullable Map<String, String> tips) {
+    if (tips == null) {
+      // If the deletion is refused, the sync finds that the branch is gone, which ends its label.
+      if (source.status().failure() == null) {
+        trigger(source);
+      }
+      delete(store, source);
+    } else if (!source.settings().equals(settings.forLabel(label))) {
+      List<Change> changes = new ArrayList<>(define(label));
+      if (!source.settings().into().equals(settings.into())) {
+        changes.addAll(source.putStatus(source.status().withoutFiles()));
+      }
+      write(List.of(source.unchanged()), changes);
+    } else if (isBehind(source.status(), tips)) {
+      trigger(source);
+    }
+  }
+
+  /** A source that could not fetch retries by itself, so only a push or a person hurries it. */
+  private boolean isBehind(SourceStatus status, Map<String, String> tips) {
+    SourceStatus.Failure failure = status.failure();
+    Commit seen = failure == null ? status.latest() : failure.commit();
+    Map<String, String> ids = new HashMap<>();
+    SourceFiles.parts(seen).forEach((repository, commit) -> ids.put(repository, commit.id()));
+    return seen == null ? owner.isTriggered() : !ids.equals(tips);
+  }
+
+  private void trigger(Source source) {
+    write(
+        List.of(source.definitionUnchanged()),
+        List.of(Source.putTrigger(source.namespace(), source.wantsReapply())));
+  }
+
+  /**
+   * Adopts an empty namespace, which is what a leader leaves if it fails between the two writes.
+   */
+  private void create(String label) {
+    String name = name(owner.namespace(), label);
+    State state = store.local();
+    if (!NamespaceNodes.exists(state, name)) {
+      var quota =
+          NamespaceQuota.of(Objects.requireNonNull(NamespaceNodes.find(state, owner.namespace())));
+      var update =
+          new Namespaces.NamespaceUpdate(
+              "A label of '%s'. It is deleted with its branch or tag.".formatted(owner.namespace()),
+              Retention.Update.NONE,
+              null,
+              new NamespaceQuota.Update(quota.itemsMax(), quota.bytesMax()));
+      requireDone(new Namespaces(store).put(name, update, new Precondition.Absent()).join());
+    } else if (Source.find(state, name) != null
+        || Stream.of(NamespaceNodes.configs(name), NamespaceNodes.services(name))
+            .map(state.tree()::find)
+            .anyMatch(node -> node != null && !node.children().isEmpty())) {
+      throw new MusterException(
+          ErrorCode.NAMESPACE_NOT_EMPTY, "Namespace '" + name + "' is in use.");
+    }
+    write(
+        List.of(
+            new Guard.Exists(NamespaceNodes.path(name)),
+            new Guard.Absent(NamespaceNodes.source(name))),
+        define(label));
+  }
+
+  private List<Change> define(String label) {
+    String name = name(owner.namespace(), label);
+    var definition =
+        new Source.Definition(settings.forLabel(label), "", "", Map.of(), owner.namespace());
+    return List.of(Source.putDefinition(name, definition), Source.putTrigger(name, false));
+  }
+
+  /** Turns the failure of one label into a warning. The next poll tries again. */
+  private void attempt(String label, Runnable work) {
+    try {
+      work.run();
+    } catch (RuntimeException failure) {
+      if (GuardedStore.isInterruption(failure)) {
+        throw failure;
+      }
+      warnings.add(
+          "The namespace of label '%s' is not up to date. %s"
+              .formatted(label, GuardedStore.unwrap(failure).getMessage()));
+    }
+  }
+
+  private void write(List<Guard> guards, List<Change> changes) {
+    RejectedException.requireDone(store.submit(new Command.Transact(guards, changes)).join());
+  }
+
+  private static void requireDone(WriteResult result) {
+    if (result instanceof WriteResult.Rejected rejected) {
+      throw rejected.toException();
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package dev.muster.gitsource;
+
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.request.ChangePipeline;
+import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.change.request.Submission;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.transfer.TransferException.FileError;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.gitsource.git.Commit;
+import dev.muster.gitsource.git.GitClient;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.GuardedStore;
+import dev.muster.store.replicated.ReplicatedStore;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Plans the first sync of a source that is not stored, on any node. */
+@Singleton
+public class SourceDryRun {
+  private final ReplicatedStore store;
+  private final SourceWriter sources;
+  private final Secrets secrets;
+  private final Provider<GitClient> git;
+
+  SourceDryRun(
+      ReplicatedStore store, SourceWriter sources, Secrets secrets, Provider<GitClient> git) {
+    this.store = store;
+    this.sources = sources;
+    this.secrets = secrets;
+    this.git = git;
+  }
+
+  /** What a sync would do. The lists have the names of items. */
+  public record SourcePreview(
+      String commit,
+      List<String> created,
+      List<String> replaced,
+      List<String> deleted,
+      int unchanged,
+      boolean opensRequest,
+      List<String> warnings) {}
+
+  /**
+   * Fetches the commit and plans it as a sync would, but writes nothing. Blocks.
+   *
+   * @throws MusterException with {@code sync-failed} if the sync would fail
+   */
+  public SourcePreview run(
+      State current,
+      String namespace,
+      SourceSettings settings,
+      SourceWriter.CredentialUpdate update) {
+    State state = sources.preview(current, namespace, settings, update);
+    Source source = Source.require(state, namespace);
+    Commit commit = null;
+    try (var fetch = new SourceFetch(git.get(), secrets, state, source)) {
+      SourceFiles files = Objects.requireNonNull(fetch.files(source.status().latest(), false));
+      commit = files.commit();
+      var pipeline = new ChangePipeline(new ChangeRequests(store, secrets));
+      var plan = new CommitPlan(pipeline, state, source, files, 0);
+      plan.checkFiles();
+      plan.checkApplications(new EffectiveConfigs(secrets));
+      return describe(commit, plan);
+    } catch (IOException | RuntimeException thrown) {
+      var failure = FailureReport.of(source, GuardedStore.unwrap(thrown), commit, 0).failure();
+      throw new MusterException(ErrorCode.SYNC_FAILED, failure.message())
+          .with(
+              "problems",
+              failure.problems().stream()
+                  .map(at -> new FileError(at.item(), at.detail()))
+                  .toList());
+    }
+  }
+
+  private static SourcePreview describe(Commit commit, CommitPlan plan) {
+    Submission submission = plan.submission();
+    List<String> warnings = new ArrayList<>(plan.warnings());
+    try {
+      plan.checkBlockers();
+    } catch (MusterException blocked) {
+      if (blocked.code() != ErrorCode.FROZEN && blocked.code() != ErrorCode.ROLLOUT_UNDER_WAY) {
+        throw blocked;
+      }
+      warnings.add(0, "The sync would have to wait. " + blocked.detail());
+    }
+    List<String> created = new ArrayList<>();
+    List<String> replaced = new ArrayList<>();
+    List<String> deleted = new ArrayList<>(submission.postponedDeletions());
+    int unchanged = 0;
+    for (Plan.Step step : submission.plan().steps()) {
+      switch (step.action()) {
+        case CREATE -> created.add(step.item());
+        case DELETE -> deleted.add(step.item());
+        case UNCHANGED -> unchanged++;
+        default -> replaced.add(step.item());
+      }
+    }
+    return new SourcePreview(
+        commit.id(), created, replaced, deleted, unchanged, submission.opensRequest(), warnings);
+  }
+}

@@ -1,0 +1,167 @@
+package dev.muster.gitsource;
+
+import dev.muster.config.secret.Credentials;
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.transfer.TransferLimits;
+import dev.muster.gitsource.git.Checkout;
+import dev.muster.gitsource.git.Commit;
+import dev.muster.gitsource.git.Exclusions;
+import dev.muster.gitsource.git.GitClient;
+import dev.muster.gitsource.git.MissingRefException;
+import dev.muster.gitsource.git.Remote;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.GuardedStore.ObsoleteSyncException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fetch of a source's repositories. Until it is closed, other fetches may have to wait for its
+ * memory. Blocks throughout.
+ */
+final class SourceFetch implements AutoCloseable {
+  private final GitClient git;
+  private final Credentials credentials;
+  private final State state;
+  private final SourceSettings settings;
+  private final boolean isLabel;
+  private final Source credentialHolder;
+  private GitClient.@Nullable Download download;
+
+  /**
+   * Prepares a fetch.
+   *
+   * @throws ObsoleteSyncException if the source is a label's, and its owner's settings have
+   *     changed. The owner's credentials may be meant for another server then.
+   */
+  SourceFetch(GitClient git, Secrets secrets, State state, Source source) {
+    Source.Definition definition = source.definition();
+    this.git = git;
+    this.credentials = new Credentials(secrets);
+    this.state = state;
+    this.settings = definition.settings();
+    this.isLabel = !definition.owner().isEmpty();
+    Source holder = isLabel ? Source.find(state, definition.owner()) : source;
+    if (holder == null
+        || (isLabel && !holder.settings().forLabel(settings.ref()).equals(settings))) {
+      throw new ObsoleteSyncException();
+    }
+    this.credentialHolder = holder;
+  }
+
+  /**
+   * Downloads the commits of all repositories.
+   *
+   * @param latest the commit that the source has last accepted
+   * @param skipsLatest whether to return null if every repository is still at that commit
+   */
+  @Nullable SourceFiles files(@Nullable Commit latest, boolean skipsLatest) throws IOException {
+    Map<String, Commit> known = skipsLatest ? SourceFiles.parts(latest) : Map.of();
+    Map<String, Checkout> checkouts = new HashMap<>();
+    List<SourceRepository> unchanged = new ArrayList<>();
+    boolean hasLostRef = false;
+    for (SourceRepository repository : settings.allRepositories()) {
+      try {
+        if (!read(repository, known.get(repository.name()), checkouts)) {
+          unchanged.add(repository);
+        }
+      } catch (IOException failure) {
+        // A label needs to exist only in some of the repositories.
+        if (!isLabel || !(failure.getCause() instanceof MissingRefException)) {
+          throw failure;
+        }
+        hasLostRef |= known.containsKey(repository.name());
+      }
+    }
+    if (checkouts.isEmpty() && unchanged.isEmpty()) {
+      var missing = new MissingRefException(settings.ref());
+      throw new IOException(missing.getMessage(), missing);
+    }
+    if (checkouts.isEmpty() && !hasLostRef) {
+      return null;
+    }
+    for (SourceRepository repository : unchanged) {
+      read(repository, null, checkouts);
+    }
+    return SourceFiles.of(settings, checkouts, latest);
+  }
+
+  /** Adds a repository's files to the checkouts. Returns false if it is at the known commit. */
+  private boolean read(
+      SourceRepository repository, @Nullable Commit known, Map<String, Checkout> into)
+      throws IOException {
+    close(); // A fetch that waits for memory while it holds some could wait forever.
+    try {
+      download = git.fetch(remote(repository), repository.ref(), repository.pin(), known);
+      if (download == null) {
+        return false;
+      }
+      into.put(
+          repository.name(),
+          download.checkout(repository.folder(), new Exclusions(repository.exclude())));
+    } catch (IOException failure) {
+      throw naming(repository, failure);
+    }
+    requireWithinLimits(
+        into.values().stream().flatMap(at -> at.files().values().stream()).toList());
+    return true;
+  }
+
+  private static void requireWithinLimits(List<byte[]> files) throws IOException {
+    if (files.size() > TransferLimits.FILES_MAX
+        || files.stream().mapToLong(file -> file.length).sum()
+            > TransferLimits.CONTENTS_BYTES_MAX) {
+      throw new IOException(
+          "Together, the repositories have more than %d files or %d bytes. Set 'folder' or 'exclude'."
+              .formatted(TransferLimits.FILES_MAX, TransferLimits.CONTENTS_BYTES_MAX));
+    }
+  }
+
+  /** Lists the branches and tags of each repository, by its name. */
+  Map<String, GitClient.Refs> refs() throws IOException {
+    Map<String, GitClient.Refs> refs = new LinkedHashMap<>();
+    for (SourceRepository repository : settings.allRepositories()) {
+      try {
+        refs.put(repository.name(), git.list(remote(repository), repository.ref()));
+      } catch (IOException failure) {
+        throw naming(repository, failure);
+      }
+    }
+    return refs;
+  }
+
+  private static IOException naming(SourceRepository repository, IOException failure) {
+    return repository.name().isEmpty()
+        ? failure
+        : new IOException(
+            "Repository '%s': %s".formatted(repository.name(), failure.getMessage()),
+            failure.getCause());
+  }
+
+  private Remote remote(SourceRepository repository) {
+    String credential =
+        credentials.decryptIfSet(
+            state,
+            credentialHolder.namespace(),
+            repository.credentialOwner(),
+            credentialHolder.definition().credentialOf(repository));
+    return new Remote(
+        repository.gitUrl(),
+        repository.username(),
+        credential,
+        repository.hostKeys(),
+        repository.caCertificate());
+  }
+
+  @Override
+  public void close() {
+    if (download != null) {
+      download.close();
+      download = null;
+    }
+  }
+}

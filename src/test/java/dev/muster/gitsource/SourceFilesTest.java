@@ -1,0 +1,197 @@
+package dev.muster.gitsource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.gitsource.SourceProgress.Phase;
+import dev.muster.gitsource.git.GitClient;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks links, unreadable files, exclusions, pinned commits and dry runs. */
+class SourceFilesTest extends SourceFixture {
+  private static final String LFS_POINTER =
+      "version https://git-lfs.github.com/spec/v1\noid sha256:" + "0".repeat(64) + "\nsize 9\n";
+
+  @Test
+  void aFileThatBecomesALinkFollowsItsTarget() {
+    follow("cart-dr.yml", "a: 1", "cart-prod.yml", "a: 2");
+    repository.link("cart-dr.yml", "cart-prod.yml");
+    push();
+    assertEquals("a: 2", content("cart-dr.yml"));
+    push("cart-prod.yml", "a: 3");
+    assertEquals("a: 3", content("cart-dr.yml"));
+    assertIdle();
+  }
+
+  @Test
+  void linksLeadThroughFoldersAndOtherLinksOutOfTheSourcesFolder() {
+    repository.link("config/shared", "../lib/current");
+    repository.link("lib/current", "v2");
+    repository.link("config/db.yml", "shared/../v1/db.yml");
+    repository.commit("First", "lib/v1/db.yml", "v: 1", "lib/v2/db.yml", "v: 2");
+    follow("config", "", (SourceSettings.Canary) null);
+    assertEquals("v: 1", content("db.yml"));
+    assertEquals("v: 2", content("shared/db.yml"));
+
+    push("lib/v2/db.yml", "v: 3"); // The tree of the folder is the same.
+    assertEquals("v: 3", content("shared/db.yml"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"missing.yml", "cart.yml", "../other.yml", "/other.yml", ".", "other.yml/x"})
+  void anUnusableLinkKeepsItsItem(String target) {
+    follow("cart.yml", "a: 1", "other.yml", "b: 1");
+    repository.link("cart.yml", target);
+    push("other.yml", "b: 2");
+    assertKept("cart.yml", "symbolic link");
+  }
+
+  @Test
+  void anLfsPointerKeepsItsItem() {
+    follow("cart.properties", "a: 1", "other.yml", "b: 1");
+    push("cart.properties", LFS_POINTER, "new.properties", LFS_POINTER, "other.yml", "b: 2");
+    assertKept("cart.properties", "LFS pointer");
+    assertNull(content("new.properties"));
+  }
+
+  @Test
+  void aSubmoduleKeepsTheItemsOfItsFolder() {
+    follow("lib/cart.yml", "a: 1", "other.yml", "b: 1");
+    String id = repository.commit("Empty the folder", "lib/cart.yml", null, "other.yml", "b: 2");
+    repository.git("update-index", "--add", "--cacheinfo", "160000," + id + ",lib");
+    repository.git("commit", "-m", "Add a submodule");
+    poll();
+    assertKept("lib/cart.yml", "submodule");
+  }
+
+  private void assertKept(String item, String reason) {
+    assertEquals("a: 1", content(item));
+    assertEquals("b: 2", content("other.yml"));
+    assertTrue(progress().status().warnings().get(0).contains(reason));
+  }
+
+  @Test
+  void unreadableMetadataFailsTheCommit() {
+    follow("a.txt", "1");
+    push(".muster.yaml", LFS_POINTER, "key.txt", "hunter2");
+    assertEquals(Phase.FAILED, progress().phase());
+    assertNull(content("key.txt"));
+  }
+
+  @Test
+  void aLinkToASecretIsASecretEvenIfTheTargetAndItsMetadataAreExcluded() {
+    repository.link("copy.txt", "key.txt");
+    repository.commit(
+        "First", "key.txt", "hunter2", ".muster.yaml", "items: {key.txt: {secret: true}}");
+    followWith(Map.of("exclude", List.of("key.txt", "*.yaml")));
+    assertNull(content("key.txt"));
+    assertTrue(isSecret("copy.txt"));
+  }
+
+  @Test
+  void aLinkIntoAFolderWithOtherMetadataMustStateItsSecrecy() {
+    repository.link("config/key.txt", "../vault/key.txt");
+    repository.commit(
+        "First",
+        "config/a.txt",
+        "1",
+        "vault/key.txt",
+        "hunter2",
+        "vault/.muster.yaml",
+        "items: {key.txt: {secret: true}}");
+    follow("config", "", (SourceSettings.Canary) null);
+    assertNull(content("key.txt"));
+    assertEquals(1, progress().status().warnings().size());
+
+    push("config/.muster.yaml", "items: {key.txt: {secret: true}}");
+    assertTrue(isSecret("key.txt"));
+  }
+
+  private boolean isSecret(String item) {
+    return Content.of(Configs.find(store.local(), NS, item)).isEncrypted();
+  }
+
+  @Test
+  void anExclusionUnblocksTheSyncAndLeavesItsItemsAlone() {
+    follow("template.json", "{}", "a.txt", "1");
+    edit("manual/note.txt", "mine");
+    push(
+        "template.json",
+        "{ {{ x }}",
+        "a.txt",
+        "2",
+        "team/.muster.yaml",
+        "items: {}",
+        "team/b.txt",
+        "1");
+    assertEquals(Phase.FAILED, progress().phase());
+
+    followWith(Map.of("exclude", List.of("*.json", "manual/", "/team", "*.md", "!KEEP.md")));
+    assertEquals("2", content("a.txt"));
+    assertEquals("{}", content("template.json"));
+    assertEquals("mine", content("manual/note.txt"));
+
+    edit("a.txt", "drift");
+    push("README.md", "Only an excluded file changes");
+    assertEquals("drift", content("a.txt"));
+    push("KEEP.md", "kept");
+    assertEquals("kept", content("KEEP.md"));
+
+    followWith(Map.of("exclude", List.of("*.json", "/team", "*.md", "!KEEP.md")));
+    assertNull(content("manual/note.txt"));
+  }
+
+  @Test
+  void aPinHoldsTheNamespaceAtACommit() {
+    String first = follow("a.txt", "1");
+    push("a.txt", "2");
+    followWith(Map.of("pin", first));
+    push("a.txt", "3");
+    assertEquals("1", content("a.txt"));
+    assertEquals(first, progress().current().id());
+    assertIdle();
+
+    followWith(Map.of("pin", "1".repeat(40)));
+    assertEquals(Phase.FAILED, progress().phase());
+    followWith(Map.of());
+    assertEquals("3", content("a.txt"));
+  }
+
+  @Test
+  void aDryRunListsTheChangesAndWritesNothing() {
+    for (String item : List.of("same.txt", "changed.txt", "gone.txt", "kept.md")) {
+      edit(item, "1");
+    }
+    String id = repository.commit("First", "same.txt", "1", "changed.txt", "2", "new.txt", "1");
+    long revision = store.local().revision();
+    assertEquals(
+        new SourceDryRun.SourcePreview(
+            id,
+            List.of("new.txt"),
+            List.of("changed.txt"),
+            List.of("gone.txt"),
+            1,
+            false,
+            List.of()),
+        dryRun(Map.of("exclude", List.of("*.md"))));
+    var failure = assertThrows(MusterException.class, () -> dryRun(Map.of("ref", "missing")));
+    assertEquals(ErrorCode.SYNC_FAILED, failure.code());
+    assertEquals(revision, store.local().revision());
+  }
+
+  private SourceDryRun.SourcePreview dryRun(Map<String, ?> fields) {
+    return new SourceDryRun(store, sources, secrets, () -> new GitClient(vertx, LOOPBACK))
+        .run(store.local(), NS, settings(fields), SourceWriter.CredentialUpdate.NONE);
+  }
+}
