@@ -88,7 +88,7 @@ class ArchitectureTest {
       store.session store.core store.leader store.replicated
       store.tree store.core store.replicated
       format store.memory
-      outbound format.selector
+      outbound format.selector store.memory
       outbox store.core store.namespace
       audit store.core store.hash store.leader store.replicated
       subscription store.core store.hash store.memory store.replicated
@@ -107,7 +107,7 @@ class ArchitectureTest {
       store.leader store.memory store.namespace store.replicated store.session store.tree \
       store.watch
       bridge access audit compat config discovery outbound outbox service subscription store.core \
-      store.hash store.leader store.namespace store.replicated
+      store.hash store.leader store.memory store.namespace store.replicated
       gitsource access audit config format outbound outbox service store.core store.hash \
       store.leader store.memory store.namespace store.replicated
       webhook config discovery outbound outbox service store.core store.leader store.namespace \

@@ -11,6 +11,7 @@ import dev.muster.gitsource.git.GitClient;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
+import dev.muster.store.leader.JobSupervisor;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -100,6 +101,7 @@ public final class SourceScheduler implements LeaderTask {
     private final long revision;
     private final long intervalMillis;
     private final String owner;
+    private final JobSupervisor supervisor;
     private long startedMillis = Long.MIN_VALUE / 2;
     private List<Object> obstaclesAtStart = List.of();
     private long statusRevision = -1;
@@ -111,6 +113,8 @@ public final class SourceScheduler implements LeaderTask {
     Schedule(Source source) {
       revision = source.revision();
       owner = source.definition().owner();
+      supervisor =
+          new JobSupervisor(store, term, "the Git sync of " + source.namespace(), revision);
       intervalMillis = TimeUnit.SECONDS.toMillis(source.settings().intervalSeconds());
     }
 
@@ -128,7 +132,8 @@ public final class SourceScheduler implements LeaderTask {
       Source owning = owner.isEmpty() ? null : Source.find(state, owner);
       boolean isOrphan = !owner.isEmpty() && owning == null;
       // A label waits for its owner's sync, which shows what items are secrets.
-      if (((unreachable || !owner.isEmpty()) && slots.availablePermits() <= SYNCS_MAX / 2)
+      if (supervisor.isPaused(termMillis)
+          || ((unreachable || !owner.isEmpty()) && slots.availablePermits() <= SYNCS_MAX / 2)
           || (owning != null && owning.isTriggered())
           || !((isOrphan && !crashed) || isDue(state, source, termMillis - startedMillis))
           || !slots.tryAcquire()) {
@@ -180,7 +185,8 @@ public final class SourceScheduler implements LeaderTask {
         if (isOrphan) {
           LabelNamespaces.delete(guarded, source);
         } else {
-          new SourceSync(guarded, secrets, git.get(), clockMillis, source).run();
+          supervisor.run(
+              () -> new SourceSync(guarded, secrets, git.get(), clockMillis, source).run());
         }
         crashed = false;
       } catch (RuntimeException failure) {

@@ -25,6 +25,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.leader.GuardedStore.ObsoleteSyncException;
+import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.io.IOException;
@@ -77,7 +78,7 @@ final class SourceSync {
     SourceProgress progress = progress(store.local());
     record(progress.source(), progress.status(), List.of());
     try {
-      fetchAndApply(progress);
+      Heap.FETCHES.run(() -> fetchAndApply(progress));
     } catch (IOException | RuntimeException thrown) {
       if (thrown instanceof RuntimeException unchecked && GuardedStore.isInterruption(unchecked)) {
         throw unchecked;

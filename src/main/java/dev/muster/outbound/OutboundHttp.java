@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * that the outbound policy allows, and follows no redirect. Thread-safe.
  */
 public final class OutboundHttp implements AutoCloseable {
-  public record Response(int status, MultiMap headers, Buffer body) {}
+  public record Response(int status, MultiMap headers, ChunkedBytes body) {}
 
   /** Counts the bytes of a response's body as they arrive, and throws if there are too many. */
   @FunctionalInterface
@@ -116,7 +116,7 @@ public final class OutboundHttp implements AutoCloseable {
         body,
         result,
         head -> {
-          result.complete(new Response(head.statusCode(), head.headers(), Buffer.buffer()));
+          result.complete(new Response(head.statusCode(), head.headers(), new ChunkedBytes()));
           head.request().connection().close();
         });
   }
@@ -154,13 +154,13 @@ public final class OutboundHttp implements AutoCloseable {
 
   private static void receive(
       HttpClientResponse head, BodyLimit limit, CompletableFuture<Response> result) {
-    Buffer body = Buffer.buffer();
+    var body = new ChunkedBytes();
     head.endHandler(end -> result.complete(new Response(head.statusCode(), head.headers(), body)));
     head.handler(
         chunk -> {
           try {
             limit.charge(chunk.length());
-            body.appendBuffer(chunk);
+            body.append(chunk.getBytes());
           } catch (IOException | RuntimeException exceeded) {
             result.completeExceptionally(exceeded);
           }

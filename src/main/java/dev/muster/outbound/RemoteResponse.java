@@ -1,20 +1,47 @@
 package dev.muster.outbound;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.muster.store.memory.FetchMemory.Fetch;
+import dev.muster.store.memory.Heap;
 import io.vertx.core.MultiMap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A complete response from a {@link RemoteServer}. The body can be read only if the status is 2xx,
  * so a caller cannot mistake an error for data.
  */
 public final class RemoteResponse {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** The parser buffers a string before it can be charged. This is 4 Mi on a heap of 256 MiB. */
+  private static final int STRING_CHARS_MAX =
+      (int) Math.min(8L * Heap.PARSING_CHARS, RemoteServer.RESPONSE_BYTES_MAX);
+
+  private static final ObjectMapper JSON =
+      new ObjectMapper(
+          JsonFactory.builder()
+              .streamReadConstraints(
+                  StreamReadConstraints.builder().maxStringLength(STRING_CHARS_MAX).build())
+              .build());
+
+  /** The average memory of a JSON token in a tree, without its text. */
+  private static final int TOKEN_BYTES = 64;
+
+  /** How much of an error's body is searched for a known cause. */
+  private static final int ERROR_BYTES_MAX = 64 << 10;
 
   /**
    * Matches the parts of an error's body that a message may quote. Any other part could contain a
@@ -30,12 +57,19 @@ public final class RemoteResponse {
   private final int status;
   private final MultiMap headers;
   private final byte[] body;
+  private final Fetch memory;
 
-  RemoteResponse(String request, int status, MultiMap headers, byte[] body) {
+  /** The memory of the JSON trees that have been built from the body. */
+  private long treeBytes;
+
+  private @Nullable JsonNode tree;
+
+  RemoteResponse(String request, int status, MultiMap headers, byte[] body, Fetch memory) {
     this.request = request;
     this.status = status;
     this.headers = headers;
     this.body = body;
+    this.memory = memory;
   }
 
   public int status() {
@@ -67,14 +101,16 @@ public final class RemoteResponse {
   }
 
   private String knownCause() {
-    Matcher cause = KNOWN_CAUSE.matcher(new String(body, StandardCharsets.UTF_8));
+    Matcher cause =
+        KNOWN_CAUSE.matcher(
+            new String(body, 0, Math.min(body.length, ERROR_BYTES_MAX), StandardCharsets.UTF_8));
     return cause.find() ? ": " + cause.group() : "";
   }
 
-  /** Returns the body. Fails unless the status is 2xx. */
+  /** Returns the body itself, which the caller must not change. Fails unless the status is 2xx. */
   public byte[] bytes() {
     requireSuccess();
-    return body.clone();
+    return body;
   }
 
   /**
@@ -83,16 +119,96 @@ public final class RemoteResponse {
    * to another product.
    */
   public JsonNode json(String pointer) {
-    requireSuccess();
-    try {
-      JsonNode json = JSON.readTree(body).at(pointer);
-      if (json.isMissingNode() || json.isNull()) {
-        throw failure("an unexpected response: check the URL and the type");
+    if (tree == null) {
+      parse(parser -> tree = JSON.readTree(parser));
+    }
+    JsonNode json = tree == null ? MissingNode.getInstance() : tree.at(pointer);
+    if (json.isMissingNode() || json.isNull()) {
+      throw unexpected();
+    }
+    return json;
+  }
+
+  /**
+   * Passes each value at a path of field names to an action, and holds only one of them in memory.
+   * An array on the path stands for its elements. Fails unless the status is 2xx, the body is JSON
+   * and the first field exists.
+   */
+  public void forEach(List<String> path, Consumer<JsonNode> action) {
+    parse(
+        parser -> {
+          parser.nextToken();
+          if (!visit(parser, path, action)) {
+            throw unexpected();
+          }
+        });
+  }
+
+  /** Consumes the parser's current value, and returns whether it has the path's first field. */
+  private boolean visit(JsonParser parser, List<String> path, Consumer<JsonNode> action)
+      throws IOException {
+    boolean hasField = false;
+    if (parser.hasToken(JsonToken.START_ARRAY)) {
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        visit(parser, path, action);
       }
-      return json;
+    } else if (parser.hasToken(JsonToken.START_OBJECT) && path.isEmpty()) {
+      action.accept(JSON.readTree(parser));
+    } else if (parser.hasToken(JsonToken.START_OBJECT)) {
+      while (parser.nextToken() != JsonToken.END_OBJECT) {
+        boolean isOnPath = parser.currentName().equals(path.get(0));
+        if (parser.nextToken() != JsonToken.VALUE_NULL && isOnPath) {
+          hasField = true;
+          visit(parser, path.subList(1, path.size()), action);
+        } else {
+          parser.skipChildren();
+        }
+      }
+    }
+    releaseTrees();
+    return hasField;
+  }
+
+  private interface Reader {
+    void read(JsonParser parser) throws IOException;
+  }
+
+  /** Reads the body with a parser that charges each token, because a tree can dwarf its text. */
+  private void parse(Reader reader) {
+    requireSuccess();
+    try (var parser =
+        new JsonParserDelegate(JSON.createParser(body)) {
+          @Override
+          public @Nullable JsonToken nextToken() throws IOException {
+            JsonToken token = super.nextToken();
+            long bytes = TOKEN_BYTES + (token == JsonToken.FIELD_NAME ? 0 : 2L * getTextLength());
+            memory.charge(bytes);
+            treeBytes += bytes;
+            return token;
+          }
+        }) {
+      reader.read(parser);
+    } catch (StreamConstraintsException exceeded) {
+      throw failure(
+          "JSON that is nested too deeply, or has a value that is too long for this heap");
     } catch (IOException mayContainSecrets) {
       throw failure("invalid JSON: check the URL and the type");
     }
+  }
+
+  private void releaseTrees() {
+    memory.release(treeBytes);
+    treeBytes = 0;
+  }
+
+  /** Returns the response's memory before its fetch ends. Call it once, after the last read. */
+  public void release() {
+    releaseTrees();
+    memory.release(body.length);
+  }
+
+  private RemoteException unexpected() {
+    return failure("an unexpected response: check the URL and the type");
   }
 
   /** Returns an exception that names the request and what it returned. */

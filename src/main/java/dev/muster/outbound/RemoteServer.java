@@ -2,6 +2,9 @@ package dev.muster.outbound;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.store.memory.FetchMemory;
+import dev.muster.store.memory.FetchMemory.Fetch;
+import dev.muster.store.memory.Heap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
@@ -20,7 +23,8 @@ import java.util.stream.Stream;
  *
  * <p>A request blocks, and returns the response whatever its status is. It throws {@link
  * RemoteException} if the address is not allowed, the response does not arrive in time, or the
- * response exceeds {@link #RESPONSE_BYTES_MAX}.
+ * response exceeds {@link #RESPONSE_BYTES_MAX}. The response is charged to the thread's current
+ * fetch, so a request for more than one instance or key must run in {@link FetchMemory#run}.
  */
 public final class RemoteServer {
   public static final int RESPONSE_BYTES_MAX = 64 << 20;
@@ -158,9 +162,12 @@ public final class RemoteServer {
         throw new RemoteException("The credential must be one line of ASCII");
       }
       headers.forEach(options::putHeader);
-      var response = http.exchange(options, Buffer.buffer(body), limit(name), http.timeout());
-      return new RemoteResponse(
-          name, response.status(), response.headers(), response.body().getBytes());
+      Fetch memory = Heap.FETCHES.current();
+      var response =
+          http.exchange(options, Buffer.buffer(body), limit(name, memory), http.timeout());
+      byte[] received = response.body().readAllBytes();
+      memory.release(received.length);
+      return new RemoteResponse(name, response.status(), response.headers(), received, memory);
     } catch (ExecutionException failed) {
       Throwable cause = failed.getCause() == null ? failed : failed.getCause();
       throw cause instanceof RemoteException known
@@ -174,13 +181,14 @@ public final class RemoteServer {
     }
   }
 
-  private static OutboundHttp.BodyLimit limit(String name) {
+  private static OutboundHttp.BodyLimit limit(String name, Fetch memory) {
     AtomicLong received = new AtomicLong();
     return bytes -> {
       if (received.addAndGet(bytes) > RESPONSE_BYTES_MAX) {
         throw new RemoteException(
             name + " returned more than " + (RESPONSE_BYTES_MAX >> 20) + " MiB");
       }
+      memory.charge(2L * bytes); // The chunks, and the array that they are copied to.
     };
   }
 }

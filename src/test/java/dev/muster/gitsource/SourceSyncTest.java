@@ -84,6 +84,7 @@ class SourceSyncTest extends SourceFixture {
     assertFalse((hidden.detail() + hidden.members()).contains("a.yaml"));
     assertIdle();
     leader = elect(Runnable::run);
+    poll(); // A new leader records the start and the end of its first sync.
     assertIdle();
     assertEquals(1, eventsQueued());
     push("a.yaml", "a: 2");

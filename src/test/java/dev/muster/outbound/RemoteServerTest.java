@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import dev.muster.store.memory.Heap;
 import io.vertx.core.http.HttpClientOptions;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -152,7 +153,7 @@ class RemoteServerTest {
             });
     assertEquals(
         "GET /a returned more than 64 MiB",
-        failure(() -> RemoteServer.consul(http, url, "").get("/a")));
+        failure(() -> Heap.FETCHES.run(() -> RemoteServer.consul(http, url, "").get("/a"))));
   }
 
   @Test

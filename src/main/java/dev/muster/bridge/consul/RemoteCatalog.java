@@ -19,6 +19,8 @@ import dev.muster.discovery.instance.OriginMark;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
+import dev.muster.store.memory.FetchMemory;
+import dev.muster.store.memory.Heap;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -153,10 +155,13 @@ final class RemoteCatalog {
    * names.
    */
   private static void readAll(List<String> names, Consumer<String> read) {
+    FetchMemory.Fetch memory = Heap.FETCHES.current();
     ExecutorService threads = Threads.fixedPool("muster-bridge-read", READS_IN_FLIGHT_MAX);
     try {
       names.stream()
-          .map(name -> CompletableFuture.runAsync(() -> read.accept(name), threads))
+          .map(
+              name ->
+                  CompletableFuture.runAsync(() -> memory.join(() -> read.accept(name)), threads))
           .toList()
           .forEach(CompletableFuture::join);
     } catch (CompletionException failed) {
@@ -230,7 +235,9 @@ final class RemoteCatalog {
           entry.at("/Node/Meta/" + ID_KEY).asText(InstanceIds.of(subject.node, subject.serviceId));
       listing.add(service, id, () -> new RemoteInstance(service, id, instance(entry), health, ""));
     }
-    return new Service(catalogIndex, listing.build(), healthBySubject, response.bytes().length);
+    int bytes = response.bytes().length;
+    response.release();
+    return new Service(catalogIndex, listing.build(), healthBySubject, bytes);
   }
 
   /**

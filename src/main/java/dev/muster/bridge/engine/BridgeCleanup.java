@@ -6,6 +6,7 @@ import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -116,7 +117,7 @@ final class BridgeCleanup {
    */
   private Map<String, CopyPlan> planRemovals(RemoteRegistry remote, Retired retired) {
     int generation = retired.target().generation();
-    return remote.list().instances().stream()
+    return Heap.FETCHES.call(remote::list).instances().stream()
         .collect(
             Collectors.groupingBy(
                 RemoteInstance::service,

@@ -5,8 +5,10 @@ import dev.muster.concurrent.Threads;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.leader.JobSupervisor;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.memory.FetchMemory;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.HashMap;
@@ -63,7 +65,7 @@ public final class BridgeScheduler implements LeaderTask {
 
   @Override
   public void end() {
-    schedules.values().forEach(schedule -> schedule.cancelled = true);
+    schedules.values().forEach(Schedule::cancel);
     schedules.clear();
   }
 
@@ -75,7 +77,11 @@ public final class BridgeScheduler implements LeaderTask {
       bridgesRevision = revision;
       bridges = Bridge.list(state);
       Set<Path> paths = bridges.stream().map(Bridge::path).collect(Collectors.toSet());
-      schedules.keySet().retainAll(paths);
+      for (Path deleted : List.copyOf(schedules.keySet())) {
+        if (!paths.contains(deleted)) {
+          schedules.remove(deleted).cancel();
+        }
+      }
     }
     for (Bridge bridge : bridges) {
       Schedule schedule = schedules.get(bridge.path());
@@ -85,7 +91,7 @@ public final class BridgeScheduler implements LeaderTask {
       } else if (schedule.revision != bridge.revision()) {
         // The pass for the old definition must end before the first pass for the new one starts.
         // Otherwise one of its late requests could undo a newer write.
-        schedule.cancelled = true;
+        schedule.cancel();
         if (schedule.sync.running) {
           continue;
         }
@@ -103,8 +109,9 @@ public final class BridgeScheduler implements LeaderTask {
   private final class Schedule {
     private final long revision;
     private final BooleanSupplier pass;
+    private final BridgeSync bridgeSync;
     private final BridgeCleanup cleanup;
-    private final Job sync = new Job();
+    private final Job sync;
 
     /** The cleanups by the generation of their retired registry. */
     private final Map<Integer, Job> cleanups = new HashMap<>();
@@ -123,10 +130,14 @@ public final class BridgeScheduler implements LeaderTask {
       lastExportMillis = earlierExportMillis;
       cleanup = new BridgeCleanup(context, bridge, () -> cancelled);
       Runnable afterExport = () -> lastExportMillis = context.nowMillis();
-      pass =
-          bridge.definition().deleted()
-              ? cleanup::removeImports
-              : new BridgeSync(context, bridge, () -> cancelled, afterExport)::pass;
+      bridgeSync = new BridgeSync(context, bridge, () -> cancelled, afterExport);
+      pass = bridge.definition().deleted() ? cleanup::removeImports : bridgeSync::pass;
+      sync = new Job(bridge, "the sync of ");
+    }
+
+    void cancel() {
+      cancelled = true;
+      bridgeSync.close();
     }
 
     void tick(Bridge bridge, long termMillis) {
@@ -136,7 +147,9 @@ public final class BridgeScheduler implements LeaderTask {
       if (sync.hasCaughtUp) {
         for (Retired retired : bridge.retired()) {
           cleanups
-              .computeIfAbsent(retired.target().generation(), generation -> new Job())
+              .computeIfAbsent(
+                  retired.target().generation(),
+                  generation -> new Job(bridge, "cleanup " + generation + " of "))
               .startIfDue(
                   bridge, termMillis, () -> cleanup.removeExports(retired, earlierExportMillis));
         }
@@ -149,6 +162,7 @@ public final class BridgeScheduler implements LeaderTask {
    * case the next one starts without a pause.
    */
   private final class Job {
+    private final JobSupervisor supervisor;
     private long lastBusyMillis = -INTERVAL_MILLIS;
     private volatile boolean running;
     private volatile boolean hasBacklog;
@@ -156,10 +170,17 @@ public final class BridgeScheduler implements LeaderTask {
     /** Whether any pass has ended without leaving work. */
     private volatile boolean hasCaughtUp;
 
+    Job(Bridge bridge, String kind) {
+      supervisor =
+          new JobSupervisor(
+              context.store(), context.term(), kind + bridge.path(), bridge.revision());
+    }
+
     void startIfDue(Bridge bridge, long termMillis, BooleanSupplier pass) {
       if (running) {
         lastBusyMillis = termMillis;
-      } else if (hasBacklog || termMillis - lastBusyMillis >= INTERVAL_MILLIS) {
+      } else if (!supervisor.isPaused(termMillis)
+          && (hasBacklog || termMillis - lastBusyMillis >= INTERVAL_MILLIS)) {
         lastBusyMillis = termMillis;
         running = true;
         hasBacklog = false;
@@ -169,10 +190,12 @@ public final class BridgeScheduler implements LeaderTask {
 
     private void run(Bridge bridge, BooleanSupplier pass) {
       try {
-        hasBacklog = pass.getAsBoolean();
+        supervisor.run(() -> hasBacklog = pass.getAsBoolean());
         if (!hasBacklog) {
           hasCaughtUp = true;
         }
+      } catch (FetchMemory.TooLargeException recorded) {
+        hasCaughtUp = true; // The status names the limit, and cleanups need not wait.
       } catch (RuntimeException failure) {
         // A CompletionException comes from the store, which logs its own outages.
         LOG.logf(

@@ -5,6 +5,8 @@ import dev.muster.bridge.engine.Entry.Role;
 import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.store.core.State;
+import dev.muster.store.memory.FetchMemory;
+import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +41,10 @@ final class BridgeSync {
   private final BooleanSupplier cancelled;
   private final Runnable afterExport;
   private final StatusRecorder status;
+
+  /** Covers the listing that the client caches, and the plans that are made from it. */
+  private final FetchMemory.Retention retained = Heap.FETCHES.retention();
+
   private @Nullable Connection connection;
   private @Nullable Planned planned;
 
@@ -85,7 +91,8 @@ final class BridgeSync {
 
   /**
    * Runs one pass and records its result in the bridge's status. Blocks. A failure of the registry
-   * becomes part of the status, and a failure of the store is thrown.
+   * becomes part of the status, and a failure of the store is thrown. A listing that is too large
+   * for the heap is both recorded and thrown, so that the scheduler backs off.
    *
    * @return whether the pass has left work, so that the next one should start at once
    */
@@ -95,11 +102,18 @@ final class BridgeSync {
     Planned current;
     try {
       open = connect();
-      listing = open.remote.list();
+      listing = Heap.FETCHES.call(() -> retain(open.remote.list()));
       Object inputs = List.of(listing, open.writer.sentVersion());
       current = reuseOrReplan(inputs, () -> importAndPlanExports(open, listing, inputs));
     } catch (CompletionException storeFailure) {
       throw storeFailure; // The store failed, not the registry, so the status stays as it is.
+    } catch (FetchMemory.TooLargeException tooLarge) {
+      connection = null; // Frees whatever the client has cached.
+      retained.resize(0);
+      if (retainImports(SyncContext.describe(tooLarge))) {
+        return true;
+      }
+      throw tooLarge;
     } catch (RuntimeException failure) {
       return retainImports(SyncContext.describe(failure));
     }
@@ -111,6 +125,16 @@ final class BridgeSync {
         .forEach(problems::add);
     status.record(current.imports.copies, exports.copies, problems, exports.error, null);
     return current.imports.hasBacklog || exports.hasBacklog;
+  }
+
+  private Listing retain(Listing listing) {
+    retained.resize(listing.heapBytes());
+    return listing;
+  }
+
+  /** Returns the memory of the listing to the budget, once no further pass will start. */
+  void close() {
+    retained.close();
   }
 
   private Connection connect() {

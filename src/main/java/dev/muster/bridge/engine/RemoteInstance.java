@@ -16,4 +16,32 @@ import dev.muster.discovery.instance.Instance;
  *     RemoteRegistry#put}.
  */
 public record RemoteInstance(
-    String service, String id, Instance instance, Health health, String handle) {}
+    String service, String id, Instance instance, Health health, String handle) {
+  /** The objects of an instance without metadata, and its entries in a bridge's plans. */
+  private static final int BASE_BYTES = 768;
+
+  private static final int TEXT_BYTES = 64;
+
+  /** Estimates the memory that a bridge needs for this instance. */
+  public long heapBytes() {
+    long bytes =
+        BASE_BYTES
+            + (long) instance.ports().size() * 2 * TEXT_BYTES
+            + heapBytes(service, id, handle);
+    for (var entry : instance.metadata().entrySet()) {
+      bytes += heapBytes(entry.getKey(), entry.getValue());
+    }
+    for (String tag : instance.tags()) {
+      bytes += heapBytes(tag);
+    }
+    return bytes;
+  }
+
+  static long heapBytes(String... texts) {
+    long bytes = 0;
+    for (String text : texts) {
+      bytes += TEXT_BYTES + text.length();
+    }
+    return bytes;
+  }
+}

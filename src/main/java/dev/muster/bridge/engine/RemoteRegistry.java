@@ -26,17 +26,26 @@ public interface RemoteRegistry {
   }
 
   /** An instance that cannot be copied, and the reason. */
-  record Problem(String service, String id, String detail) {}
+  record Problem(String service, String id, String detail) {
+    public long heapBytes() {
+      return RemoteInstance.heapBytes(service, id, detail);
+    }
+  }
 
   /** The registry's instances, and a problem for each one that does not fit Muster's model. */
-  record Listing(List<RemoteInstance> instances, List<Problem> problems) {}
+  record Listing(List<RemoteInstance> instances, List<Problem> problems) {
+    long heapBytes() {
+      return instances.stream().mapToLong(RemoteInstance::heapBytes).sum()
+          + problems.stream().mapToLong(Problem::heapBytes).sum();
+    }
+  }
 
   /**
    * Lists the originals and copies of at least the selected services. The listing also has the
    * copies in all other services, so that the bridge can remove those it no longer needs.
    *
    * <p>Fails instead of returning a partial listing, which the bridge would take for
-   * deregistrations.
+   * deregistrations. The caller runs this method in {@code FetchMemory.call}.
    */
   Listing list();
 

@@ -59,34 +59,32 @@ final class EurekaRemote implements RemoteRegistry {
   public Listing list() {
     return cache.convert(
         server.get("/apps"),
-        response ->
-            convert(
-                elements(response.json("/applications").path("application")).stream()
-                    .flatMap(app -> elements(app.path("instance")).stream())
-                    .toList()));
+        response -> {
+          // Old servers write a list of one element as that element alone, which this path also
+          // matches.
+          var listing = new ListingBuilder();
+          response.forEach(
+              List.of("applications", "application", "instance"), json -> add(listing, json));
+          return listing.build();
+        });
   }
 
-  /**
-   * Returns the elements of a list. Old servers write a list of one element as that element alone.
-   */
-  private static List<JsonNode> elements(JsonNode json) {
-    return json.isObject() ? List.of(json) : json.valueStream().toList();
-  }
-
-  private static Listing convert(List<JsonNode> instances) {
+  private static Listing convert(JsonNode instance) {
     var listing = new ListingBuilder();
-    for (JsonNode json : instances) {
-      String app = json.path("app").asText();
-      listing.add(
-          InstanceMapping.service(app),
-          json.path("instanceId").asText(),
-          () ->
-              convert(
-                  app,
-                  InstanceInfo.parse(
-                      app, JsonNodeFactory.instance.objectNode().set("instance", json))));
-    }
+    add(listing, instance);
     return listing.build();
+  }
+
+  private static void add(ListingBuilder listing, JsonNode json) {
+    String app = json.path("app").asText();
+    listing.add(
+        InstanceMapping.service(app),
+        json.path("instanceId").asText(),
+        () ->
+            convert(
+                app,
+                InstanceInfo.parse(
+                    app, JsonNodeFactory.instance.objectNode().set("instance", json))));
   }
 
   private static RemoteInstance convert(String app, InstanceInfo info) {
@@ -121,7 +119,7 @@ final class EurekaRemote implements RemoteRegistry {
     JsonNode json =
         InstanceJson.encode(
             app, new InstanceInfo(fields, shown.metadata(), shown.dataCenter()), 0, 0);
-    CopyWrites.requireRecognizable(convert(List.of(json)), copy);
+    CopyWrites.requireRecognizable(convert(json), copy);
 
     RemoteResponse current =
         server.send("GET", path(copy, shown.text(EurekaField.INSTANCE_ID)), "");
@@ -150,7 +148,7 @@ final class EurekaRemote implements RemoteRegistry {
     RemoteResponse current = server.send("GET", path(listed, listed.handle()), "");
     return current.isMissing()
         || (current.status() == 200
-            && convert(List.of(current.json("/instance"))).instances().stream()
+            && convert(current.json("/instance")).instances().stream()
                 .anyMatch(now -> OriginMark.of(now.instance()) != null));
   }
 
@@ -167,7 +165,7 @@ final class EurekaRemote implements RemoteRegistry {
    */
   private static boolean isCopy(RemoteResponse current, RemoteInstance copy) {
     return CopyWrites.contains(
-        convert(List.of(CopyWrites.requireAccepted(current).json("/instance"))), copy);
+        convert(CopyWrites.requireAccepted(current).json("/instance")), copy);
   }
 
   private static String path(RemoteInstance copy, String eurekaId) {

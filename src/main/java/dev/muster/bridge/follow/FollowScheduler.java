@@ -7,6 +7,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
+import dev.muster.store.leader.JobSupervisor;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -114,6 +115,7 @@ public final class FollowScheduler implements LeaderTask {
   private final class Schedule {
     private final FollowPlan.Target target;
     private final Follower follower;
+    private final JobSupervisor supervisor;
     private final long intervalMillis;
     private long startedMillis = Long.MIN_VALUE / 2;
     private long startedTrigger;
@@ -121,6 +123,9 @@ public final class FollowScheduler implements LeaderTask {
 
     Schedule(Bridge bridge, FollowPlan.Target target) {
       this.target = target;
+      this.supervisor =
+          new JobSupervisor(
+              store, term, "the configuration sync of " + bridge.path(), bridge.revision());
       this.intervalMillis =
           TimeUnit.SECONDS.toMillis(
               Objects.requireNonNull(bridge.settings().config()).intervalSeconds());
@@ -137,7 +142,7 @@ public final class FollowScheduler implements LeaderTask {
       long trigger = FollowRecord.find(state, target.recordId()).trigger();
       boolean isDue = termMillis - startedMillis >= intervalMillis || trigger > startedTrigger;
       boolean mustYield = follower.hasFailed() && slots.availablePermits() <= POLLS_MAX / 2;
-      if (running || !isDue || mustYield) {
+      if (running || supervisor.isPaused(termMillis) || !isDue || mustYield) {
         return;
       }
       if (slots.tryAcquire()) {
@@ -150,7 +155,7 @@ public final class FollowScheduler implements LeaderTask {
 
     private void poll() {
       try {
-        follower.poll();
+        supervisor.run(follower::poll);
       } catch (RuntimeException failure) {
         LOG.logf(
             GuardedStore.isInterruption(failure) ? Logger.Level.DEBUG : Logger.Level.WARN,

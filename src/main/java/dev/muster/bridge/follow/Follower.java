@@ -28,6 +28,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.hash.Sha256;
 import dev.muster.store.leader.GuardedStore;
+import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -118,8 +119,9 @@ public final class Follower {
       if (remote == null) {
         remote = connect.get();
       }
-      if (!isMusterUnchanged || remote.hasChanged()) {
-        sync(remote, record, revision);
+      RemoteKeys keys = remote;
+      if (!isMusterUnchanged || Heap.FETCHES.call(keys::hasChanged)) {
+        Heap.FETCHES.run(() -> sync(keys, record, revision));
         syncedMillis = nowMillis;
       }
       syncedInputs = inputs;

@@ -6,6 +6,8 @@ import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.memory.FetchMemory;
+import dev.muster.store.memory.Heap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -15,22 +17,28 @@ import java.util.function.Supplier;
  * affect the others.
  */
 public final class ListingBuilder {
+  private final FetchMemory.Fetch memory = Heap.FETCHES.current();
   private final List<RemoteInstance> instances = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
 
   /**
    * Converts an instance and adds it. If the conversion fails or yields an invalid name, adds a
-   * problem with the given service and id instead.
+   * problem with the given service and id instead. Charges either to the thread's current fetch.
    */
   public void add(String service, String id, Supplier<RemoteInstance> conversion) {
+    RemoteInstance instance;
     try {
-      RemoteInstance instance = conversion.get();
+      instance = conversion.get();
       DiscoveryLimits.checkName("service", instance.service());
       DiscoveryLimits.checkName("id", instance.id());
-      instances.add(instance);
     } catch (MusterException | LimitExceededException invalid) {
-      problems.add(new Problem(service, id, String.valueOf(invalid.getMessage())));
+      var problem = new Problem(service, id, String.valueOf(invalid.getMessage()));
+      memory.charge(problem.heapBytes());
+      problems.add(problem);
+      return;
     }
+    memory.charge(instance.heapBytes());
+    instances.add(instance);
   }
 
   public void addAll(Listing part) {

@@ -2,13 +2,14 @@ package dev.muster.bridge.remote;
 
 import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.outbound.RemoteResponse;
+import dev.muster.store.hash.Sha256;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers a registry's latest listing, so that an unchanged response is not converted again. */
 public final class ListingCache {
-  private byte[] body = {};
+  private byte[] digest = {};
   private @Nullable Listing listing;
 
   /**
@@ -17,10 +18,10 @@ public final class ListingCache {
    */
   public synchronized Listing convert(
       RemoteResponse response, Function<RemoteResponse, Listing> conversion) {
-    byte[] received = response.bytes();
-    if (listing == null || !Arrays.equals(body, received)) {
+    byte[] received = Sha256.of(response.bytes());
+    if (listing == null || !Arrays.equals(digest, received)) {
       listing = conversion.apply(response);
-      body = received;
+      digest = received;
     }
     return listing;
   }

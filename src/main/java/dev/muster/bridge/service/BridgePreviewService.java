@@ -22,6 +22,7 @@ import dev.muster.service.ConcurrencyLimit;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -95,7 +96,10 @@ public class BridgePreviewService {
                                 store
                                     .linearizable()
                                     .thenApplyAsync(
-                                        state -> read(state, key, settings, credential, force),
+                                        state ->
+                                            Heap.FETCHES.call(
+                                                () ->
+                                                    read(state, key, settings, credential, force)),
                                         PREVIEW_THREADS)))));
   }
 

@@ -5,6 +5,7 @@ import dev.muster.config.transfer.TransferLimits;
 import dev.muster.config.transfer.archive.DirectoryArchive;
 import dev.muster.gitsource.git.Checkout.Link;
 import dev.muster.gitsource.git.CommitTree.Entry;
+import dev.muster.store.memory.Heap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -125,6 +126,8 @@ final class CheckoutReader {
   private void addFile(String path, Entry entry) throws IOException {
     ObjectLoader file = objects.open(entry.id());
     count(0, file.getSize());
+    // Planning and publishing the file takes as much again.
+    Heap.FETCHES.current().charge(2 * file.getSize());
     byte[] content = file.getBytes(GitLimits.OBJECT_BYTES_MAX);
     if (content.length < LFS_POINTER_BYTES_MAX
         && LFS_POINTER.matcher(new String(content, StandardCharsets.ISO_8859_1)).lookingAt()) {

@@ -2,6 +2,8 @@ package dev.muster.gitsource.git;
 
 import dev.muster.outbound.AddressRejectedException;
 import dev.muster.outbound.OutboundPolicy;
+import dev.muster.store.memory.FetchMemory;
+import dev.muster.store.memory.Heap;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,25 +15,27 @@ import java.util.concurrent.Semaphore;
 
 /** Enforces the limits of one fetch on addresses, memory and time. */
 final class FetchBudget implements AutoCloseable {
+  /** JGit stores a pack in an array that doubles as it grows, and then copies that array. */
+  private static final int PACK_COPIES = 3;
+
+  private final FetchMemory.Fetch memory = Heap.FETCHES.current();
   private final OutboundPolicy policy;
   private final GitLimits limits;
-  private final Semaphore sharedBytes;
   private final Semaphore unpacking;
   private final long deadlineNanos;
   private int bytes;
   private boolean holdsPermit;
+  private long chargedBytes;
   private boolean closed;
 
   /**
-   * Starts the clock.
+   * Starts the clock. Memory is charged to the calling thread's current fetch.
    *
-   * @param sharedBytes bounds the compressed bytes of all concurrent fetches
    * @param unpacking bounds the number of fetches that hold uncompressed objects
    */
-  FetchBudget(OutboundPolicy policy, GitLimits limits, Semaphore sharedBytes, Semaphore unpacking) {
+  FetchBudget(OutboundPolicy policy, GitLimits limits, Semaphore unpacking) {
     this.policy = policy;
     this.limits = limits;
-    this.sharedBytes = sharedBytes;
     this.unpacking = unpacking;
     this.deadlineNanos = System.nanoTime() + limits.total().toNanos();
   }
@@ -81,10 +85,23 @@ final class FetchBudget implements AutoCloseable {
           "The repository is too large: one commit takes more than %d bytes to download."
               .formatted(limits.downloadBytes()));
     }
-    if (closed || !sharedBytes.tryAcquire(received)) {
-      throw new IOException("Other fetches are using the memory for repositories.");
+    if (closed) {
+      throw new IOException("The fetch has ended.");
     }
     bytes += received;
+    reserve((long) PACK_COPIES * received);
+  }
+
+  /** Counts memory that is held until the budget is closed. Throws if it does not fit now. */
+  synchronized void reserve(long moreBytes) {
+    memory.charge(moreBytes);
+    chargedBytes += moreBytes;
+  }
+
+  /** Releases what parsing the pack needed beyond the pack itself. */
+  synchronized void endParsing() {
+    memory.release(chargedBytes - bytes);
+    chargedBytes = bytes;
   }
 
   /** Waits for the permit to inflate objects, which is held until the budget is closed. */
@@ -113,8 +130,8 @@ final class FetchBudget implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    sharedBytes.release(bytes);
-    bytes = 0;
+    memory.release(chargedBytes);
+    chargedBytes = 0;
     closed = true;
     if (holdsPermit) {
       holdsPermit = false;

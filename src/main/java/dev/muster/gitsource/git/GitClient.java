@@ -2,6 +2,7 @@ package dev.muster.gitsource.git;
 
 import dev.muster.error.MusterException;
 import dev.muster.outbound.OutboundPolicy;
+import dev.muster.store.memory.FetchMemory;
 import dev.muster.store.memory.Heap;
 import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
@@ -33,13 +34,11 @@ public final class GitClient {
   /** JGit's global cache outlives a fetch, and only duplicates a pack that is in memory anyway. */
   private static final int BLOCK_CACHE_BYTES = 1 << 20;
 
-  private static final int CONCURRENT_FULL_DOWNLOADS_MAX = 8;
   private static final String MAIN = "main";
 
   private final Vertx vertx;
   private final OutboundPolicy policy;
   private final GitLimits limits;
-  private final Semaphore downloadBytes;
   private final Semaphore unpacking;
 
   @Inject
@@ -56,9 +55,6 @@ public final class GitClient {
     this.policy = policy;
     this.limits = limits;
     this.unpacking = unpacking;
-    this.downloadBytes =
-        new Semaphore(
-            limits.downloadBytes() * Math.min(Heap.TRANSFERS, CONCURRENT_FULL_DOWNLOADS_MAX));
     NoGitConfiguration.install();
     DfsBlockCache.reconfigure(new DfsBlockCacheConfig().setBlockLimit(BLOCK_CACHE_BYTES));
   }
@@ -93,7 +89,8 @@ public final class GitClient {
   }
 
   /**
-   * Downloads the commit that a ref points to.
+   * Downloads the commit that a ref points to. The caller runs this, and its use of the result, in
+   * {@link FetchMemory#run}.
    *
    * @param pin the id of the commit to download instead, or empty
    * @param known a commit that the caller does not need again
@@ -103,7 +100,7 @@ public final class GitClient {
    */
   public @Nullable Download fetch(Remote remote, String refName, String pin, @Nullable Commit known)
       throws IOException {
-    var budget = new FetchBudget(policy, limits, downloadBytes, unpacking);
+    var budget = new FetchBudget(policy, limits, unpacking);
     var repository = new MemoryRepository(limits, budget);
     Download download = null;
     Channel channel = channel(remote, budget);
@@ -120,6 +117,7 @@ public final class GitClient {
       ObjectId commit = target(ref);
       if (known == null || !commit.name().equals(known.id()) || !names.equals(known.refNames())) {
         connection.fetch(NullProgressMonitor.INSTANCE, List.of(ref), Set.of());
+        budget.endParsing();
         download = new Download(repository, budget, ref, names);
       }
       return download;
@@ -144,7 +142,7 @@ public final class GitClient {
 
   /** Lists the branches and tags, without a download. Fails like {@link #fetch}. */
   public Refs list(Remote remote, String followed) throws IOException {
-    var budget = new FetchBudget(policy, limits, downloadBytes, unpacking);
+    var budget = new FetchBudget(policy, limits, unpacking);
     Channel channel = channel(remote, budget);
     try (budget;
         var repository = new MemoryRepository(limits, budget);

@@ -13,7 +13,7 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.PemTrustOptions;
-import java.io.ByteArrayInputStream;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 final class HttpChannel implements Channel {
   private static final String ADVERTISEMENT = "/info/refs?service=git-upload-pack";
   private static final String MEDIA_TYPE = "application/x-git-upload-pack-";
+
+  /** A packet line's length in four digits, and its first character. */
+  private static final int LINE_START_BYTES = 5;
 
   private final Remote remote;
   private final FetchBudget budget;
@@ -71,9 +74,13 @@ final class HttpChannel implements Channel {
       url = redirect(response.headers().get("Location"));
       response = send(ADVERTISEMENT, null);
     }
-    unread = body(response, "advertisement");
+    var advertisement = new BufferedInputStream(body(response, "advertisement"));
+    advertisement.mark(LINE_START_BYTES);
+    byte[] start = advertisement.readNBytes(LINE_START_BYTES);
+    advertisement.reset();
+    unread = advertisement;
     // Before protocol version 2, and on some servers since, a section names the service.
-    if (response.body().length() > 4 && response.body().getByte(4) == '#') {
+    if (start.length == LINE_START_BYTES && start[LINE_START_BYTES - 1] == '#') {
       PacketLineIn lines = new PacketLineIn(unread);
       lines.readString();
       lines.readString();
@@ -113,7 +120,7 @@ final class HttpChannel implements Channel {
     if (!contentType.startsWith(MEDIA_TYPE + type)) {
       throw new IOException("The URL is not a repository that supports Git's smart HTTP protocol.");
     }
-    return new ByteArrayInputStream(response.body().getBytes());
+    return response.body();
   }
 
   private RequestOptions request(String suffix, HttpMethod method)

@@ -1,6 +1,6 @@
 package dev.muster.gitsource.git;
 
-import java.io.ByteArrayInputStream;
+import dev.muster.outbound.ChunkedBytes;
 import java.io.IOException;
 import java.io.InputStream;
 import org.eclipse.jgit.internal.storage.dfs.DfsInserter;
@@ -28,15 +28,21 @@ final class MemoryRepository extends InMemoryRepository {
       @Override
       public DfsPackParser newPackParser(InputStream pack) throws IOException {
         // The download ends first, so that a slow server does not hold the permit.
-        byte[] compressed = pack.readAllBytes();
+        var compressed = ChunkedBytes.readFrom(pack);
         budget.beginUnpacking();
-        return new BoundedParser(this, new ByteArrayInputStream(compressed));
+        return new BoundedParser(this, compressed);
       }
     };
   }
 
   private final class BoundedParser extends DfsPackParser {
+    /** The memory of an object in the parser's index. */
+    private static final int INDEX_ENTRY_BYTES = 128;
+
     private long unpackedBytes;
+    private long largestBytes;
+    private long chargedObjectBytes;
+    private boolean hasDeltas;
 
     BoundedParser(DfsInserter inserter, InputStream pack) {
       super(getObjectDatabase(), inserter, pack);
@@ -48,6 +54,7 @@ final class MemoryRepository extends InMemoryRepository {
       if (objects > limits.objects()) {
         throw tooLarge(limits.objects() + " files and folders");
       }
+      budget.reserve(objects * INDEX_ENTRY_BYTES);
       super.onPackHeader(objects);
     }
 
@@ -59,12 +66,14 @@ final class MemoryRepository extends InMemoryRepository {
 
     @Override
     protected void onBeginOfsDelta(long position, long base, long size) throws IOException {
+      hasDeltas = true;
       count(size);
       super.onBeginOfsDelta(position, base, size);
     }
 
     @Override
     protected void onBeginRefDelta(long position, AnyObjectId base, long size) throws IOException {
+      hasDeltas = true;
       count(size);
       super.onBeginRefDelta(position, base, size);
     }
@@ -80,6 +89,12 @@ final class MemoryRepository extends InMemoryRepository {
       unpackedBytes += bytes;
       if (unpackedBytes > limits.unpackedBytes()) {
         throw tooLarge(limits.unpackedBytes() + " bytes");
+      }
+      // Whole files are streamed, but resolving a delta holds its base and its result.
+      largestBytes = Math.max(largestBytes, bytes);
+      if (hasDeltas) {
+        budget.reserve(2 * largestBytes - chargedObjectBytes);
+        chargedObjectBytes = 2 * largestBytes;
       }
     }
 

@@ -41,7 +41,7 @@ public final class LeaderTasks implements AutoCloseable {
 
   public LeaderTasks(ReplicatedStore store, List<LeaderTask> leaderTasks) {
     this.store = store;
-    this.leaderTasks = List.copyOf(leaderTasks);
+    this.leaderTasks = leaderTasks.stream().<LeaderTask>map(BackingOffTask::new).toList();
     this.features = new FeatureActivation(store);
   }
 

@@ -36,6 +36,9 @@ public final class Heap {
   /** The budget for connections, waiting requests, watches and subscribers. */
   public static final ClientMemory CLIENTS = new ClientMemory(BYTES / 4);
 
+  /** The budget for Git commits, and for the instances and keys that bridges read. */
+  public static final FetchMemory FETCHES = new FetchMemory(BYTES / 3);
+
   /** Unsent HTTP responses. They occupy direct memory, whose default limit is the heap's size. */
   public static final long UNSENT_BYTES = BYTES / 4;
 

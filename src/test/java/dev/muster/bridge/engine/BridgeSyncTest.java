@@ -27,6 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BridgeSyncTest extends BridgeFixture {
+  /** A new leader records the start and the end of its first pass. */
+  private static final int FIRST_RUN_WRITES = 2;
+
   private void bridgeOneInstanceEachWay() {
     remote.register("cart", "old", A, PASSING);
     register(key("new"), B);
@@ -60,7 +63,7 @@ class BridgeSyncTest extends BridgeFixture {
     remote.renewMillis = 30_000;
     bridgeOneInstanceEachWay();
     elect();
-    long applied = store.local().applied();
+    long applied = store.local().applied() + FIRST_RUN_WRITES;
     passes(90);
     assertEquals(applied, store.local().applied());
     assertEquals(List.of(1, 3), List.of(remote.writes, remote.renewals));
@@ -75,7 +78,7 @@ class BridgeSyncTest extends BridgeFixture {
     assertEquals(Phase.FAILING, phase());
     assertEquals(lastSuccess, bridge().status().failure().lastSuccessMillis());
     elect();
-    long applied = store.local().applied();
+    long applied = store.local().applied() + FIRST_RUN_WRITES;
     passes(200);
     assertEquals(List.of("cart/old"), copyNames());
     assertEquals(4, store.local().applied() - applied, "the error's text, once a minute");

@@ -16,6 +16,7 @@ import dev.muster.gitsource.SourceScheduler;
 import dev.muster.gitsource.SourceSettings;
 import dev.muster.gitsource.git.GitSshServer.SshKey;
 import dev.muster.outbound.OutboundPolicy;
+import dev.muster.store.memory.Heap;
 import dev.muster.store.raft.tls.TestAuthority;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
@@ -89,9 +90,12 @@ class GitClientTest {
   }
 
   private Checkout fetch(Remote remote, String ref, String folder) throws IOException {
-    try (var download = client.fetch(remote, ref, "", null)) {
-      return download.checkout(folder, Exclusions.NONE);
-    }
+    return Heap.FETCHES.call(
+        () -> {
+          try (var download = client.fetch(remote, ref, "", null)) {
+            return download.checkout(folder, Exclusions.NONE);
+          }
+        });
   }
 
   private void assertFetches(Remote remote) throws IOException {
@@ -273,10 +277,13 @@ class GitClientTest {
             vertx, LOOPBACK, new GitLimits(1 << 20, 500_000, 100, MINUTE, MINUTE), permits);
     assertFails("more than 500000 bytes", remote, "large");
     assertEquals(1, acquired.get());
-    try (var download = client.fetch(remote, "main", "", null)) {
-      assertEquals(Set.of("zeros"), download.checkout("", Exclusions.NONE).files().keySet());
-      assertEquals(0, permits.availablePermits());
-    }
+    Heap.FETCHES.run(
+        () -> {
+          try (var download = client.fetch(remote, "main", "", null)) {
+            assertEquals(Set.of("zeros"), download.checkout("", Exclusions.NONE).files().keySet());
+            assertEquals(0, permits.availablePermits());
+          }
+        });
     assertEquals(1, permits.availablePermits());
   }
 

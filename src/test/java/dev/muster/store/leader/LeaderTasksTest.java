@@ -225,8 +225,19 @@ class LeaderTasksTest {
     assertEquals(List.of("begin", "tick 0", "end"), n1Task.calls);
   }
 
+  @Test
+  void failingTaskBacksOffWithItsClockStopped() {
+    n1Task.fails = true;
+    for (int i = 0; i <= 13; i++) {
+      tick(leaderTasks, 250);
+    }
+    // The attempts were 0, 250, 1250 and 3250 ms into the term.
+    assertEquals(List.of("begin", "tick 0", "tick 250", "tick 500", "tick 750"), n1Task.calls);
+  }
+
   private static final class Recorder implements LeaderTask {
     final List<String> calls = new ArrayList<>();
+    boolean fails;
     LeaderTerm leaderTerm = new LeaderTerm(-1);
 
     @Override
@@ -238,6 +249,9 @@ class LeaderTasksTest {
     @Override
     public void tick(long termMillis) {
       calls.add("tick " + termMillis);
+      if (fails) {
+        throw new IllegalStateException("on purpose");
+      }
     }
 
     @Override

@@ -1,0 +1,112 @@
+package dev.muster.store.leader;
+
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+
+/**
+ * Backs off a leader's repeated job, such as the sync of a Git source, for one term. Runs must not
+ * overlap.
+ *
+ * <p>A job that throws repeatedly pauses for longer each time. A job could also end the process,
+ * for example by exhausting the heap, and would then do the same to the next leader. So the job's
+ * first run in each term is counted in the tree until it ends. A leader that finds such a count
+ * waits before it starts the job, twice as long for each leader that did not survive. That leaves
+ * those nodes time to restart, and an operator time to change or delete the job.
+ */
+public final class JobSupervisor {
+  static final Path UNFINISHED = Path.of("/muster/unfinished-jobs");
+  static final long CRASH_PAUSE_MILLIS = 15_000;
+  static final long CRASH_PAUSE_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
+
+  /** Removes the count of a job that was deleted before it could finish. */
+  private static final NodeLifetime COUNT_LIFETIME =
+      new NodeLifetime.Ttl(TimeUnit.DAYS.toMillis(1));
+
+  private static final Logger LOG = Logger.getLogger(JobSupervisor.class);
+
+  private final ReplicatedStore store;
+  private final LeaderTerm term;
+  private final String description;
+  private final Path path;
+  private final Backoff backoff = new Backoff();
+  private volatile boolean hasSurvived;
+  private volatile long pausedSinceMillis = -1;
+  private boolean hasWarned;
+
+  /**
+   * Creates the supervisor of one revision of a job's settings, so new settings run at once.
+   *
+   * @param description identifies the job, in the log and across leaders
+   */
+  public JobSupervisor(ReplicatedStore store, LeaderTerm term, String description, long revision) {
+    this.store = store;
+    this.term = term;
+    this.description = description;
+    this.path = UNFINISHED.child(revision + "-" + Integer.toHexString(description.hashCode()));
+  }
+
+  /** Returns whether the job must not start yet. Call it in each tick in which no run is active. */
+  public boolean isPaused(long termMillis) {
+    if (pausedSinceMillis < 0) {
+      pausedSinceMillis = termMillis;
+    }
+    int crashes = hasSurvived ? 0 : unfinishedRuns();
+    long crashPauseMillis =
+        Backoff.pauseMillis(crashes, CRASH_PAUSE_MILLIS, CRASH_PAUSE_MILLIS_MAX);
+    if (crashes > 0 && !hasWarned) {
+      hasWarned = true;
+      LOG.warnf(
+          "%d leaders in a row stopped during %s. It starts again in %d s, or when its settings change.",
+          crashes, description, crashPauseMillis / 1_000);
+    }
+    return termMillis - pausedSinceMillis < Math.max(crashPauseMillis, backoff.pauseMillis());
+  }
+
+  /** Runs the job on the calling thread, and rethrows its failure. Blocks. */
+  public void run(Runnable job) {
+    boolean isFirst = !hasSurvived;
+    if (isFirst) {
+      count();
+    }
+    boolean hasSucceeded = false;
+    try {
+      job.run();
+      hasSucceeded = true;
+    } catch (RuntimeException failure) {
+      hasSucceeded = GuardedStore.isInterruption(failure); // The job is not at fault.
+      throw failure;
+    } finally {
+      backoff.record(hasSucceeded);
+      pausedSinceMillis = -1;
+      if (isFirst) {
+        hasSurvived = true;
+        // This is not fenced, because a deposed leader has survived the job too.
+        var unused =
+            store.submit(new Command.Transact(List.of(), List.of(new Change.Delete(path))));
+      }
+    }
+  }
+
+  /** Counts this run. A rejection is ignored, so that a full cluster still runs the job. */
+  private void count() {
+    List<Change> changes =
+        List.of(
+            new Change.Ensure(UNFINISHED, NodeLifetime.persistent()),
+            new Change.Ensure(path, COUNT_LIFETIME),
+            new Change.SetData(path, Bytes.utf8(Integer.toString(unfinishedRuns() + 1))));
+    store.submit(new Command.Transact(List.of(term.fence()), changes)).join();
+  }
+
+  private int unfinishedRuns() {
+    Node count = store.local().tree().find(path);
+    return count == null ? 0 : Integer.parseInt(count.data().utf8());
+  }
+}
