@@ -13,7 +13,9 @@ import dev.muster.compat.consul.agent.CheckLabel;
 import dev.muster.compat.consul.agent.ConsulService;
 import dev.muster.compat.consul.agent.InstanceIds;
 import dev.muster.discovery.instance.OriginMark;
+import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -26,6 +28,10 @@ import java.util.regex.Pattern;
 final class ConsulRemote implements RemoteRegistry {
   private static final Pattern META_KEY = Pattern.compile("(?!consul-)[A-Za-z0-9_-]{1,128}");
   private static final int META_VALUE_BYTES_MAX = 512;
+
+  /** An older Consul rejects these fields. Its copy then has only the default port. */
+  private static final List<String> NEWER_FIELDS = List.of("Ports", "SocketPath", "Locality");
+
   private static final int META_ENTRIES_MAX = 64;
 
   private final RemoteServer server;
@@ -75,6 +81,18 @@ final class ConsulRemote implements RemoteRegistry {
         .put("Status", copy.health().text())
         .put("Notes", "The instance's health in Muster");
     requireRecognizable(request, copy);
+    if (NEWER_FIELDS.stream().anyMatch(definition::has)) {
+      ObjectNode full = request.deepCopy();
+      if (definition.has("Ports")) {
+        full.withObjectProperty("Service").remove("Port"); // Consul accepts only one of the two.
+      }
+      RemoteResponse response = server.send("PUT", "/v1/catalog/register", full.toString());
+      if (response.status() != 400) {
+        CopyWrites.requireAccepted(response);
+        return;
+      }
+      definition.remove(NEWER_FIELDS);
+    }
     write("register", request);
   }
 

@@ -31,7 +31,16 @@ public final class HealthReports {
     this.clockMillis = clockMillis;
   }
 
-  public record HealthReport(Health health, String output) {
+  /**
+   * A heartbeat's report.
+   *
+   * @param replacesOutput whether to store the output even if the health stays the same
+   */
+  public record HealthReport(Health health, String output, boolean replacesOutput) {
+    public HealthReport(Health health, String output) {
+      this(health, output, false);
+    }
+
     /**
      * Parses a report. Long output is truncated later rather than rejected, so that it cannot make
      * a heartbeat fail.
@@ -60,7 +69,7 @@ public final class HealthReports {
    */
   public record ReportResult(boolean changed, long heldBackMillis) {}
 
-  /** Records a report. A report that does not change the health writes nothing. */
+  /** Records a report. A report that changes nothing writes nothing. */
   public CompletableFuture<ReportResult> record(InstanceKey key, HealthReport report) {
     AtomicLong heldBackMillis = new AtomicLong();
     return tryRecord(key, report, heldBackMillis)
@@ -109,6 +118,9 @@ public final class HealthReports {
             .withComponentHealth(InstanceStatus.HEARTBEAT, report.health(), report.output(), now)
             .withComponentHealth(
                 InstanceStatus.LEASE, Health.PASSING, StatusWording.HEARTBEATS_RESUMED, now);
+    if (report.replacesOutput()) {
+      updated = updated.withComponentOutput(InstanceStatus.HEARTBEAT, report.output(), now);
+    }
     boolean isBetter = updated.health().compareTo(status.health()) < 0;
     long hold =
         isBetter && status.protectedBy() == null && safeguards.flapDamping()

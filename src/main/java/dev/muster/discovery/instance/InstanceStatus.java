@@ -214,9 +214,27 @@ public record InstanceStatus(
       return this;
     }
     SortedMap<String, Component> updated = new TreeMap<>(components);
-    String sanitized = TextRules.sanitize(output, DiscoveryLimits.OUTPUT_BYTES_MAX, ELLIPSIS);
+    String sanitized = storedOutput(output);
     updated.put(component, new Component(health, nowMillis, sanitized));
     return withComponents(updated, component, sanitized, nowMillis);
+  }
+
+  /** Replaces a component's output, and keeps its health. */
+  public InstanceStatus withComponentOutput(String component, String output, long nowMillis) {
+    Component current =
+        components.getOrDefault(component, new Component(Health.PASSING, nowMillis, ""));
+    if (current.output().equals(storedOutput(output))) {
+      return this;
+    }
+    SortedMap<String, Component> updated = new TreeMap<>(components);
+    updated.put(
+        component, new Component(current.health(), current.sinceMillis(), storedOutput(output)));
+    return new InstanceStatus(updated, history, drainingSinceMillis, maintenance, protectedBy);
+  }
+
+  /** Returns an output as it is stored: printable and truncated. */
+  public static String storedOutput(String output) {
+    return TextRules.sanitize(output, DiscoveryLimits.OUTPUT_BYTES_MAX, ELLIPSIS);
   }
 
   /** Returns whether the component still waits for its first result. */

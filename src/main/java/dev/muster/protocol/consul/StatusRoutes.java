@@ -5,9 +5,7 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.cluster.PeerService;
-import io.netty.util.NetUtil;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.net.SocketAddress;
 import jakarta.inject.Singleton;
 import java.util.function.Function;
 
@@ -31,9 +29,6 @@ class StatusRoutes implements ConsulRoutes {
   }
 
   private Uni<HttpResult> respond(Exchange exchange, Function<PeerService.Voters, Object> field) {
-    SocketAddress local = exchange.context().request().localAddress();
-    return peers
-        .voters(exchange.call(), NetUtil.toSocketAddressString(local.hostAddress(), local.port()))
-        .map(voters -> ConsulJson.ok(field.apply(voters.get())));
+    return ConsulServers.voters(peers, exchange).map(voters -> ConsulJson.ok(field.apply(voters)));
   }
 }

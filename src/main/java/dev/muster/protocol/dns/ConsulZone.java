@@ -33,6 +33,7 @@ import org.xbill.DNS.Type;
 /** Resolves {@link ConsulName}s in one namespace to the records that Consul would return. */
 final class ConsulZone implements AuthoritativeZone {
   private static final int SRV_PRIORITY = 1;
+  private static final String PORT_SUFFIX = ".port";
   private static final int WEIGHT_MAX = 65_535;
   private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9._-]*");
 
@@ -58,7 +59,21 @@ final class ConsulZone implements AuthoritativeZone {
       @Nullable InetAddress address,
       @Nullable Name host,
       int port,
-      int weight) {}
+      Map<String, Integer> namedPorts,
+      int weight) {
+
+    /** Returns the target as a tag or {@code NAME.port} selects it, or null if it does not. */
+    @Nullable Target select(String qualifier) {
+      if (qualifier.isEmpty() || tags.stream().anyMatch(qualifier::equalsIgnoreCase)) {
+        return this;
+      }
+      Integer named =
+          qualifier.endsWith(PORT_SUFFIX)
+              ? namedPorts.get(qualifier.substring(0, qualifier.length() - PORT_SUFFIX.length()))
+              : null;
+      return named == null ? null : new Target(tags, address, host, named, namedPorts, weight);
+    }
+  }
 
   ConsulZone(DnsSettings settings, DnsSettings.Consul consul, DoubleSupplier random) {
     this.settings = settings;
@@ -129,8 +144,9 @@ final class ConsulZone implements AuthoritativeZone {
     Map<Target, Integer> matching = new LinkedHashMap<>();
     for (ServiceView service : services(snapshot, query)) {
       for (Target target : targets.getOrDecode(service, () -> decodeTargets(service))) {
-        if (query.tag().isEmpty() || target.tags.stream().anyMatch(query.tag()::equalsIgnoreCase)) {
-          matching.put(target, 1);
+        Target selected = target.select(query.tag());
+        if (selected != null) {
+          matching.put(selected, 1);
         }
       }
     }
@@ -201,7 +217,12 @@ final class ConsulZone implements AuthoritativeZone {
             ? entry.weight()
             : entry.extras().json(Extras.Key.WARNING_WEIGHT).asInt(1);
     return new Target(
-        entry.tags(), address, name, entry.port(), Math.max(0, Math.min(weight, WEIGHT_MAX)));
+        entry.tags(),
+        address,
+        name,
+        entry.port(),
+        entry.namedPorts(),
+        Math.max(0, Math.min(weight, WEIGHT_MAX)));
   }
 
   private LookupResult node(Snapshot snapshot, String node, Name name, int type) {

@@ -9,6 +9,7 @@ import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +30,11 @@ public class PeerService {
    *
    * @param leader empty while this node knows none
    */
-  public record Voters(String leader, List<String> all) {}
+  public record Voters(String leader, Map<String, String> byName) {
+    public List<String> all() {
+      return List.copyOf(byName.values());
+    }
+  }
 
   /**
    * Returns the voters as this node sees them.
@@ -46,8 +51,8 @@ public class PeerService {
     for (ClusterStatus.Member member : status.members()) {
       addresses.put(member.name(), Objects.requireNonNullElse(member.address(), localAddress));
     }
-    return new Voters(
-        addresses.getOrDefault(status.leader(), ""),
-        status.voters().stream().map(addresses::get).toList());
+    Map<String, String> voters = new LinkedHashMap<>();
+    status.voters().forEach(name -> voters.put(name, addresses.getOrDefault(name, localAddress)));
+    return new Voters(addresses.getOrDefault(status.leader(), ""), voters);
   }
 }

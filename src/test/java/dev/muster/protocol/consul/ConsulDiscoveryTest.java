@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class ConsulDiscoveryTest {
@@ -131,6 +132,72 @@ class ConsulDiscoveryTest {
     assertEquals(Set.of("w"), json("agent/services").getMap("").keySet());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsTheFieldsThatDecideRouting(boolean catalog) {
+    String service =
+        """
+        {'Name':'web','SocketPath':'/run/web','Locality':{'Region':'eu','Zone':'eu-1'},'Connect':{'Native':true},
+         'Ports':[{'Name':'Admin_UI','Port':9090},{'Name':'http','Port':8080,'Default':true}]}""";
+    if (catalog) {
+      put(
+          "catalog/register",
+          "{'Node':'n','Address':'127.0.0.2','TaggedAddresses':{'wan':'127.0.0.3'},'Service':"
+              + service
+              + "}");
+    } else {
+      put(REGISTER, service);
+    }
+    JsonPath found = json(HEALTH);
+    assertEquals(8080, found.getInt("[0].Service.Port"));
+    assertEquals(
+        List.of(
+            Map.of("Name", "Admin_UI", "Port", 9090, "Default", false),
+            Map.of("Name", "http", "Port", 8080, "Default", true)),
+        found.getList("[0].Service.Ports"));
+    assertEquals("/run/web", found.getString("[0].Service.SocketPath"));
+    assertEquals("eu-1", found.getString("[0].Service.Locality.Zone"));
+    assertTrue(found.getBoolean("[0].Service.Connect.Native"));
+    assertEquals(
+        catalog ? "127.0.0.3" : "127.0.0.1", found.getString("[0].Node.TaggedAddresses.wan"));
+    assertEquals(List.of(9090, 8080), json("catalog/service/web").getList("[0].ServicePorts.Port"));
+
+    JsonPath instance = rest("GET", (catalog ? "n" : "127.0.0.1") + ":web", "");
+    assertEquals(8080, instance.getInt("port"));
+    assertEquals(List.of("http"), instance.getList("ports.name"));
+    assertEquals("eu-1", instance.getString("zone"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Datacenter", "Partition", "PeerName"})
+  void rejectsACatalogRegistrationForElsewhere(String field) {
+    var response =
+        send(
+            "PUT",
+            path("catalog/register"),
+            "{'Node':'n','Address':'127.0.0.2','" + field + "':'other'}");
+    assertEquals(400, response.statusCode());
+    assertTrue(response.body().contains(field), response.body());
+  }
+
+  @Test
+  void aCheckNamesTheFieldsThatItIgnores() {
+    put(REGISTER, "{'Name':'web','Check':{'TCP':':1','Interval':'1h','TCPUseTLS':true}}");
+    assertTrue(json("health/checks/web").getString("[0].Notes").contains("TCPUseTLS"));
+    put("agent/service/deregister/web", "");
+  }
+
+  @Test
+  void aHeartbeatReplacesTheOutputAFewTimes() {
+    put(REGISTER, WEB);
+    for (int i = 0; i < 7; i++) {
+      put("agent/check/pass/service:w?note=" + i, "");
+      assertEquals("" + Math.min(i, 5), json("health/checks/web").getString("[0].Output"));
+    }
+    put("agent/check/warn/service:w?note=slow", "");
+    assertEquals("slow", json("health/checks/web").getString("[0].Output"));
+  }
+
   @Test
   void preservesIdsAndTagsThatMusterDoesNotAllow() {
     String longTag = "€".repeat(700);
@@ -182,6 +249,11 @@ class ConsulDiscoveryTest {
       'Meta':{'consul.node':'other'}            | Meta
       'Kind':'connect-proxy'                    | not supported
       'Port':70000                              | port
+      'Ports':[{'Name':'a','Port':1}]           | Default
+      'Ports':[{'Port':1,'Default':true}]       | Name
+      'Port':2,'Ports':[{'Name':'a','Port':1,'Default':true}] | Port
+      'Namespace':'other'                       | Namespace
+      'Partition':'other'                       | Partition
       """)
   void rejectsInvalidServices(String fields, String cause) {
     var response = send("PUT", path(REGISTER), "{'Name':'web'," + fields + "}");

@@ -47,6 +47,8 @@ class ConsulZoneTest {
             Map.of(
                 "consul.node",
                 "db1",
+                "consul.fields",
+                "{\"Ports\":[{\"Name\":\"Admin\",\"Port\":9187}]}",
                 "consul.no-address",
                 "true",
                 "consul.node-address",
@@ -74,6 +76,8 @@ class ConsulZoneTest {
       _web._primary.consul             | SRV  | NOERROR 1 1 80 0a000001.addr.dc1.consul.
       0a000001.addr.dc1.consul         | A    | NOERROR 10.0.0.1
       db.service.consul                | SRV  | NOERROR 1 1 5432 db1.node.dc1.consul.
+      admin.port.db.service.consul     | SRV  | NOERROR 1 1 9187 db1.node.dc1.consul.
+      other.port.db.service.consul     | SRV  | NXDOMAIN
       db1.node.dc1.consul              | A    | NOERROR 10.0.0.9
       db1.node.consul                  | TXT  | NOERROR "rack=r1"
       saas.service.consul              | A    | NOERROR db.example.com.

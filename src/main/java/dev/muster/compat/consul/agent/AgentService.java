@@ -1,10 +1,13 @@
 package dev.muster.compat.consul.agent;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.permission.Verb;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Registration;
 import dev.muster.service.Action;
@@ -25,9 +28,11 @@ import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.ClientSummary.TargetType;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +40,23 @@ import org.jspecify.annotations.Nullable;
 /** Serves Consul's agent and catalog APIs, which address instances by node and id alone. */
 @Singleton
 public class AgentService {
+  /** How often a check's output may change without its status, in each {@link #OUTPUT_PERIOD}. */
+  private static final int OUTPUT_CHANGES_MAX = 5;
+
+  private static final Duration OUTPUT_PERIOD = Duration.ofMinutes(5);
+  private static final int COUNTED_CHECKS_MAX = 50_000;
+
+  /**
+   * Counts the changes of output alone. A fleet with a timestamp in its output would otherwise
+   * write every heartbeat to the log, and wake every blocking query. Consul defers them too.
+   */
+  private final Cache<InstanceKey, AtomicInteger> outputChanges =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .expireAfterWrite(OUTPUT_PERIOD)
+          .maximumSize(COUNTED_CHECKS_MAX)
+          .build();
+
   private final ReplicatedStore store;
   private final HealthReports reports;
   private final InstanceRegistry registry;
@@ -162,21 +184,35 @@ public class AgentService {
         .submit(() -> registry.upsert(key, authorized), done -> Versioned.at(done.revision(), key));
   }
 
-  /** Renews the lease of an instance or record, and stores the reported health, if any. */
+  /**
+   * Renews the lease of an instance or record, and stores what the heartbeat reports for its check.
+   *
+   * <p>Storing a report costs a linearizable read, so a routine heartbeat only renews the lease. If
+   * this node has not yet seen the check change, the next heartbeat corrects it.
+   */
   public Uni<Versioned<InstanceKey>> renew(
-      Call call, ServiceEntry entry, HealthReports.@Nullable HealthReport report) {
+      Call call, ServiceEntry entry, HealthCheck check, HealthReports.HealthReport report) {
     InstanceKey key = entry.key();
     return call.perform(Action.INSTANCE_PUT, entry.accessAddress())
         .submit(
-            () ->
-                registry
-                    .renew(key)
-                    .thenCompose(
-                        lease ->
-                            report == null
-                                ? CompletableFuture.completedFuture(key)
-                                : reports.record(key, report).thenApply(result -> key)),
+            () -> registry.renew(key).thenCompose(lease -> record(key, check, report)),
             Versioned::of);
+  }
+
+  private CompletableFuture<InstanceKey> record(
+      InstanceKey key, HealthCheck check, HealthReports.HealthReport report) {
+    boolean replacesOutput =
+        check.status() == report.health()
+            && !check.output().equals(InstanceStatus.storedOutput(report.output()))
+            && outputChanges.get(key, first -> new AtomicInteger()).incrementAndGet()
+                <= OUTPUT_CHANGES_MAX;
+    return !replacesOutput && check.staysPassing(report.health())
+        ? CompletableFuture.completedFuture(key)
+        : reports
+            .record(
+                key,
+                new HealthReports.HealthReport(report.health(), report.output(), replacesOutput))
+            .thenApply(result -> key);
   }
 
   public Uni<Versioned<InstanceKey>> remove(Call call, ServiceEntry entry) {

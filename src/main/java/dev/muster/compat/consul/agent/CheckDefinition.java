@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,9 @@ public record CheckDefinition(
     @Nullable String body,
     @Nullable String tcp,
     @Nullable String grpc,
+    @JsonAlias("disable_redirects") boolean disableRedirects,
+    @JsonAlias("tcp_use_tls") boolean tcpUseTls,
+    @JsonAlias("failures_before_warning") int failuresBeforeWarning,
     @JsonAlias("grpc_use_tls") boolean grpcUseTls,
     @JsonAlias("tls_skip_verify") boolean tlsSkipVerify,
     @JsonAlias("tls_server_name") @Nullable String tlsServerName,
@@ -102,6 +106,18 @@ public record CheckDefinition(
     return millis == 0 ? 0 : Math.max(millis, DEREGISTER_MILLIS_MIN);
   }
 
+  /** Returns the notes, followed by a warning about each field that Muster does not apply. */
+  public String notesWithWarnings() {
+    boolean warnsEarly =
+        failuresBeforeWarning > 0 && failuresBeforeWarning < failuresBeforeCritical;
+    return Stream.of(
+            or(notes, ""),
+            tcpUseTls ? "Muster ignores TCPUseTLS, and only connects." : "",
+            warnsEarly ? "Muster ignores FailuresBeforeWarning." : "")
+        .filter(GoFields::isSet)
+        .collect(Collectors.joining(" "));
+  }
+
   public void requireSupported() {
     if (Stream.of(http, tcp, grpc).filter(GoFields::isSet).count() != (ttlMillis() == 0 ? 1 : 0)) {
       throw MusterException.invalidField(
@@ -139,7 +155,7 @@ public record CheckDefinition(
         null,
         isHttps(target) ? tls() : null,
         GoFields.isSet(body) ? body : null,
-        extended);
+        extended && !disableRedirects);
   }
 
   private static boolean isHttps(Matcher target) {

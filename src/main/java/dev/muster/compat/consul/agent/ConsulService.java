@@ -56,6 +56,17 @@ public class ConsulService {
     return extras.has(Extras.Key.NO_PORT) ? 0 : instance.port();
   }
 
+  /** Returns the numbers of the named ports. As in DNS, names ignore case. */
+  public Map<String, Integer> namedPorts() {
+    Map<String, Integer> ports = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    instance.ports().forEach(port -> ports.put(port.name(), port.number()));
+    extras
+        .json(Extras.Key.FIELDS)
+        .path("Ports")
+        .forEach(port -> ports.put(port.path("Name").asText(), port.path("Port").asInt()));
+    return ports;
+  }
+
   public int weight() {
     return instance.weight();
   }
@@ -107,6 +118,7 @@ public class ConsulService {
     if (!tagged.isEmpty()) {
       json.set("TaggedAddresses", tagged);
     }
+    extras.copyFields(Extras.Key.FIELDS, json, "Ports", "SocketPath", "Locality", "Connect");
     return json;
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Locale;
@@ -36,6 +37,8 @@ public final class Extras {
     NODE_ADDRESS,
     NODE_META,
     NODE_ID,
+    /** The node's fields that are only stored and returned, as an object of Consul's JSON. */
+    NODE_FIELDS,
     /** For a standalone check of a service, its instance as {@code service/id}. */
     OWNER,
     ID,
@@ -45,6 +48,8 @@ public final class Extras {
     TAG_OVERRIDE,
     TAGGED_ADDRESSES,
     WARNING_WEIGHT,
+    /** Like {@link #NODE_FIELDS}, for the service. */
+    FIELDS,
     CHECKS,
     /** The reason for service maintenance. */
     MAINTENANCE;
@@ -83,6 +88,16 @@ public final class Extras {
       return has(key) ? JSON.readTree(text(key, "")) : MissingNode.getInstance();
     } catch (JsonProcessingException malformed) {
       return MissingNode.getInstance();
+    }
+  }
+
+  /** Copies the named fields of a stored object to a response, if they are set. */
+  public void copyFields(Key key, ObjectNode response, String... names) {
+    JsonNode stored = json(key);
+    for (String name : names) {
+      if (stored.has(name)) {
+        response.set(name, stored.get(name));
+      }
     }
   }
 

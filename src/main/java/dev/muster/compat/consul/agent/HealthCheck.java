@@ -16,6 +16,11 @@ public record HealthCheck(
       new HealthCheck(
           "serfHealth", "Serf Health Status", "", Health.PASSING, "", "Agent alive and reachable");
 
+  /** Returns whether the check is passing both before and after a report. */
+  public boolean staysPassing(Health reported) {
+    return status == Health.PASSING && reported == Health.PASSING;
+  }
+
   public static HealthCheck nodeMaintenance(String reason) {
     return new HealthCheck(
         "_node_maintenance",

@@ -3,6 +3,7 @@ package dev.muster.compat.consul.agent;
 import static dev.muster.compat.consul.GoFields.or;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.muster.compat.consul.GoFields;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.AgentOptions;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,11 @@ public record ServiceDefinition(
     @Nullable String kind,
     @Nullable String address,
     int port,
+    @Nullable List<ServicePort> ports,
+    @JsonAlias("socket_path") @Nullable String socketPath,
+    @Nullable Locality locality,
+    @Nullable String namespace,
+    @Nullable String partition,
     @Nullable List<String> tags,
     @Nullable Map<String, String> meta,
     @Nullable Weights weights,
@@ -44,7 +51,11 @@ public record ServiceDefinition(
 
   record TaggedAddress(@Nullable String address, int port) {}
 
-  record Connect(@JsonAlias("sidecar_service") @Nullable Map<String, Object> sidecarService) {}
+  public record Locality(@Nullable String region, @Nullable String zone) {}
+
+  record Connect(
+      @JsonProperty("Native") boolean isNative,
+      @JsonAlias("sidecar_service") @Nullable Map<String, Object> sidecarService) {}
 
   public String serviceName() {
     return GoFields.required("Name", or(name, or(service, "")));
@@ -82,27 +93,47 @@ public record ServiceDefinition(
             .limit(DiscoveryLimits.TAGS_MAX)
             .collect(Collectors.toCollection(TreeSet::new));
 
+    int mainPort = ServicePort.main(GoFields.list(ports), port);
     Extras extras = new Extras(userMeta);
     extras.put(Extras.Key.NODE, node);
     extras.put(
         Extras.Key.ID, InstanceIds.escape(serviceId()).equals(serviceId()) ? "" : serviceId());
     extras.putJson(Extras.Key.NO_ADDRESS, !GoFields.isSet(address), false);
-    extras.putJson(Extras.Key.NO_PORT, port == 0, false);
+    extras.putJson(Extras.Key.NO_PORT, mainPort == 0, false);
     extras.putJson(Extras.Key.TAGS, GoFields.list(tags), List.copyOf(plainTags));
     extras.putJson(Extras.Key.TAG_OVERRIDE, enableTagOverride, false);
     extras.putJson(Extras.Key.TAGGED_ADDRESSES, taggedAddresses, Map.of());
     extras.putJson(Extras.Key.WARNING_WEIGHT, effective.warning, 1);
+    extras.putJson(Extras.Key.FIELDS, returnedFields(), Map.of());
     String version = userMeta.getOrDefault("version", "");
     return new Instance(
         or(address, nodeAddress),
-        port == 0 ? PORT_PLACEHOLDER : port,
-        List.of(),
+        mainPort == 0 ? PORT_PLACEHOLDER : mainPort,
+        ServicePort.named(GoFields.list(ports)),
         effective.passing,
-        validLocality(userMeta.get("zone")),
-        validLocality(userMeta.get("region")),
+        validLocality(userMeta.getOrDefault("zone", locality == null ? null : locality.zone)),
+        validLocality(userMeta.getOrDefault("region", locality == null ? null : locality.region)),
         isNonEmptyWithin(version, DiscoveryLimits.VERSION_BYTES_MAX) ? version : null,
         plainTags,
         extras.metadata());
+  }
+
+  /** Returns the optional fields that are set, and that clients get back as they were sent. */
+  private Map<String, Object> returnedFields() {
+    Map<String, Object> fields = new TreeMap<>();
+    if (!GoFields.list(ports).isEmpty()) {
+      fields.put("Ports", GoFields.list(ports));
+    }
+    if (GoFields.isSet(socketPath)) {
+      fields.put("SocketPath", socketPath);
+    }
+    if (locality != null) {
+      fields.put("Locality", locality);
+    }
+    if (connect != null && connect.isNative) {
+      fields.put("Connect", Map.of("Native", true));
+    }
+    return fields;
   }
 
   private static boolean isNonEmptyWithin(String text, int bytesMax) {

@@ -3,9 +3,12 @@ package dev.muster.compat.consul.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.service.Addresses;
+import dev.muster.service.Call;
 import dev.muster.service.config.ItemKey;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
@@ -19,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The keys that start with a prefix, which need not end at a slash. */
 record KeyPrefix(String namespace, String text) {
@@ -41,6 +45,13 @@ record KeyPrefix(String namespace, String text) {
     return Addresses.itemPrefix(namespace, itemFolder());
   }
 
+  /** Fails unless the caller may change the key. The error names only the prefix. */
+  void requirePublish(Call call, StoredKey key) {
+    if (!call.isAllowed(Verb.PUBLISH, key.id().address())) {
+      call.require(Verb.PUBLISH, address());
+    }
+  }
+
   /** Returns the existing keys in order. Fails if there are too many. */
   List<StoredKey> keys(State state) {
     List<StoredKey> keys = new ArrayList<>();
@@ -54,17 +65,30 @@ record KeyPrefix(String namespace, String text) {
    * Returns the revision of the latest change to the keys, including deletions. If the prefix ends
    * within a segment, creating or deleting a sibling counts too, because the tree keeps no
    * tombstones.
+   *
+   * <p>As in Consul, a prefix without keys also counts the changes around it. Spring Cloud Consul
+   * blocks on its prefixes in turn, so a missing one would otherwise delay a change to the others.
    */
   long index(State state, List<StoredKey> keys) {
-    Node folder = state.tree().find(folder());
-    long index =
-        folder == null
-            ? Scope.NODE.lastChangeUpperBound(state, folder())
-            : folder.stat().childrenRevision();
+    if (keys.isEmpty()) {
+      return Math.max(
+          state.tree().subtreeRevision(nearestFolder(state)),
+          Scope.SUBTREE.lastChangeUpperBound(state, Rollouts.path(namespace)));
+    }
+    long index = Objects.requireNonNull(state.tree().find(folder())).stat().childrenRevision();
     for (Node child : matches(state).values()) {
       index = Math.max(index, child.stat().subtreeRevision());
     }
     return keys.stream().mapToLong(StoredKey::index).reduce(index, Math::max);
+  }
+
+  /** Returns the folder, or its nearest ancestor that exists. */
+  Path nearestFolder(State state) {
+    Path nearest = folder();
+    while (state.tree().find(nearest) == null) {
+      nearest = nearest.parent();
+    }
+    return nearest;
   }
 
   /** Returns a guard that no key is created under the prefix. */

@@ -27,10 +27,12 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.write.ContentionException;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.subscription.ClientSummary.TargetType;
@@ -38,10 +40,12 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -176,6 +180,66 @@ public class KvService {
    */
   public Uni<Versioned<List<KvEntry>>> transact(
       Call call, String namespace, List<KvOperation> operations) {
+    return authorize(call, namespace, operations)
+        .submit(() -> submit(call, namespace, operations), Function.identity());
+  }
+
+  /**
+   * Deletes the keys with a prefix, in one transaction if possible. If they do not fit into one, or
+   * other clients keep writing to the prefix, it deletes the keys that exist now in batches.
+   */
+  public Uni<Versioned<List<KvEntry>>> deleteTree(Call call, String namespace, String prefix) {
+    var operations = List.of(new KvOperation(KvVerb.DELETE_TREE, prefix, Bytes.EMPTY, 0, 0, ""));
+    return authorize(call, namespace, operations)
+        .submit(
+            () ->
+                submit(call, namespace, operations)
+                    .exceptionallyCompose(
+                        failure ->
+                            needsBatches(failure)
+                                ? deleteInBatches(call, new KeyPrefix(namespace, prefix))
+                                : CompletableFuture.failedFuture(failure)),
+            Function.identity());
+  }
+
+  private static boolean needsBatches(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof LimitExceededException || cause instanceof ContentionException;
+  }
+
+  private CompletableFuture<Versioned<List<KvEntry>>> deleteInBatches(Call call, KeyPrefix prefix) {
+    String namespace = prefix.namespace();
+    Function<State, CompletableFuture<Versioned<List<KvEntry>>>> deleteAll =
+        state -> {
+          List<StoredKey> keys = prefix.keys(state);
+          keys.forEach(key -> prefix.requirePublish(call, key));
+          List<KvOperation> deletes =
+              keys.stream()
+                  .map(key -> new KvOperation(KvVerb.DELETE, key.key(), Bytes.EMPTY, 0, 0, ""))
+                  .toList();
+          List<List<KvOperation>> batches = new ArrayList<>();
+          for (int from = 0; from < deletes.size(); from += KvLimits.OPERATIONS_MAX) {
+            batches.add(
+                deletes.subList(from, Math.min(deletes.size(), from + KvLimits.OPERATIONS_MAX)));
+          }
+          // Planning every batch first fails on a key that must not be deleted, before any other
+          // is.
+          batches.forEach(batch -> begin(call, state, namespace).plan(batch, planner));
+          var done =
+              CompletableFuture.completedFuture(Versioned.at(state.revision(), List.<KvEntry>of()));
+          for (List<KvOperation> batch : batches) {
+            done = done.thenCompose(previous -> submit(call, namespace, batch));
+          }
+          return done;
+        };
+    return writer
+        .store()
+        .linearizable()
+        .thenComposeAsync(deleteAll, Infrastructure.getDefaultWorkerPool());
+  }
+
+  private static ServiceOperation authorize(
+      Call call, String namespace, List<KvOperation> operations) {
     Limits.requireAtMost("kv.operations", operations.size(), KvLimits.OPERATIONS_MAX, "operations");
     List<KvOperation> writes = operations.stream().filter(each -> each.verb().isWrite()).toList();
     ServiceOperation operation = call.perform(action(writes));
@@ -192,7 +256,7 @@ public class KvService {
     if (writes.size() > 1 || writes.stream().anyMatch(write -> write.verb().isTree())) {
       auditKeys(call, operation.action(), namespace, writes);
     }
-    return operation.submit(() -> submit(call, namespace, operations), Function.identity());
+    return operation;
   }
 
   private CompletableFuture<Versioned<List<KvEntry>>> submit(
@@ -269,13 +333,20 @@ public class KvService {
     String namespace = prefix.namespace();
     StateQuery<T> query =
         new StateQuery<>() {
+          private volatile Path nearestFolder = prefix.folder();
+
           @Override
           public Observation<T> observe(State state) {
             NamespaceChecks.requireExists(state, namespace);
             List<StoredKey> all = prefix.keys(state);
             List<StoredKey> readable =
                 all.stream().filter(key -> call.isAllowed(Verb.READ, key.id().address())).toList();
-            return observation(prefix.index(state, all), readable, () -> render.apply(readable));
+            long index = prefix.index(state, all);
+            nearestFolder = prefix.nearestFolder(state);
+            // Without keys there is no fingerprint, so that every new index ends the wait.
+            return all.isEmpty()
+                ? Observation.of(index, () -> render.apply(all))
+                : observation(index, readable, () -> render.apply(readable));
           }
 
           @Override
@@ -288,9 +359,11 @@ public class KvService {
 
           @Override
           public List<WatchPoint> dependencies() {
-            return List.of(
-                WatchPoint.subtree(KvNodes.LOCKS.path(namespace)),
-                WatchPoint.subtree(Rollouts.path(namespace)));
+            var locks = WatchPoint.subtree(KvNodes.LOCKS.path(namespace));
+            var rollouts = WatchPoint.subtree(Rollouts.path(namespace));
+            return nearestFolder.equals(prefix.folder())
+                ? List.of(locks, rollouts)
+                : List.of(locks, rollouts, WatchPoint.subtree(nearestFolder));
           }
         };
     return call.perform(Action.BROWSE, prefix.address())

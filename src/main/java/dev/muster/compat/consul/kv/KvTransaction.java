@@ -195,9 +195,7 @@ final class KvTransaction {
         break;
       }
       if (operation.verb() == KvVerb.DELETE_TREE) {
-        if (!call.isAllowed(Verb.PUBLISH, draft.stored.id().address())) {
-          call.require(Verb.PUBLISH, prefix.address()); // The error must not disclose the key.
-        }
+        prefix.requirePublish(call, draft.stored);
         draft.write(null);
       } else if (draft.entry != null && call.isAllowed(Verb.READ, draft.stored.id().address())) {
         results.add(read(draft));

@@ -11,7 +11,6 @@ import dev.muster.compat.consul.agent.ServiceDefinition;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.health.HealthReports;
 import dev.muster.discovery.health.check.CheckLimits;
-import dev.muster.discovery.instance.Health;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
@@ -172,14 +171,10 @@ class AgentWriteRoutes implements ConsulRoutes {
                 throw new MusterException(
                     ErrorCode.BAD_REQUEST, "Check \"" + id + "\" is not a TTL check.");
               }
-              // Reporting a status costs a linearizable read, so a routine heartbeat only renews
-              // the lease. If this node has not yet seen the check fail, the next heartbeat
-              // corrects it.
-              boolean routine =
-                  report.health() == Health.PASSING && check.status() == Health.PASSING;
-              return routine
-                  ? agent.renew(entry, null)
-                  : agent.renew(entry, report).call(agent::propagateChecks);
+              Uni<Void> renewed = agent.renew(entry, check, report);
+              return check.staysPassing(report.health())
+                  ? renewed
+                  : renewed.call(agent::propagateChecks);
             });
   }
 

@@ -39,9 +39,29 @@ class CatalogWriteRoutes implements ConsulRoutes {
       @Nullable String node,
       @Nullable String address,
       @Nullable Map<String, String> nodeMeta,
+      @Nullable Map<String, String> taggedAddresses,
+      ServiceDefinition.@Nullable Locality locality,
+      @Nullable String datacenter,
+      @Nullable String partition,
+      @Nullable String peerName,
       @Nullable ServiceDefinition service,
       @Nullable CheckDefinition check,
-      @Nullable List<CheckDefinition> checks) {}
+      @Nullable List<CheckDefinition> checks) {
+
+    /**
+     * Returns the node's optional fields that are set, and that clients get back as they were sent.
+     */
+    Map<String, Object> returnedFields() {
+      Map<String, Object> fields = new TreeMap<>();
+      if (!GoFields.map(taggedAddresses).isEmpty()) {
+        fields.put("TaggedAddresses", GoFields.map(taggedAddresses));
+      }
+      if (locality != null) {
+        fields.put("Locality", locality);
+      }
+      return fields;
+    }
+  }
 
   record Deregister(@Nullable String node, @Nullable String serviceId, @Nullable String checkId) {}
 
@@ -70,6 +90,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
 
   private Uni<?> register(Exchange exchange, Register body) {
     NodeAgent agent = agents.named(exchange, GoFields.required("Node", body.node));
+    agent.requireLocal(body);
     String serviceId = body.service == null ? "" : body.service.serviceId();
     boolean affectsOtherServices =
         serviceId.isEmpty()
@@ -89,6 +110,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
           extras.put(Extras.Key.NODE_ADDRESS, address);
           extras.put(Extras.Key.NODE_ID, or(body.id, ""));
           extras.putJson(Extras.Key.NODE_META, GoFields.map(body.nodeMeta), Map.of());
+          extras.putJson(Extras.Key.NODE_FIELDS, body.returnedFields(), Map.of());
         };
     // If the node record cannot be stored, the caller can still register a service. The service
     // then carries the node's fields.

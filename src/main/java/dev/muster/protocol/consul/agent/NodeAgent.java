@@ -1,8 +1,10 @@
 package dev.muster.protocol.consul.agent;
 
+import dev.muster.compat.consul.GoFields;
 import dev.muster.compat.consul.agent.AgentService;
 import dev.muster.compat.consul.agent.CheckDefinition;
 import dev.muster.compat.consul.agent.Extras;
+import dev.muster.compat.consul.agent.HealthCheck;
 import dev.muster.compat.consul.agent.InstanceIds;
 import dev.muster.compat.consul.agent.NodeCheckPropagation;
 import dev.muster.compat.consul.agent.NodeRecords;
@@ -78,6 +80,31 @@ final class NodeAgent {
         ErrorCode.UNKNOWN_INSTANCE, "Unknown " + kind + " ID \"" + id + "\" on node " + node + ".");
   }
 
+  /** Rejects a registration for another datacenter, partition or peer. */
+  void requireLocal(CatalogWriteRoutes.Register request) {
+    requireLocal("Datacenter", request.datacenter(), dependencies.config.datacenter());
+    requireLocal("Partition", request.partition(), "default");
+    if (GoFields.isSet(request.peerName())) {
+      throw MusterException.invalidField("PeerName", "is not supported: Muster has no peers");
+    }
+    if (request.service() != null) {
+      requireLocal(request.service());
+    }
+  }
+
+  private void requireLocal(ServiceDefinition service) {
+    requireLocal("Namespace", service.namespace(), namespace);
+    requireLocal("Partition", service.partition(), "default");
+  }
+
+  /** Rejects a field that would place a registration elsewhere than the request's URL does. */
+  private static void requireLocal(String field, @Nullable String value, String local) {
+    if (!GoFields.or(value, local).equalsIgnoreCase(local) && !"default".equals(value)) {
+      throw MusterException.invalidField(
+          field, "must be empty or '" + local + "', which this request addresses");
+    }
+  }
+
   NodeReader reader() {
     return reader;
   }
@@ -98,6 +125,7 @@ final class NodeAgent {
       String nodeAddress,
       Consumer<Extras> putNodeFields,
       CheckBatch checks) {
+    requireLocal(service);
     String id = service.serviceId();
     var key =
         new InstanceKey(
@@ -307,8 +335,8 @@ final class NodeAgent {
     return holder.isRecord() ? remove(holder) : update(holder, editor -> editor.removeCheck(id));
   }
 
-  Uni<Void> renew(ServiceEntry holder, HealthReports.@Nullable HealthReport report) {
-    return dependencies.agents.renew(call, holder, report).replaceWithVoid();
+  Uni<Void> renew(ServiceEntry holder, HealthCheck check, HealthReports.HealthReport report) {
+    return dependencies.agents.renew(call, holder, check, report).replaceWithVoid();
   }
 
   /** Removes a service and its standalone checks. */

@@ -150,7 +150,7 @@ final class RegistrationEditor {
         new CheckLabel(
             id,
             or(check.name(), CheckLabel.defaultName(ownerName())),
-            or(check.notes(), ""),
+            check.notesWithWarnings(),
             component,
             "",
             ""));

@@ -118,8 +118,20 @@ class CatalogQueries {
   /** Queries all readable services. The index is the latest change to any service. */
   Uni<HttpResult> queryNamespace(
       Exchange exchange, BiFunction<NamespaceView, CatalogCriteria, Object> render) {
+    return queryNamespace(exchange, "", render);
+  }
+
+  /**
+   * Queries all readable services, for a response that also depends on other data.
+   *
+   * @param variant identifies that data in the cache
+   */
+  Uni<HttpResult> queryNamespace(
+      Exchange exchange,
+      String variant,
+      BiFunction<NamespaceView, CatalogCriteria, Object> render) {
     CatalogCriteria criteria = CatalogCriteria.of(exchange);
-    String key = cacheKey(exchange, criteria);
+    String key = cacheKey(exchange, criteria) + variant;
     Function<NamespaceView, Observation<byte[]>> observe =
         view ->
             observe(

@@ -10,12 +10,14 @@ import dev.muster.discovery.ForeignNames;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
+import dev.muster.protocol.consul.ConsulServers;
 import dev.muster.protocol.consul.filter.FilterParser;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
+import dev.muster.service.cluster.PeerService;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.discovery.ServiceView;
 import io.smallrye.mutiny.Uni;
@@ -35,6 +37,7 @@ class CatalogRoutes implements ConsulRoutes {
 
   private final CatalogQueries queries;
   private final ConsulDocuments documents;
+  private final PeerService peers;
 
   /**
    * Tags by service. Most clients watch the service list, so a change must not decode the unchanged
@@ -51,7 +54,8 @@ class CatalogRoutes implements ConsulRoutes {
                       + tags.stream().mapToInt(String::length).sum())
           .build();
 
-  CatalogRoutes(CatalogQueries queries, ConsulDocuments documents) {
+  CatalogRoutes(CatalogQueries queries, ConsulDocuments documents, PeerService peers) {
+    this.peers = peers;
     this.queries = queries;
     this.documents = documents;
   }
@@ -65,10 +69,7 @@ class CatalogRoutes implements ConsulRoutes {
             Action.BROWSE,
             exchange -> queries.queryNamespace(exchange, this::services))
         .get("catalog/service/{service}", Action.READ, this::service)
-        .get(
-            "catalog/nodes",
-            Action.BROWSE,
-            exchange -> queries.queryNamespace(exchange, this::nodes))
+        .get("catalog/nodes", Action.BROWSE, this::nodes)
         .get("catalog/node/{node}", Action.BROWSE, exchange -> node(exchange, true))
         .get("catalog/node-services/{node}", Action.BROWSE, exchange -> node(exchange, false));
   }
@@ -109,25 +110,53 @@ class CatalogRoutes implements ConsulRoutes {
         exchange, false, (entries, criteria) -> entries.map(documents::catalogService));
   }
 
-  private List<ObjectNode> nodes(NamespaceView namespace, CatalogCriteria criteria) {
-    Map<String, ObjectNode> nodes = new TreeMap<>();
-    criteria
-        .select(namespace)
-        .forEach(entry -> nodes.computeIfAbsent(entry.node(), name -> documents.node(entry)));
-    return criteria.filter(nodes.values().stream());
+  private Uni<HttpResult> nodes(Exchange exchange) {
+    return withServers(
+        exchange,
+        (namespace, criteria, servers) -> {
+          // The servers have no metadata.
+          Map<String, ObjectNode> nodes =
+              new TreeMap<>(criteria.nodeMeta().isEmpty() ? servers : Map.of());
+          criteria
+              .select(namespace)
+              .forEach(entry -> nodes.computeIfAbsent(entry.node(), name -> documents.node(entry)));
+          return criteria.filter(nodes.values().stream());
+        });
+  }
+
+  private interface NodesRenderer {
+    Object render(
+        NamespaceView namespace, CatalogCriteria criteria, Map<String, ObjectNode> servers);
+  }
+
+  /** Queries the catalog together with the nodes of Muster's own servers, by name. */
+  private Uni<HttpResult> withServers(Exchange exchange, NodesRenderer renderer) {
+    return ConsulServers.voters(peers, exchange)
+        .chain(
+            voters -> {
+              Map<String, ObjectNode> servers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+              voters
+                  .byName()
+                  .forEach((name, address) -> servers.put(name, documents.server(name, address)));
+              return queries.queryNamespace(
+                  exchange,
+                  voters.byName().toString(),
+                  (namespace, criteria) -> renderer.render(namespace, criteria, servers));
+            });
   }
 
   private Uni<HttpResult> node(Exchange exchange, boolean keyedById) {
     String node = exchange.path("node");
-    return queries.queryNamespace(
+    return withServers(
         exchange,
-        (namespace, criteria) -> {
+        (namespace, criteria, servers) -> {
           var entries =
               criteria
                   .select(namespace)
                   .filter(entry -> entry.node().equalsIgnoreCase(node))
                   .toList();
-          if (entries.isEmpty()) {
+          ObjectNode found = entries.isEmpty() ? servers.get(node) : documents.node(entries.get(0));
+          if (found == null) {
             return keyedById
                 ? NullNode.getInstance()
                 : ConsulDocuments.object().putNull("Node").putNull("Services");
@@ -136,7 +165,7 @@ class CatalogRoutes implements ConsulRoutes {
               criteria.filter(
                   entries.stream().filter(entry -> !entry.isRecord()).map(documents::service));
           return ConsulDocuments.object()
-              .putPOJO("Node", documents.node(entries.get(0)))
+              .putPOJO("Node", found)
               .putPOJO(
                   "Services",
                   keyedById ? ConsulDocuments.keyedBy("ID", services.stream()) : services);

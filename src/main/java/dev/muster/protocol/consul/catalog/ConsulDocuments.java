@@ -7,6 +7,7 @@ import dev.muster.compat.consul.agent.HealthCheck;
 import dev.muster.compat.consul.agent.InstanceIds;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.protocol.consul.ConsulConfig;
+import dev.muster.protocol.consul.ConsulServers;
 import jakarta.inject.Singleton;
 import java.util.stream.Stream;
 
@@ -38,29 +39,37 @@ public class ConsulDocuments {
   }
 
   ObjectNode node(ServiceEntry entry) {
+    Extras extras = entry.nodeExtras();
+    String id =
+        extras.text(
+            Extras.Key.NODE_ID, entry.hasAgent() ? InstanceIds.uuid(entry.node()).toString() : "");
+    ObjectNode json = node(id, entry.node(), entry.nodeAddress(), entry.stat().createdRevision());
+    entry.nodeMeta().forEach(json.withObjectProperty("Meta")::put);
+    extras.copyFields(Extras.Key.NODE_FIELDS, json, "TaggedAddresses", "Locality");
+    return json;
+  }
+
+  private ObjectNode node(String id, String name, String address, long index) {
     ObjectNode json =
         object()
-            .put(
-                "ID",
-                entry
-                    .nodeExtras()
-                    .text(
-                        Extras.Key.NODE_ID,
-                        entry.hasAgent() ? InstanceIds.uuid(entry.node()).toString() : ""))
-            .put("Node", entry.node())
-            .put("Address", entry.nodeAddress())
+            .put("ID", id)
+            .put("Node", name)
+            .put("Address", address)
             .put("Datacenter", datacenter);
-    json.putObject("TaggedAddresses")
-        .put("lan", entry.nodeAddress())
-        .put("wan", entry.nodeAddress());
-    entry.nodeMeta().forEach(json.putObject("Meta")::put);
-    return withIndexes(json, entry.stat().createdRevision(), entry.stat().createdRevision());
+    json.putObject("TaggedAddresses").put("lan", address).put("wan", address);
+    json.putObject("Meta");
+    return withIndexes(json, index, index);
+  }
+
+  /** Returns the node of one of Muster's own servers. */
+  ObjectNode server(String name, String address) {
+    return node(InstanceIds.uuid(name).toString(), name, ConsulServers.host(address), 1);
   }
 
   ObjectNode service(ServiceEntry entry) {
     ObjectNode json = entry.definition();
     json.putObject("Proxy");
-    json.putObject("Connect");
+    json.putIfAbsent("Connect", object());
     return withIndexes(json, entry.stat().createdRevision(), entry.stat().modifiedRevision());
   }
 

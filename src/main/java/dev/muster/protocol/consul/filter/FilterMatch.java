@@ -1,8 +1,10 @@
 package dev.muster.protocol.consul.filter;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import dev.muster.compat.consul.GoFields;
+import dev.muster.compat.consul.GoJson;
 import dev.muster.format.schema.Patterns;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -12,16 +14,29 @@ import java.util.function.Predicate;
  */
 record FilterMatch(List<String> selector, boolean negated, Predicate<JsonNode> operator)
     implements Predicate<JsonNode> {
-  /** String fields that Consul omits when they are empty. */
-  private static final List<String> OMITTED_IF_EMPTY =
-      List.of("Kind", "Namespace", "Partition", "PeerName");
+  /** The zero values of the fields that responses omit while they are empty. */
+  private static final JsonNode OMITTED =
+      GoJson.decode(
+          """
+          {"Kind": "", "Namespace": "", "Partition": "", "PeerName": "", "SocketPath": "",
+           "Ports": [], "TaggedAddresses": {}, "Locality": {"Region": "", "Zone": ""},
+           "Native": false, "DestinationServiceName": "", "DestinationServiceID": "",
+           "LocalServiceAddress": "", "LocalServicePort": 0, "LocalServiceSocketPath": "",
+           "Mode": "", "Upstreams": [], "MeshGateway": {"Mode": ""},
+           "Expose": {"Checks": false, "Paths": []},
+           "TransparentProxy": {"OutboundListenerPort": 0, "DialedDirectly": false}}
+          """
+              .getBytes(StandardCharsets.UTF_8),
+          JsonNode.class);
 
   /** The name suffixes of objects in which any key may be missing. */
-  private static final List<String> MAP_SUFFIXES =
-      List.of("Meta", "TaggedAddresses", "Proxy", "Connect");
+  private static final List<String> MAP_SUFFIXES = List.of("Meta", "TaggedAddresses");
 
   static Predicate<JsonNode> equalTo(String value) {
-    return json -> scalar(json).equals(value);
+    return json ->
+        json.isBoolean()
+            ? json.asBoolean() == GoFields.parseBoolean("filter", value)
+            : scalar(json).equals(value);
   }
 
   static Predicate<JsonNode> matching(Patterns.Compiled pattern) {
@@ -65,12 +80,15 @@ record FilterMatch(List<String> selector, boolean negated, Predicate<JsonNode> o
       return test(json.get(name), depth + 1);
     }
     if (selector.stream()
-        .limit(depth + 1L)
+        .limit(depth)
         .anyMatch(part -> MAP_SUFFIXES.stream().anyMatch(part::endsWith))) {
       return negated;
     }
-    if (OMITTED_IF_EMPTY.contains(name)) {
-      return test(TextNode.valueOf(""), depth + 1);
+    // The catalog's flat documents put "Service" before each field of the service.
+    JsonNode zero =
+        OMITTED.get(name.startsWith("Service") ? name.substring("Service".length()) : name);
+    if (zero != null) {
+      return test(zero, depth + 1);
     }
     throw FilterParser.invalid("there is no selector '" + String.join(".", selector) + "'");
   }

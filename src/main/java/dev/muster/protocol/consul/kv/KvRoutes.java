@@ -131,13 +131,14 @@ class KvRoutes implements ConsulRoutes {
   }
 
   private Uni<HttpResult> delete(Exchange exchange) {
-    KvVerb verb =
-        switch (oneOf(exchange, "recurse", "cas")) {
-          case "recurse" -> KvVerb.DELETE_TREE;
-          case "cas" -> KvVerb.DELETE_CAS;
-          default -> KvVerb.DELETE;
-        };
-    String key = verb.isTree() ? exchange.path("key") : requireKey(exchange);
+    String mode = oneOf(exchange, "recurse", "cas");
+    if (mode.equals("recurse")) {
+      return Workers.resumeOnEventLoop(
+              kv.deleteTree(exchange.call(), exchange.namespace(), exchange.path("key")))
+          .map(done -> ConsulJson.ok(true));
+    }
+    KvVerb verb = mode.equals("cas") ? KvVerb.DELETE_CAS : KvVerb.DELETE;
+    String key = requireKey(exchange);
     long index = ConsulQuery.parseUnsigned(exchange, "cas");
     return write(exchange, new KvOperation(verb, key, Bytes.EMPTY, 0, index, ""));
   }

@@ -19,7 +19,7 @@ class FilterParserTest {
   private static final JsonNode ENTRY =
       GoJson.decode(
           """
-      {"Port": 80, "Name": "a \\"b\\"", "Tags": ["x"], "Meta": {"a.b": "1.5"},
+      {"Port": 80, "Name": "a \\"b\\"", "Tags": ["x"], "Proxy": {}, "Connect": {}, "Meta": {"a.b": "1.5"},
        "Checks": [{"Status": "passing"}, {"Status": "warning"}]}
       """
               .getBytes(StandardCharsets.UTF_8),
@@ -38,6 +38,10 @@ class FilterParserTest {
         "Meta.absent is empty",
         "not Meta.absent matches x",
         "Kind == ``",
+        "Connect.Native == false",
+        "Connect.Native != 1",
+        "Proxy.MeshGateway.Mode == ``",
+        "ServiceTaggedAddresses is empty",
         "Name matches `^a\\s`",
         "Tags not contains y",
         "Checks.Status == passing and Checks.Status != passing"
@@ -57,6 +61,7 @@ class FilterParserTest {
         "Name == \"" + "x".repeat(2_000),
         "Name == \"\\q\"",
         "Typo == 1",
+        "Proxy.Typo == 1",
         "Tags == x",
         "Name matches `(`",
         "Name matches `((a{999}){999}){999}`",

@@ -6,12 +6,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import java.net.URLEncoder;
+import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,8 +127,8 @@ class ConsulKvTest {
   @ParameterizedTest
   @ValueSource(strings = {"kv/app/k", "kv/app/?recurse", "kv/app/k?keys", "kv/ap?recurse"})
   void indexTracksOnlyItsKeysAndNeverDecreases(String query) {
-    var created = api.startBlockingQuery(query);
     api.put("kv/other", "1");
+    var created = api.startBlockingQuery(query);
     api.put("kv/app/k", "1");
     long index = ConsulApi.index(created.join());
     assertEquals(api.json("kv/app/k").getLong("[0].ModifyIndex"), index);
@@ -136,6 +140,21 @@ class ConsulKvTest {
     assertEquals("", expect(404, deleted.join()));
     assertTrue(ConsulApi.index(deleted.join()) > index);
     assertEquals(ConsulApi.index(deleted.join()), api.index(query));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kv/min/orders,prod/?recurse", "kv/min/pay?keys", "kv/min/a/b/?recurse"})
+  void aMissingPrefixWakesOnAChangeNearIt(String query) {
+    api.put("kv/min/orders/data", "1");
+    long before = api.index(query);
+    api.put("kv/elsewhere", "1");
+    assertEquals(before, api.index(query));
+
+    var blocked = api.startBlockingQuery(query);
+    api.put("kv/min/orders/data", "2");
+    var response = blocked.orTimeout(30, TimeUnit.SECONDS).join();
+    expect(404, response);
+    assertEquals(api.index("kv/min/orders/data"), ConsulApi.index(response));
   }
 
   @Test
@@ -198,9 +217,13 @@ class ConsulKvTest {
     assertEquals(api.index("kv/app/new"), api.index("kv/app/old"));
   }
 
-  @Test
-  void deletesMoreKeysThanTheTransactionGuardLimit() {
-    for (int batch = 0; batch < 3; batch++) {
+  /**
+   * The first size exceeds the limit on guards, and the second the limit on a transaction's keys.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {384, 4_096})
+  void deletesLargeTrees(int keys) {
+    for (int batch = 0; batch < keys / 128; batch++) {
       String folder = "big/" + batch + "/";
       expect(
           200,
@@ -209,9 +232,32 @@ class ConsulKvTest {
                   .mapToObj(i -> "'Verb':'set','Key':'" + folder + i + "'")
                   .toList()));
     }
-    assertEquals(384, api.json("kv/big?keys").getList("").size());
+    assertEquals(keys, api.json("kv/big?keys").getList("").size());
     api.delete("kv/big?recurse");
     assertEquals("[]", api.get("kv/?keys"));
+  }
+
+  @Test
+  void aRecursiveDeleteOutlastsConstantWrites() {
+    api.put("kv/busy/old", "1");
+    var deleted = new CompletableFuture<HttpResponse<String>>();
+    var writers =
+        IntStream.range(0, 4)
+            .mapToObj(
+                writer ->
+                    CompletableFuture.runAsync(
+                        () -> {
+                          for (int i = 0; i < 2_000 && !deleted.isDone(); i++) {
+                            api.put("kv/busy/" + writer, "v" + i);
+                          }
+                        },
+                        task -> new Thread(task).start()))
+            .toList();
+    Await.until("the writers have started", () -> api.status("kv/busy/3") == 200);
+    deleted.complete(api.send("DELETE", "kv/busy/?recurse", ""));
+    writers.forEach(CompletableFuture::join);
+    expect(200, deleted.join());
+    assertEquals(404, api.status("kv/busy/old"));
   }
 
   @ParameterizedTest
@@ -260,5 +306,13 @@ class ConsulKvTest {
   void reportsItselfAsTheLeader() {
     assertTrue(api.get("status/leader").matches("\"127\\.0\\.0\\.1:\\d+\""));
     assertEquals("[" + api.get("status/leader") + "]", api.get("status/peers"));
+  }
+
+  @Test
+  void listsItsServersAsNodes() {
+    assertEquals(List.of("127.0.0.1"), api.json("catalog/nodes").getList("Address"));
+    String name = api.json("catalog/nodes").getString("[0].Node");
+    assertEquals(name, api.json("catalog/node/" + name).getString("Node.Node"));
+    assertEquals("[]", api.get("catalog/nodes?node-meta=rack:r1").strip());
   }
 }
