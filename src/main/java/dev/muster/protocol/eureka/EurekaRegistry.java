@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A delta request does not say what the client has, or from which node. The delta therefore
  * lists every instance that changed in the last three minutes, which even a new node knows from
- * replicated timestamps. It lists only the removals that this node saw. That is enough: a client
- * that misses one finds that the hash code differs, and fetches the full registry.
+ * replicated timestamps. It lists the removals that this node has applied since it started. A
+ * client that misses one finds that the hash code differs, and fetches the full registry.
  */
 final class EurekaRegistry {
   static final long RETENTION_MILLIS = 180_000;
@@ -129,6 +129,14 @@ final class EurekaRegistry {
             removals.put(key, new Change(instance.deleted(), now));
           }
         });
+    // An instance may have come and gone since the last refresh, while another node listed it.
+    for (ServiceSet.RemovedInstance removed :
+        services.removedAfter(snapshot.version, now - RETENTION_MILLIS)) {
+      ListedInstance instance = ListedInstance.of(removed.service(), removed.view());
+      if (!current.containsKey(instance.key())) {
+        removals.put(instance.key(), new Change(instance.deleted(), now));
+      }
+    }
     snapshot = new Snapshot(services.version(), current);
     full.clear();
     delta.clear();

@@ -93,7 +93,7 @@ public class CatalogService {
           if (namespace != null) {
             NamespaceChecks.requireExists(state, namespace);
           }
-          return render.apply(new ServiceSet(state, path));
+          return render.apply(new ServiceSet(state, path, store::events));
         };
     return call.perform(Action.READ, address)
         .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));

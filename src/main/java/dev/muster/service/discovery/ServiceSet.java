@@ -2,11 +2,13 @@ package dev.muster.service.discovery;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.config.ConfigLimits;
+import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
+import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -18,16 +20,56 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** All services, those of one namespace, or a single service, at one revision. */
 public final class ServiceSet extends CatalogView {
-  private final Path path;
+  /** Bounds the search for removed instances. */
+  private static final int SEARCHED_REVISIONS_MAX = 20_000;
 
-  ServiceSet(State state, Path path) {
+  private final Path path;
+  private final LongFunction<List<Event>> history;
+
+  ServiceSet(State state, Path path, LongFunction<List<Event>> history) {
     super(state, state.tree().find(path));
+    this.history = history;
     this.path = path;
+  }
+
+  /** An instance as it was when it was removed. */
+  public record RemovedInstance(String service, InstanceView view) {}
+
+  /**
+   * Returns the instances that were removed after a revision, newest first, as far as this node's
+   * history of changes reaches.
+   *
+   * @param sinceMillis a removal has no time of its own, so the search ends at an older write
+   */
+  public List<RemovedInstance> removedAfter(long revision, long sinceMillis) {
+    List<RemovedInstance> removed = new ArrayList<>();
+    for (long at = version();
+        at > Math.max(revision, Math.max(0, version() - SEARCHED_REVISIONS_MAX));
+        at--) {
+      for (Event event : history.apply(at)) {
+        if (event.type() == Event.Type.CREATED
+            && event.node().stat().createdMillis() < sinceMillis) {
+          return removed;
+        }
+        Path changed = event.path();
+        if (event.type() == Event.Type.DELETED
+            && InstanceKey.isInstance(changed)
+            && changed.isAtOrUnder(path)
+            && !changed.parent().name().equals(AgentOptions.NODES_SERVICE)) {
+          removed.add(
+              new RemovedInstance(
+                  changed.parent().name(),
+                  InstanceView.ofEvent(changed.name(), event.node(), ServiceSettings.DEFAULT)));
+        }
+      }
+    }
+    return removed;
   }
 
   /** Filters a list of services. {@code search} is a case-insensitive substring of the name. */

@@ -56,7 +56,24 @@ class EurekaRegistryTest {
   }
 
   @Test
-  void aClientStaysCorrectAcrossNodesThatRestart() {
+  void theDeltaListsAnInstanceThatCameAndWentBetweenReads() {
+    EurekaRegistry node = refreshed(newRegistry());
+    eureka.register("a", "");
+    eureka.send(200, "DELETE", "apps/CART/a", "");
+    assertEquals(List.of("a DELETED"), changes(node));
+    assertEquals(List.of("a DELETED"), changes(newRegistry()));
+
+    eureka.register("a", "");
+    assertEquals(List.of("a ADDED"), changes(node));
+    assertEquals(List.of("a ADDED"), changes(newRegistry()));
+    eureka.send(200, "DELETE", "apps/CART/a", "");
+    eureka.register("b", "");
+    nowMillis += 2 * EurekaRegistry.RETENTION_MILLIS;
+    assertEquals(List.of(), changes(newRegistry()));
+  }
+
+  @Test
+  void aClientStaysCorrectAcrossNodesThatDropTheirCaches() {
     Random random = new Random(1);
     EurekaRegistry[] nodes = {newRegistry(), newRegistry(), newRegistry()};
     Map<String, JsonNode> cache = new HashMap<>();
@@ -80,7 +97,7 @@ class EurekaRegistryTest {
       assertEquals(
           apply(refreshed(newRegistry()).full(EurekaEncoding.JSON), new HashMap<>()), cache);
     }
-    assertTrue(fullFetches > 0 && fullFetches < 20, fullFetches + " full fetches");
+    assertEquals(0, fullFetches);
   }
 
   @Test
@@ -113,7 +130,7 @@ class EurekaRegistryTest {
   }
 
   private EurekaRegistry refreshed(EurekaRegistry node) {
-    node.refresh(ServiceSets.of(store.local(), eureka.namespace()));
+    node.refresh(ServiceSets.of(store, eureka.namespace()));
     return node;
   }
 
