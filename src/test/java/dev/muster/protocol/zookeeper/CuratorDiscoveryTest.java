@@ -30,6 +30,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.session.Sessions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.x.discovery.ServiceCache;
@@ -39,6 +40,8 @@ import org.apache.curator.x.discovery.ServiceType;
 import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
@@ -144,6 +147,48 @@ class CuratorDiscoveryTest extends CuratorFixture {
       discovery.deregister(KEY, null).get(60, TimeUnit.SECONDS);
       Await.until("the instance is removed", () -> cache.getInstances().isEmpty());
     }
+  }
+
+  @Test
+  void aNativeInstanceIsListedOnlyWhileItGetsTraffic() throws Exception {
+    submit(
+        new Change.Ensure(KEY.servicePath(), NodeLifetime.container()),
+        new Change.Put(
+            KEY.path(), Registration.of("10.0.0.1", 8080).encode(), Change.attributes(Map.of())));
+    String service = KEY.servicePath().toString();
+
+    Await.until(
+        "the instance is listed", () -> !curatorDiscovery.queryForInstances("payment").isEmpty());
+    assertEquals(
+        "http://10.0.0.1:8080", curatorDiscovery.queryForInstance("payment", "p1").buildUriSpec());
+    for (boolean draining : List.of(true, false)) {
+      var changed = new CompletableFuture<WatchedEvent>();
+      Stat before = new Stat();
+      client
+          .getChildren()
+          .storingStatIn(before)
+          .usingWatcher((Watcher) changed::complete)
+          .forPath(service);
+      submit(
+          new Change.SetAttributes(
+              KEY.path(), InstanceStatus.none().withDraining(draining ? 1L : null).attributes()));
+      assertEquals(
+          Watcher.Event.EventType.NodeChildrenChanged, changed.get(20, TimeUnit.SECONDS).getType());
+      assertEquals(draining ? List.of() : List.of("p1"), client.getChildren().forPath(service));
+      assertTrue(client.checkExists().forPath(service).getCversion() > before.getCversion());
+    }
+
+    try (ClientSession session = new ClientSession(server.address(), "/services/shop")) {
+      setWeightRule(5);
+      session.connect();
+      session.exchange(List.of(RawRequest.getData("/payment", false)));
+      session.disconnect();
+      setWeightRule(0);
+      session.connect();
+      RawRequest restore = RawRequest.setWatches(List.of(), List.of(), List.of("/payment"));
+      assertTrue(session.exchange(List.of(restore)).get(0).isEvent());
+    }
+    assertEquals(List.of(), client.getChildren().forPath(service));
   }
 
   /** Host maintenance applies to the instances on that host, whichever protocol registered them. */

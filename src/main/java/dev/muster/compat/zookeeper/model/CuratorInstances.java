@@ -25,9 +25,11 @@ import dev.muster.store.watch.Scope;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
 
 /**
  * Converts instances to and from the JSON of Curator's {@code ServiceInstance}. The original JSON
@@ -42,6 +44,12 @@ public final class CuratorInstances {
   private static final String SSL_PORT = "sslPort";
   private static final String PAYLOAD = "payload";
   private static final String ENABLED = "enabled";
+
+  /** Spring Cloud Zookeeper ignores {@code enabled}, and reads this metadata of its own payload. */
+  private static final String SPRING_STATUS = "instance_status";
+
+  private static final String SPRING_PAYLOAD =
+      "org.springframework.cloud.zookeeper.discovery.ZookeeperInstance";
 
   /** The named port that corresponds to {@code sslPort}. */
   private static final String HTTPS = "https";
@@ -86,12 +94,19 @@ public final class CuratorInstances {
         json.path(ADDRESS).asText(),
         port,
         secure == null ? List.of() : List.of(new Port(HTTPS, secure, null)),
-        json.path(ENABLED).asBoolean(true) ? DiscoveryLimits.WEIGHT_DEFAULT : 0,
+        json.path(ENABLED).asBoolean(true) && isUpForSpring(json)
+            ? DiscoveryLimits.WEIGHT_DEFAULT
+            : 0,
         null,
         null,
         null,
         Collections.emptySortedSet(),
         metadata(json.path(PAYLOAD)));
+  }
+
+  private static boolean isUpForSpring(JsonNode json) {
+    String status = json.path(PAYLOAD).path("metadata").path(SPRING_STATUS).asText("");
+    return status.isBlank() || status.equalsIgnoreCase("UP");
   }
 
   private static @Nullable Integer port(JsonNode json, String field) {
@@ -114,12 +129,12 @@ public final class CuratorInstances {
   }
 
   /**
-   * Renders an instance in Curator's format, and returns other nodes unchanged. Health and weight
-   * rules determine {@code enabled}, so they count toward the version too.
+   * Renders an instance or a service in Curator's format, and returns other nodes unchanged. Health
+   * and weight rules determine {@code enabled}, so they count toward the version too.
    */
   public static Node render(State state, Path path, Node node) {
     if (!InstanceKey.isInstance(path)) {
-      return node;
+      return hasForeignInstances(path, node) ? renderService(node) : node;
     }
     Node service = state.tree().find(path.parent());
     Node settings = ServiceSettings.node(service);
@@ -152,6 +167,60 @@ public final class CuratorInstances {
         node.children());
   }
 
+  /**
+   * Leaves out of a service's children the instances of other protocols that get no traffic. Spring
+   * would call them, and a payload with its status would be unreadable for other Curator clients.
+   */
+  private static Node renderService(Node service) {
+    ServiceSettings settings = ServiceSettings.of(service);
+    PSortedMap<String, Node> listed = service.children();
+    // Curator's caches list the children again only if their version differs.
+    int statusChanges = 0;
+    for (Map.Entry<String, Node> child : InstanceKey.instances(service).entrySet()) {
+      Node node = child.getValue();
+      if (isForeign(node)) {
+        statusChanges += node.stat().attributesVersion();
+        if (settings.weight(child.getKey(), StoredInstance.of(node).instance()) == 0
+            || !InstanceStatus.receivesTraffic(node, Health.WARNING)) {
+          listed = listed.minus(child.getKey());
+        }
+      }
+    }
+    Stat stat = service.stat();
+    return Node.assemble(
+        service.data(),
+        service.attributes(),
+        new Stat(
+            stat.createdRevision(),
+            stat.createdMillis(),
+            stat.modifiedRevision(),
+            stat.modifiedMillis(),
+            stat.childrenRevision(),
+            stat.childrenMillis(),
+            stat.subtreeRevision(),
+            stat.version(),
+            stat.attributesVersion(),
+            stat.childrenCreated() + statusChanges,
+            stat.lifetime()),
+        listed);
+  }
+
+  /**
+   * Returns whether another protocol registered the instance, so that its status decides whether it
+   * is listed.
+   */
+  public static boolean isForeign(Node instance) {
+    return StoredInstance.of(instance).originalPayload() == null;
+  }
+
+  /** Returns whether this is a service whose list of children any change below it may alter. */
+  public static boolean hasForeignInstances(@Nullable Path path, Node node) {
+    return path != null
+        && path.depth() == InstanceKey.SERVICE_DEPTH
+        && path.isAtOrUnder(InstanceKey.SERVICES)
+        && InstanceKey.instances(node).values().stream().anyMatch(CuratorInstances::isForeign);
+  }
+
   /** Returns whether the path holds a service's settings, which include its weight rules. */
   public static boolean isSettings(Path path) {
     return path.depth() == InstanceKey.SERVICE_DEPTH + 1
@@ -175,9 +244,21 @@ public final class CuratorInstances {
     }
     ObjectNode json = parse(original);
     // An instance that disabled itself stays disabled, whatever the rules say.
-    return isEnabled || !json.path(ENABLED).asBoolean(true)
-        ? original
-        : json.put(ENABLED, false).toString();
+    if (isEnabled && isUpForSpring(json)) {
+      return original;
+    }
+    if (isUpForSpring(json)
+        && json.path(PAYLOAD).path("@class").asText().equals(SPRING_PAYLOAD)
+        && json.get(PAYLOAD) instanceof ObjectNode payload) {
+      ObjectNode metadata =
+          payload.get("metadata") instanceof ObjectNode existing
+              ? existing
+              : payload.putObject("metadata");
+      metadata.put(SPRING_STATUS, "OUT_OF_SERVICE");
+    } else if (!json.path(ENABLED).asBoolean(true)) {
+      return original;
+    }
+    return json.put(ENABLED, false).toString();
   }
 
   private static ObjectNode translate(Path path, Node node, Instance instance) {
@@ -190,6 +271,20 @@ public final class CuratorInstances {
         .putNull(PAYLOAD) // The reader's payload class is unknown.
         .put("registrationTimeUTC", node.stat().createdMillis())
         .put("serviceType", node.stat().lifetime().isEphemeral() ? "DYNAMIC" : "PERMANENT")
-        .putNull("uriSpec");
+        .set("uriSpec", uriSpec(instance));
+  }
+
+  /** Returns the URI as a specification without variables. Like Spring, it prefers the TLS port. */
+  private static ObjectNode uriSpec(Instance instance) {
+    Integer secure = instance.port(HTTPS);
+    String host =
+        instance.address().contains(":") ? "[" + instance.address() + "]" : instance.address();
+    String uri =
+        secure == null
+            ? "http://" + host + ":" + instance.port()
+            : "https://" + host + ":" + secure;
+    ObjectNode spec = JSON.createObjectNode();
+    spec.putArray("parts").addObject().put("value", uri).put("variable", false);
+    return spec;
   }
 }

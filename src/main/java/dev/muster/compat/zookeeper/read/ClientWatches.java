@@ -90,7 +90,7 @@ public final class ClientWatches {
     Node node = ZnodeVisibility.find(state, path);
     if (node == null) {
       fire(WatchEvent.DELETED, path, Acl.OPEN);
-    } else if (type == WatchType.CHILDREN && node.stat().childrenRevision() > seenRevision) {
+    } else if (type == WatchType.CHILDREN && childrenRevision(path, node) > seenRevision) {
       fire(WatchEvent.CHILDREN_CHANGED, path, Acl.of(node));
     } else if (type == WatchType.DATA
         && (node.stat().modifiedRevision() > seenRevision
@@ -100,6 +100,12 @@ public final class ClientWatches {
     } else {
       add(path, type);
     }
+  }
+
+  private long childrenRevision(String path, Node node) {
+    return CuratorInstances.hasForeignInstances(ZnodePaths.resolve(state, path), node)
+        ? node.stat().subtreeRevision()
+        : node.stat().childrenRevision();
   }
 
   /** Like {@link #restore}, for a node that did not exist. */

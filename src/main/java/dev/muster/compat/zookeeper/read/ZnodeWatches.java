@@ -49,7 +49,7 @@ final class ZnodeWatches {
     long revision = event.revision();
     Node node = event.node();
     switch (event.type()) {
-      case DATA_CHANGED -> deliver(data.trigger(path), DATA_CHANGED, event.path(), revision, node);
+      case DATA_CHANGED -> fireData(path, event, after);
       case CREATED -> {
         deliver(data.trigger(path), CREATED, event.path(), revision, node);
         fireParent(event.path(), revision, after);
@@ -63,9 +63,16 @@ final class ZnodeWatches {
       case ATTRIBUTES_CHANGED -> {
         // An instance's health is part of its data. ACL changes fire no watch.
         if (InstanceKey.isInstance(event.path())) {
-          deliver(data.trigger(path), DATA_CHANGED, event.path(), revision, node);
+          fireData(path, event, after);
         }
       }
+    }
+  }
+
+  private void fireData(String path, Event event, State after) {
+    deliver(data.trigger(path), DATA_CHANGED, event.path(), event.revision(), event.node());
+    if (InstanceKey.isInstance(event.path()) && CuratorInstances.isForeign(event.node())) {
+      fireParent(event.path(), event.revision(), after);
     }
   }
 
@@ -74,6 +81,9 @@ final class ZnodeWatches {
     Node node = after.tree().find(service);
     if (node == null) {
       return;
+    }
+    if (CuratorInstances.hasForeignInstances(service, node)) {
+      deliver(children.trigger(service.toString()), CHILDREN_CHANGED, service, revision, node);
     }
     for (Map.Entry<String, Node> instance : InstanceKey.instances(node).entrySet()) {
       if (instance.getValue().stat().createdRevision() < revision) {
