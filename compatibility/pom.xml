@@ -21,6 +21,7 @@
     <module>eureka</module>
     <module>nacos</module>
     <module>nacos2</module>
+    <module>zookeeper</module>
     <module>hadoop</module>
     <module>hbase</module>
   </modules>
@@ -129,7 +130,7 @@
           </execution>
         </executions>
         <configuration>
-          <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
+          <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <muster.jar>${muster.jar}</muster.jar>

@@ -55,6 +55,7 @@
             <include>dev/muster/cluster/CompareCommand.java</include>
             <include>dev/muster/cluster/FleetMigration.java</include>
             <include>dev/muster/cluster/TestBridge.java</include>
+            <include>dev/muster/cluster/Tuning.java</include>
             <include>dev/muster/cluster/MusterCluster.java</include>
             <include>dev/muster/cluster/MusterProcess.java</include>
             <include>dev/muster/cluster/MusterClient.java</include>

@@ -17,7 +17,7 @@ function configClient(options) {
 }
 
 async function publishesToANewNamespace() {
-  const client = configClient({ namespace: "dev", requestTimeout: 30_000 });
+  const client = configClient({ namespace: "dev", ...JSON.parse(`{${process.env.MUSTER_TUNING}}`) });
   const key = { dataId: "shop.yml", group: "pay" };
   assert.equal(await client.getConfig(key.dataId, key.group), null);
   await client.publishSingle(key.dataId, key.group, "name: 茶");

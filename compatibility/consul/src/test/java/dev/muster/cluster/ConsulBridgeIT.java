@@ -73,6 +73,24 @@ class ConsulBridgeIT {
     }
   }
 
+  @Test
+  void aConsulWithoutPortsGetsTheDefaultPort() throws IOException {
+    URI muster = Servers.muster();
+    try (var bridge = new TestBridge(muster, "consul", Servers.consul(), "multiport")) {
+      String service = "{'Name':'multiport','Ports':[{'Name':'http','Port':8080,'Default':true}]}";
+      HTTP.put(muster, "/v1/agent/service/register", service.replace('\'', '"')).expect(200);
+      bridge.awaitSame(
+          registry ->
+              HTTP.get(registry, "/v1/catalog/service/multiport")
+                  .json()
+                  .required(0)
+                  .required("ServicePort"),
+          muster);
+      HTTP.put(muster, "/v1/agent/service/deregister/multiport", "").expect(200);
+      bridge.delete();
+    }
+  }
+
   /** Returns the only instance of a service, and the statuses of its checks that do not pass. */
   private static Object shown(URI registry, String name) throws IOException {
     JsonNode entries = HTTP.get(registry, "/v1/health/service/" + name + "?consistent").json();
@@ -105,9 +123,9 @@ class ConsulBridgeIT {
                 DISCOVERY + "query-passing=true",
                 // This client has no cache, and other reads wait for an election, as in Consul.
                 DISCOVERY + "consistency-mode=stale",
-                DISCOVERY + "catalog-services-watch.enabled=false",
                 DISCOVERY + "heartbeat.enabled=true",
                 DISCOVERY + "heartbeat.use-actuator-health=false")
+            .properties(Tuning.of(DISCOVERY + "catalog-services-watch.enabled=false"))
             .run();
     if (port != 0) {
       app.getBean(ConsulAutoServiceRegistration.class).start(); // Otherwise done by a web server.

@@ -63,6 +63,7 @@ class DiscoveryDifferentialIT {
     write("agent/check/warn/service:d1?note=slow", "");
     compare("agent/health/service/id/d1?format=text");
     write("agent/check/update/service:d1", "{'Status':'passing','Output':'fine'}");
+    write("agent/check/pass/service:d1?note=better", "");
     write(REGISTER, FIRST.replace("80", "81").replace("10m", "9m"));
     write("agent/service/maintenance/d2?enable=true&reason=upgrade", "");
     write("agent/check/register", "{'Name':'own','ServiceID':'d2','TTL':'10m','Status':'passing'}");
@@ -119,6 +120,12 @@ class DiscoveryDifferentialIT {
     Service.ID not matches "1$"
     "1" in Service.ID
     Service.Kind == ""
+    Service.Connect.Native == false
+    Service.Proxy.DestinationServiceName == ""
+    Service.Proxy.LocalServicePort != 0
+    Service.Proxy.Expose.Checks == 0
+    Service.Proxy.Upstreams is empty
+    Service.Meta.absent == ""
     Service.Weights.Passing == 5
     Checks.Status == passing
     Checks.Status != passing

@@ -17,6 +17,7 @@ final class Servers {
   private static final String CONSUL_CONFIG =
       """
       disable_update_check = true
+      check_update_interval = "0s"
       connect { enabled = false }
       ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, grpc = -1 }
       """;
@@ -34,6 +35,7 @@ final class Servers {
       for (MusterProcess node : cluster.nodes()) {
         DNS_PORTS.add(Ports.free());
         node.set("muster.outbound.allow", "127.0.0.1/32")
+            .set("muster.checks.allow", "127.0.0.1/32")
             .set("muster.dns.enabled", "true")
             .set("muster.dns.port", DNS_PORTS.get(DNS_PORTS.size() - 1).toString());
       }

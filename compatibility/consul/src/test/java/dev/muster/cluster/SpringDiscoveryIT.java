@@ -27,14 +27,26 @@ class SpringDiscoveryIT {
   static class Application {}
 
   @Test
+  void registersWithAnHttpCheckByDefault() throws IOException {
+    URI muster = Servers.muster();
+    try (var app = start(muster, DISCOVERY + "instance-id=checked")) {
+      awaitInstances(app, 1);
+      Await.until(
+          TIMEOUT,
+          () -> "the check of Actuator's health passes",
+          () -> HTTP.get(muster, HEALTH + "?passing").json().size() == 1);
+    }
+    assertEquals(0, HTTP.get(muster, HEALTH).json().size());
+  }
+
+  @Test
   void heartbeatsAndIndexSurviveALeaderKill() throws IOException {
     URI muster = Servers.muster();
     try (var app =
         start(
             muster,
+            DISCOVERY + "query-passing=true",
             DISCOVERY + "heartbeat.enabled=true",
-            DISCOVERY + "heartbeat.ttl=30s",
-            DISCOVERY + "heartbeat.interval-ratio=0.1",
             DISCOVERY + "heartbeat.use-actuator-health=false",
             DISCOVERY + "heartbeat.reregister-service-on-failure=false")) {
       awaitInstances(app, 1);
@@ -67,8 +79,8 @@ class SpringDiscoveryIT {
             "spring.cloud.consul.port=" + muster.getPort(),
             "spring.cloud.consul.config.enabled=false",
             DISCOVERY + "hostname=localhost",
-            DISCOVERY + "query-passing=true",
             DISCOVERY + "metadata.team=shop")
+        .properties(Tuning.of(DISCOVERY + "heartbeat.interval-ratio=0.1"))
         .properties(properties)
         .run();
   }

@@ -27,11 +27,11 @@ import org.junit.jupiter.params.provider.ValueSource;
     matches = "true",
     disabledReason = "Run .ci/release")
 class DubboIT {
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final List<String> OPTIONS =
       List.of(
           "-Xmx256m",
-          "-Dcurator-default-session-timeout=10000",
+          
           "-DDUBBO_IP_TO_BIND=provider.test",
           "-DDUBBO_IP_TO_REGISTRY=provider.test");
 

@@ -10,7 +10,7 @@ import org.apache.dubbo.config.bootstrap.DubboBootstrap;
 
 /** Serves the greeter. Arguments: {@code NAME PORT REGISTRY MODE}. */
 final class Provider {
-  private static final int SESSION_MILLIS = 10_000;
+  
 
   /** Padding that, with the method names, makes the provider's znode name about 3.5 KiB long. */
   private static final String LONG_TEXT = "findOrdersOfCustomer,".repeat(70);
@@ -48,8 +48,7 @@ final class Provider {
   static RegistryConfig registry(String address, String mode) {
     RegistryConfig registry = new RegistryConfig(address);
     registry.setRegisterMode(mode);
-    // A parameter also applies to Dubbo's config center, which opens the shared connection.
-    registry.setParameters(new HashMap<>(Map.of("session", Integer.toString(SESSION_MILLIS))));
+    
     return registry;
   }
 }

@@ -43,7 +43,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Runs unmodified Eureka clients against a three-node cluster. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EurekaIT {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Tuning.TIMEOUT;
   private static final MusterClient REST = new MusterClient(TIMEOUT);
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -142,10 +142,10 @@ class EurekaIT {
             """
         scrape_configs:
           - job_name: eureka
-            eureka_sd_configs: [{server: "%s", refresh_interval: 1s}]
+            eureka_sd_configs: [{server: "%s", %s}]
             relabel_configs: [{action: drop, source_labels: [job]}]
         """
-                .formatted(node.resolve("/eureka")));
+                .formatted(node.resolve("/eureka"), String.join("", Tuning.of("refresh_interval: 1s"))));
     Process prometheus =
         new ProcessBuilder(
                 "prometheus",

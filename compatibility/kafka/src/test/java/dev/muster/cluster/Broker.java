@@ -25,7 +25,6 @@ final class Broker implements AutoCloseable {
         log.dirs=%s
         offsets.topic.num.partitions=1
         offsets.topic.replication.factor=2
-        group.initial.rebalance.delay.ms=0
         """
             .formatted(id, zooKeeper, port, data.resolve("broker-" + id)));
   }

@@ -25,7 +25,7 @@ final class FleetMigration implements AutoCloseable {
   static final String UNBRIDGED_FAULT =
       "no instance, on the old registry, while moving the provider to Muster";
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Tuning.TIMEOUT;
   private static final MusterClient HTTP = new MusterClient(TIMEOUT);
 
   /** An application with the old registry's own client library. */

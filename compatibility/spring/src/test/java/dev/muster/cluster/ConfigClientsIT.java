@@ -69,15 +69,10 @@ class ConfigClientsIT implements ConfigServerComparisons, ApolloScenarios {
                 "apollo.access-key.secret",
                 accessKey,
                 "apollo.cache.file.enable",
-                "false",
-                "apollo.loadConfigQPS",
-                "100",
-                "apollo.longPollQPS",
-                "100",
-                "apollo.longPollingInitialDelayInMills",
-                "0"));
+                "false"));
+Tuning.setSystemProperties("apollo.loadConfigQPS=100", "apollo.longPollQPS=100", "apollo.longPollingInitialDelayInMills=0");
     for (String timeout : List.of("connect", "read", "discoveryConnect", "discoveryRead")) {
-      System.setProperty("apollo." + timeout + "Timeout", "60000");
+      Tuning.setSystemProperties("apollo." + timeout + "Timeout=60000");
     }
     configServer.start();
     reference = configServer.uri();
