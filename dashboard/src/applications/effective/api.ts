@@ -31,7 +31,7 @@ export async function getEffective(
   signal: AbortSignal,
 ): Promise<Configuration> {
   const options = { path: { namespace, app }, query: { profile, labels }, signal };
-  return formWith("layers", await get(EFFECTIVE, options));
+  return formWith("activeProfiles", await get(EFFECTIVE, options));
 }
 
 /** Fetches an application's merged configuration. */
