@@ -777,6 +777,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/change-requests/{number}/progress": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get or long-poll a change's state, and its canary in each application
+         * @description Requires `read` permission on each item.
+         */
+        get: operations["getChangeProgress"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/configs": {
         parameters: {
             query?: never;
@@ -1534,6 +1554,26 @@ export interface paths {
          * @description Works like an import, and includes secrets. `warnings` lists the changes to schemas and settings.
          */
         post: operations["restoreNamespace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/rollback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Roll back everything that one revision published, or preview that
+         * @description Restores each item's previous release in one transaction, and deletes the items that the revision created. Fails if an item has changed since. Requires `read` and `publish` permission on all items of the namespace.
+         */
+        post: operations["rollBackChange"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2868,6 +2908,55 @@ export interface components {
             /** @description The names of the caller's roles */
             roles: string[];
         };
+        CanaryApplication: {
+            /**
+             * Format: int32
+             * @description The number of its canary clients that reported using the change
+             */
+            applied: number;
+            /**
+             * Format: int32
+             * @description The number of its canary clients that reported a failure
+             */
+            failed: number;
+            /**
+             * Format: int32
+             * @description The number of those instances that run the canary and have turned unhealthy
+             */
+            failedCanaries: number;
+            /**
+             * Format: int32
+             * @description The number of those instances that run the canary and are healthy
+             */
+            healthyCanaries: number;
+            /**
+             * Format: int32
+             * @description The number of instances of the service with this name
+             */
+            instances: number;
+            /** @description The changed items that the application is known to read */
+            items: string[];
+            /** @description The application's name; `application` stands for the clients of unknown applications */
+            name: string;
+            /**
+             * Format: int32
+             * @description The number of its canary clients that have not reported a result for every item
+             */
+            received: number;
+            /**
+             * Format: int32
+             * @description The number of its canary clients that use the change only after a restart
+             */
+            restartRequired: number;
+        };
+        CanaryFailure: {
+            /** @description The client's name */
+            client: string;
+            /** @description The item that the client could not apply */
+            item: string;
+            /** @description The client's error message */
+            reason: string;
+        };
         Candidate: {
             /** @description The note sent with the claim; absent if there is none */
             note?: string;
@@ -2942,6 +3031,35 @@ export interface components {
         ChangedMember: {
             /** @description The member that the change applied to */
             name: string;
+        };
+        ChangeProgress: {
+            /** @description The affected applications, while there is a rollout */
+            applications: components["schemas"]["CanaryApplication"][];
+            /** @description The first 100 failures that clients have reported, while there is a rollout */
+            failures: components["schemas"]["CanaryFailure"][];
+            /** @description The namespace's name */
+            namespace: string;
+            /**
+             * Format: int64
+             * @description The change request's number in its namespace
+             */
+            number: number;
+            /**
+             * Format: int64
+             * @description The revision that published the whole change, to pass to `rollback`; absent until then
+             */
+            publishedRevision?: number;
+            /**
+             * Format: int64
+             * @description The revision of the progress, which is also its ETag
+             */
+            revision: number;
+            /** @description The rollout, as one of its items shows it; absent before it starts and after it ends */
+            rollout?: components["schemas"]["RolloutSummary"];
+            /** @description The request's state or, once it has started a rollout, one of `running`, `paused`, `halted`, `aborted` and `published` */
+            state: string;
+            /** @description Whether the change has or had a canary that no client has received */
+            untried: boolean;
         };
         ChangeRequestBody: {
             /** @description The changes to publish together, to at most 32 items */
@@ -5962,7 +6080,7 @@ export interface components {
             rollout?: components["schemas"]["PlannedRollout"];
             /** @description Whether the content is hidden because it or the item is a secret */
             secret: boolean;
-            /** @description The unified diff against the current item; absent for secret or binary content and after the request is closed */
+            /** @description The unified diff against the current item or, once published, the previous release; absent for secret or binary content, and if the change was never published */
             unified?: string;
         };
         RequestPage: {
@@ -6032,6 +6150,8 @@ export interface components {
              * @description The change request's number in its namespace
              */
             number: number;
+            /** @description What became of the published request's rollout: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (promoted before any client had received it) or `aborted`; absent without one */
+            outcome?: string;
             /**
              * Format: int64
              * @description The revision of the latest change to the request
@@ -6126,7 +6246,7 @@ export interface components {
         RolloutDetail: {
             /**
              * Format: int32
-             * @description The number of clients that reported applying the canary content
+             * @description The number of clients that reported using the canary content
              */
             applied: number;
             /** @description The canary content, if it is valid UTF-8; absent for a secret that the caller may not reveal */
@@ -6142,6 +6262,16 @@ export interface components {
             given?: boolean;
             /** @description The namespace's name */
             namespace: string;
+            /**
+             * Format: int32
+             * @description The number of clients that received the canary content and have not reported a result
+             */
+            received: number;
+            /**
+             * Format: int32
+             * @description The number of clients that found the canary content valid, but use it only after a restart
+             */
+            restartRequired: number;
             /**
              * Format: int64
              * @description The revision that last modified the rollout, for `If-Match`
@@ -6176,6 +6306,8 @@ export interface components {
             clients: string[];
             /** @description The canary content's media type */
             contentType: string;
+            /** @description Whether the item does not exist for targeted clients; absent otherwise */
+            delete?: boolean;
             /**
              * Format: int32
              * @description The number of client failures tolerated before the rollout halts
@@ -6199,6 +6331,11 @@ export interface components {
              * @description The percentage of matching clients that get the canary content, 0 to 100
              */
             percent: number;
+            /**
+             * Format: int64
+             * @description The change request whose items all share this rollout; absent if the item has its own
+             */
+            request?: number;
             /**
              * Format: int64
              * @description The revision of the canary content, as targeted clients receive it
@@ -10043,6 +10180,49 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    getChangeProgress: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description The ETag of the client's cached copy */
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
+            };
+            path: {
+                namespace: string;
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangeProgress"];
+                };
+            };
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
     listConfigs: {
         parameters: {
             query?: {
@@ -10469,7 +10649,7 @@ export interface operations {
                 review?: "never" | "auto" | "always";
                 /** @description Halts the canary if its instances of this service turn unhealthy */
                 service?: string;
-                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
                 steps?: string;
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
                 where?: string;
@@ -12109,7 +12289,7 @@ export interface operations {
                 root?: string;
                 /** @description Halts the canary if its instances of this service turn unhealthy */
                 service?: string;
-                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
                 steps?: string;
                 /** @description The destination folder */
                 under?: string;
@@ -12855,7 +13035,7 @@ export interface operations {
                 review?: "never" | "auto" | "always";
                 /** @description Halts the canary if its instances of this service turn unhealthy */
                 service?: string;
-                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
                 steps?: string;
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
                 where?: string;
@@ -13411,7 +13591,7 @@ export interface operations {
                 review?: "never" | "auto" | "always";
                 /** @description Halts the canary if its instances of this service turn unhealthy */
                 service?: string;
-                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
                 steps?: string;
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
                 where?: string;
@@ -13469,6 +13649,76 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    rollBackChange: {
+        parameters: {
+            query: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description Reports the changes and their `blockers` without applying them */
+                dryRun?: boolean;
+                /** @description How many clients may fail (default 0). One more halts the canary */
+                failures?: number;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
+                review?: "never" | "auto" | "always";
+                /** @description The revision that published the change */
+                revision: number;
+                /** @description Halts the canary if its instances of this service turn unhealthy */
+                service?: string;
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
+                steps?: string;
+                /** @description Limits the canary to clients with these labels, such as `zone = a` */
+                where?: string;
+            };
+            header?: {
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
+                "Muster-Fence"?: components["parameters"]["FENCE"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     rollBackWithPlan: {
         parameters: {
             query: {
@@ -13488,7 +13738,7 @@ export interface operations {
                 review?: "never" | "auto" | "always";
                 /** @description Halts the canary if its instances of this service turn unhealthy */
                 service?: string;
-                /** @description Opens a change request whose changed contents start as a canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
                 steps?: string;
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
                 where?: string;

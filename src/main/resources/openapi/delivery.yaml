@@ -46,7 +46,7 @@ RequestedItem:
   rollback: The number of the release that the change rolls back to; absent if it is not a rollback
   base: The item's revision that the change is based on; 0 for a new item
   moved: Whether the item has changed since `base`, so that the open request needs a rebase
-  unified: The unified diff against the current item; absent for secret or binary content and after the request is closed
+  unified: The unified diff against the current item or, once published, the previous release; absent for secret or binary content, and if the change was never published
   problem: Why the item cannot be published now; absent if it can
   problems: The syntax and schema errors in the proposed content
 
@@ -56,6 +56,7 @@ RequestSummary, RequestWritten:
 
 RequestSummary:
   state: One of `open`, `scheduled`, `published`, `rejected` and `withdrawn`
+  outcome: "What became of the published request's rollout: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (promoted before any client had received it) or `aborted`; absent without one"
   version: The version to pass when approving or rejecting; an edit or a rebase increases it
   makers: The identities that created or edited the request, which cannot review it
   author: The request's author; may be empty
@@ -110,7 +111,9 @@ RolloutDetail, NamespacedRollout:
   rollout: The rollout, without its content
 
 RolloutDetail:
-  applied: The number of clients that reported applying the canary content
+  received: The number of clients that received the canary content and have not reported a result
+  applied: The number of clients that reported using the canary content
+  restartRequired: The number of clients that found the canary content valid, but use it only after a restart
   failed: The number of clients that reported a failure with the canary content
   content: The canary content, if it is valid UTF-8; absent for a secret that the caller may not reveal
   contentBase64: The canary content in base64, instead of `content`, if it is not valid UTF-8
@@ -118,10 +121,38 @@ RolloutDetail:
   why: Why the tested client is targeted or not; absent if no client was tested
   revision: The revision that last modified the rollout, for `If-Match`
 
+ChangeProgress:
+  number: The change request's number in its namespace
+  state: The request's state or, once it has started a rollout, one of `running`, `paused`, `halted`, `aborted` and `published`
+  untried: Whether the change has or had a canary that no client has received
+  rollout: The rollout, as one of its items shows it; absent before it starts and after it ends
+  applications: The affected applications, while there is a rollout
+  failures: The first 100 failures that clients have reported, while there is a rollout
+  publishedRevision: The revision that published the whole change, to pass to `rollback`; absent until then
+  revision: The revision of the progress, which is also its ETag
+
+CanaryApplication:
+  name: The application's name; `application` stands for the clients of unknown applications
+  items: The changed items that the application is known to read
+  received: The number of its canary clients that have not reported a result for every item
+  applied: The number of its canary clients that reported using the change
+  restartRequired: The number of its canary clients that use the change only after a restart
+  failed: The number of its canary clients that reported a failure
+  instances: The number of instances of the service with this name
+  healthyCanaries: The number of those instances that run the canary and are healthy
+  failedCanaries: The number of those instances that run the canary and have turned unhealthy
+
+CanaryFailure:
+  client: The client's name
+  item: The item that the client could not apply
+  reason: The client's error message
+
 RolloutSummary, ReportPage, ReportRecorded:
   name: The item's name
 
 RolloutSummary:
+  request: The change request whose items all share this rollout; absent if the item has its own
+  delete: Whether the item does not exist for targeted clients; absent otherwise
   revision: The revision of the canary content, as targeted clients receive it
   state: One of `running`, `paused` and `halted`; a halted rollout serves the published content to all clients
   why: Why the rollout is paused or halted; absent if there is no reason

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The plan that makes a namespace mirror a commit, with the rules of an import. */
 final class CommitPlan {
@@ -44,6 +45,8 @@ final class CommitPlan {
   private final String namespace;
   private final Publication publication;
   private final Bundle bundle;
+  private final Plan whole;
+  private final StoppedFiles stopped;
   private final Submission submission;
   private final Set<String> secrets;
 
@@ -81,14 +84,31 @@ final class CommitPlan {
             .toList();
     // Without the right to compare secrets, each commit would publish all of them again.
     var changeSet = new ChangeSet(namespace, changes, publication).withReveal(item -> true);
+    this.whole = pipeline.plan(state, changeSet);
+    this.stopped =
+        source.wantsReapply()
+            ? StoppedFiles.NONE
+            : StoppedFiles.in(fingerprints(), differing(), state, SourceProgress.of(state, source));
+    Plan plan = stopped.removeFrom(whole);
     SourceSettings.Canary canary = settings.canary();
+    // A revert restores what all clients had before, so it needs no canary.
+    Plan revert = canary == null ? null : plan.asRollback();
     var route =
         new ChangePipeline.Route(
             ChangePipeline.ReviewMode.AUTO,
-            canary == null ? null : canary.toPlan(),
+            canary == null || revert != null ? null : canary.toPlan(),
             EDITOR,
             openRequest);
-    this.submission = pipeline.prepare(state, changeSet, route);
+    this.submission = pipeline.prepare(revert == null ? plan : revert, route);
+  }
+
+  /** Returns the items that differ from the commit, including the stopped ones. */
+  Set<String> differing() {
+    return whole.changedSteps().stream().map(Plan.Step::item).collect(Collectors.toSet());
+  }
+
+  StoppedFiles stopped() {
+    return stopped;
   }
 
   static Publication publication(Commit commit) {
@@ -133,18 +153,8 @@ final class CommitPlan {
     for (var at : bundle.problems()) {
       problems.add(CommitProblem.syntax(at.file(), at.message(), secrets.contains(at.file())));
     }
-    // A change that got a canary is valid, unless it also changes the metadata.
-    Set<String> canaries =
-        submission.plan().steps().stream()
-            .filter(step -> step.change().canary() != null)
-            .map(Plan.Step::item)
-            .collect(Collectors.toSet());
     for (Blocker invalid : submission.plan().problems()) {
-      String item = String.valueOf(invalid.item());
-      problems.add(
-          canaries.contains(item)
-              ? CommitProblem.metadataWithCanary(item)
-              : CommitProblem.of(invalid, secrets.contains(item)));
+      problems.add(CommitProblem.of(invalid, secrets.contains(invalid.item())));
     }
     CommitProblem.requireNone(problems);
     if (bundle.items().isEmpty()) {
@@ -169,7 +179,7 @@ final class CommitPlan {
         edits.add(new Preview.Edit(step.item(), after.content(), after.metadata()));
       }
     }
-    submission.postponedDeletions().forEach(item -> edits.add(new Preview.Edit(item, null)));
+
     if (!edits.isEmpty()) {
       Set<String> edited = edits.stream().map(Preview.Edit::item).collect(Collectors.toSet());
       CommitProblem.requireNone(
@@ -181,6 +191,7 @@ final class CommitPlan {
 
   /** Throws what else prevents the commit now, such as a freeze. */
   void checkBlockers() {
+    stopped.checkSeparable(whole);
     Blocker.throwFirstWithItem(submission.blockers());
     if (publishesOwnRequest()) {
       Blocker.throwFirstWithItem(submission.requestBlockers());
@@ -188,8 +199,16 @@ final class CommitPlan {
   }
 
   List<String> warnings() {
-    return bundle.warnings().stream()
-        .filter(warning -> secrets.stream().noneMatch(item -> warning.contains("'" + item + "'")))
+    Stream<String> withheld =
+        stopped.items().isEmpty()
+            ? Stream.empty()
+            : Stream.of(StoppedFiles.describe(stopped.items()));
+    return Stream.concat(
+            withheld,
+            bundle.warnings().stream()
+                .filter(
+                    warning ->
+                        secrets.stream().noneMatch(item -> warning.contains("'" + item + "'"))))
         .limit(LISTED_MAX)
         .map(warning -> DisplayText.oneLine(warning, DETAIL_CHARS_MAX))
         .toList();

@@ -29,13 +29,6 @@ record CommitProblem(String item, String cause, String detail) {
     return new CommitProblem(item, SYNTAX, isSecret ? SECRET : detail);
   }
 
-  static CommitProblem metadataWithCanary(String item) {
-    return of(
-        item,
-        "The commit changes both its content and its metadata, but a canary can only change the"
-            + " content. Push the metadata in its own commit, and let it sync first.");
-  }
-
   static CommitProblem of(Blocker invalid, boolean isSecret) {
     ErrorCode code = invalid.error() instanceof MusterException error ? error.code() : null;
     String detail = isSecret ? SECRET : invalid.detail();

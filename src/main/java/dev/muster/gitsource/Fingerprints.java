@@ -10,9 +10,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +66,13 @@ public record Fingerprints(SortedMap<String, String> hashes) {
         hashes.entrySet().stream()
             .map(item -> item.getValue() + ' ' + item.getKey() + '\n')
             .collect(Collectors.joining()));
+  }
+
+  /** Returns the items that only one of two commits has, or that are known to differ. */
+  SortedSet<String> differences(Fingerprints other) {
+    return Stream.concat(hashes.keySet().stream(), other.hashes.keySet().stream())
+        .filter(name -> !Objects.equals(hashes.get(name), other.hashes.get(name)))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns whether an item, or its absence, is as in the commit. */

@@ -148,8 +148,8 @@ public record Source(String namespace, Node node) {
     return trigger != null && trigger.attributes().containsKey(REAPPLY) && isTriggered();
   }
 
-  Fingerprints fingerprints(Commit commit) {
-    Node tree = node.child(TREE + commit.tree());
+  Fingerprints fingerprints(@Nullable Commit commit) {
+    Node tree = commit == null ? null : node.child(TREE + commit.tree());
     return tree == null ? new Fingerprints(new TreeMap<>()) : Fingerprints.decode(tree.data());
   }
 

@@ -92,7 +92,7 @@ public class SourceDryRun {
     }
     List<String> created = new ArrayList<>();
     List<String> replaced = new ArrayList<>();
-    List<String> deleted = new ArrayList<>(submission.postponedDeletions());
+    List<String> deleted = new ArrayList<>();
     int unchanged = 0;
     for (Plan.Step step : submission.plan().steps()) {
       switch (step.action()) {

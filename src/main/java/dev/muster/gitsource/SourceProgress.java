@@ -4,8 +4,6 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollout;
-import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
-import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.transfer.TransferException.FileError;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -36,6 +34,7 @@ public record SourceProgress(
     SYNCED,
     IN_REVIEW,
     ROLLING_OUT,
+    /** The rollout has halted, or the commit has files that were stopped earlier. */
     HALTED,
     /** The request was rejected or withdrawn, or its rollout was aborted. */
     REJECTED,
@@ -62,36 +61,35 @@ public record SourceProgress(
           ChangeRule.of(state, namespace).approvals() == 0 ? Phase.SYNCING : Phase.IN_REVIEW;
       return new SourceProgress(source, status, open ? waiting : Phase.REJECTED, List.of());
     }
-    List<String> canaries =
-        request.items().stream()
-            .filter(item -> item.plan() != null)
-            .map(ChangeRequest.Item::name)
-            .toList();
     List<Rollout> rollouts =
-        canaries.stream()
-            .map(item -> Rollouts.find(state, namespace, item))
+        request
+            .itemNames()
+            .map(item -> request.rollout(state, namespace, item))
             .filter(Objects::nonNull)
             .toList();
     if (!rollouts.isEmpty()) {
-      boolean halted = rollouts.stream().anyMatch(SourceProgress::isHalted);
+      boolean halted = rollouts.stream().anyMatch(Rollout::isHalted);
       return new SourceProgress(
           source, status, halted ? Phase.HALTED : Phase.ROLLING_OUT, rollouts);
     }
-    return canaries.isEmpty() || werePromoted(state, source, proposal, canaries)
+    return wasPromoted(state, source, proposal, request)
         ? new SourceProgress(
             source, status.withCommits(proposal.commit(), null), Phase.SYNCED, List.of())
         : new SourceProgress(source, status, Phase.REJECTED, List.of());
   }
 
-  private static boolean werePromoted(
-      State state, Source source, Proposal proposal, List<String> items) {
+  private static boolean wasPromoted(
+      State state, Source source, Proposal proposal, ChangeRequest request) {
+    if (request.outcome() != null) {
+      return request.publishedRevision() != 0;
+    }
     Fingerprints expected = source.fingerprints(proposal.commit());
-    return items.stream()
-        .allMatch(item -> expected.matches(item, Configs.find(state, source.namespace(), item)));
-  }
-
-  static boolean isHalted(Rollout rollout) {
-    return rollout.plan().status() == RolloutStatus.HALTED;
+    return request.items().stream()
+        .filter(item -> item.plan() != null)
+        .allMatch(
+            item ->
+                expected.matches(
+                    item.name(), Configs.find(state, source.namespace(), item.name())));
   }
 
   boolean hasOpenRequest() {
@@ -105,6 +103,9 @@ public record SourceProgress(
     }
     if (failure != null) {
       return failure.blocked() ? Phase.BLOCKED : Phase.FAILED;
+    }
+    if (stage == Phase.SYNCED && !status.withheld().isEmpty()) {
+      return Phase.HALTED;
     }
     return stage == Phase.SYNCED && status.deletionsPostponed() ? Phase.SYNCING : stage;
   }
@@ -125,6 +126,13 @@ public record SourceProgress(
           ? new MusterException(code, failure.message()).with("problems", problems(failure))
           : new MusterException(
               code, "The sync did not succeed. Seeing why needs the permission to read all items.");
+    }
+    if (proposal == null && phase == Phase.HALTED) {
+      throw new MusterException(
+          ErrorCode.SYNC_FAILED,
+          withItems
+              ? StoppedFiles.describe(status.withheld())
+              : "Some files of the commit were stopped, and stay unpublished.");
     }
     if (proposal != null && (phase == Phase.HALTED || phase == Phase.REJECTED)) {
       String detail =

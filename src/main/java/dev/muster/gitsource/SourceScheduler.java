@@ -3,12 +3,12 @@ package dev.muster.gitsource;
 import dev.muster.concurrent.Threads;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.Secrets;
 import dev.muster.gitsource.SourceStatus.Failure;
 import dev.muster.gitsource.git.GitClient;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.leader.JobSupervisor;
@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The leader task that decides when each source is synced. Every sync has its own thread, so a slow
@@ -201,22 +200,15 @@ public final class SourceScheduler implements LeaderTask {
   /** Returns a value that changes when a commit that was held up is worth another attempt. */
   private List<Object> obstacles(State state, String namespace) {
     ChangeRule rule = ChangeRule.of(state, namespace);
-    @Nullable Node rollouts = state.tree().find(Rollouts.path(namespace));
+
     return List.of(
         rule,
         rule.freezeRejection(namespace, clockMillis.getAsLong()) != null,
         state.tree().subtreeRevision(Schemas.path(namespace)),
-        rollouts == null
-            ? List.of()
-            : rollouts.children().keySet().stream()
-                .filter(item -> isRunning(item, rollouts))
-                .toList());
-  }
-
-  private static boolean isRunning(String name, Node rollouts) {
-    Node node = rollouts.child(name);
-    var rollout = node == null ? null : Rollouts.read(name, node);
-    return rollout != null && !SourceProgress.isHalted(rollout);
+        ChangeRollout.list(state, namespace).stream()
+            .filter(rollout -> !rollout.first().isHalted())
+            .map(ChangeRollout::path)
+            .toList());
   }
 
   private static void log(String namespace, RuntimeException failure) {

@@ -2,6 +2,7 @@ package dev.muster.gitsource;
 
 import dev.muster.gitsource.git.Commit;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param current the last commit that was published to all clients
  * @param proposal a later commit that went into a change request
  * @param warnings about the files of the last commit that was applied
- * @param deletionsPostponed whether that commit must be applied again after its rollout
+ * @param deletionsPostponed whether an older version needs that commit applied again after its
+ *     rollout
+ * @param stopped the halted and aborted changes of earlier commits that stay stopped
+ * @param withheld the files of that commit that were left out because they are stopped
  * @param failure why the last sync did not succeed
  * @param handledTrigger the revision of the last trigger that a sync has responded to
  */
@@ -19,9 +23,28 @@ public record SourceStatus(
     @Nullable Proposal proposal,
     List<String> warnings,
     boolean deletionsPostponed,
+    List<Stopped> stopped,
+    List<String> withheld,
     @Nullable Failure failure,
     long handledTrigger) {
-  static final SourceStatus NEW = new SourceStatus(null, null, List.of(), false, null, 0);
+  static final SourceStatus NEW =
+      new SourceStatus(null, null, List.of(), false, List.of(), List.of(), null, 0);
+
+  public SourceStatus { // Older versions store neither list.
+    stopped = Objects.requireNonNullElse(stopped, List.of());
+    withheld = Objects.requireNonNullElse(withheld, List.of());
+  }
+
+  /**
+   * The change of a request whose rollout has halted or was aborted.
+   *
+   * @param culprits the items that clients have reported as the cause
+   */
+  public record Stopped(long request, List<String> items, List<String> culprits) {
+    List<String> suspects() {
+      return culprits.isEmpty() ? items : culprits;
+    }
+  }
 
   /** A commit and the number of its change request. */
   public record Proposal(Commit commit, long request) {}
@@ -58,7 +81,26 @@ public record SourceStatus(
 
   SourceStatus withCommits(@Nullable Commit newCurrent, @Nullable Proposal newProposal) {
     return new SourceStatus(
-        newCurrent, newProposal, warnings, deletionsPostponed, failure, handledTrigger);
+        newCurrent,
+        newProposal,
+        warnings,
+        deletionsPostponed,
+        stopped,
+        withheld,
+        failure,
+        handledTrigger);
+  }
+
+  SourceStatus withStopped(List<Stopped> changes) {
+    return new SourceStatus(
+        current,
+        proposal,
+        warnings,
+        deletionsPostponed,
+        changes,
+        withheld,
+        failure,
+        handledTrigger);
   }
 
   /** Forgets which files were applied, so that the next commit that is fetched counts as new. */
@@ -69,6 +111,7 @@ public record SourceStatus(
   }
 
   SourceStatus withResult(@Nullable Failure newFailure, long trigger) {
-    return new SourceStatus(current, proposal, warnings, deletionsPostponed, newFailure, trigger);
+    return new SourceStatus(
+        current, proposal, warnings, deletionsPostponed, stopped, withheld, newFailure, trigger);
   }
 }

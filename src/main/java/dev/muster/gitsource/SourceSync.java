@@ -28,6 +28,7 @@ import dev.muster.store.leader.GuardedStore.ObsoleteSyncException;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -153,7 +154,7 @@ final class SourceSync {
     plan.checkFiles();
     plan.checkApplications(new EffectiveConfigs(secrets));
     if (!progress.rollouts().isEmpty()) {
-      endRollouts(progress, checkout.commit());
+      endRollouts(state, progress, plan, checkout.commit());
       apply(checkout);
       return;
     }
@@ -194,19 +195,25 @@ final class SourceSync {
         ChangeRequest.path(namespace, request.number()), request.node().stat().subtreeRevision());
   }
 
-  /** Aborts the previous commit's rollouts if one has halted or it is reverted, or else waits. */
-  private void endRollouts(SourceProgress progress, Commit commit) {
-    boolean reverts =
-        commit.hasFilesOf(progress.current()) && !commit.hasFilesOf(progress.status().latest());
-    if (progress.stage() == Phase.ROLLING_OUT && !reverts) {
+  /** Aborts the previous commit's rollout if it has halted or is partly reverted, or else waits. */
+  private void endRollouts(State state, SourceProgress progress, CommitPlan plan, Commit commit) {
+    List<String> items = progress.rollouts().stream().map(Rollout::item).toList();
+    if (progress.stage() == Phase.ROLLING_OUT && plan.differing().containsAll(items)) {
       throw new SyncException(
-          "The previous commit is still being rolled out. Wait, or promote or abort its rollouts.",
+          "The previous commit is still being rolled out. Wait, or promote or abort its rollout.",
           List.of(),
           true);
     }
-    List<String> items = progress.rollouts().stream().map(Rollout::item).toList();
+    // The reports that name the culprits cannot be found after the abort.
+    record(
+        progress.source(),
+        progress.status().withStopped(StoppedFiles.changesOf(state, progress)),
+        List.of());
     var reason = new Publication(commit.author(), "Superseded by commit " + commit.id());
-    requireDone(new RolloutWriter(store, secrets).abortAll(namespace, items, reason).join());
+    requireDone(
+        new RolloutWriter(store, secrets)
+            .abort(namespace, items.get(0), reason, new Precondition.None())
+            .join());
   }
 
   /** Returns the changes that record a commit as published or, given a request, as proposed. */
@@ -222,7 +229,9 @@ final class SourceSync {
             request == 0 ? commit : progress.current(),
             request == 0 ? null : new Proposal(commit, request),
             plan.warnings(),
-            !plan.submission().postponedDeletions().isEmpty(),
+            false,
+            plan.stopped().changes(),
+            List.copyOf(plan.stopped().items()),
             // The sync has no result until it has published its own request.
             plan.publishesOwnRequest() ? progress.status().failure() : null,
             plan.publishesOwnRequest() ? progress.status().handledTrigger() : atStart.trigger());

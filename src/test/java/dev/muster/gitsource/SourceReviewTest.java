@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.controller.CanaryProgress;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
@@ -14,8 +17,10 @@ import dev.muster.error.ErrorCode;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Limits;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Commits that go through change requests and canaries. */
@@ -41,7 +46,7 @@ class SourceReviewTest extends SourceFixture {
   }
 
   private void promote(String item) {
-    done(rollouts.promote(NS, item, Publication.ANONYMOUS, NONE));
+    done(rollouts.promote(NS, item, Publication.ANONYMOUS, NONE, CanaryProgress::wasTried));
   }
 
   @Test
@@ -115,17 +120,17 @@ class SourceReviewTest extends SourceFixture {
   }
 
   @Test
-  void canaryRunsBeforeDeletionsAndBeforeTheNextCommit() {
+  void canaryCoversTheWholeCommitAndRunsBeforeTheNext() {
     followWithCanary("a.txt", "1", "old.txt", "1");
     String second = push("a.txt", "2", "old.txt", null, "new.txt", "1");
     assertEquals(Phase.ROLLING_OUT, progress().phase());
     assertEquals("1", content("a.txt"));
     assertEquals("1", content("old.txt"));
+    assertNull(content("new.txt"));
     assertEquals(Map.of(), progress().drift(store.local()));
     promote("a.txt");
     assertEquals(second, progress().current().id());
-    assertEquals(Phase.SYNCING, progress().phase());
-    tick();
+    assertEquals("1", content("new.txt"));
     assertNull(content("old.txt"));
     assertEquals(Phase.SYNCED, progress().phase());
 
@@ -139,14 +144,16 @@ class SourceReviewTest extends SourceFixture {
   }
 
   @Test
-  void canaryNeedsMetadataInItsOwnCommit() {
+  void canaryIncludesMetadata() {
     followWithCanary("a.txt", "1");
     push("a.txt", "2", ".muster.yaml", "items: {a.txt: {owner: cart}}");
-    assertTrue(syncError().detail().contains("metadata in its own commit"), syncError()::detail);
-    push("a.txt", "1");
-    assertEquals(Phase.SYNCED, progress().phase());
-    push("a.txt", "2");
-    assertEquals(Phase.ROLLING_OUT, progress().phase());
+    assertEquals("", owner("a.txt"));
+    promote("a.txt");
+    assertEquals("cart", owner("a.txt"));
+  }
+
+  private String owner(String item) {
+    return ItemMetadata.of(Configs.find(store.local(), NS, item).attributes()).owner();
   }
 
   @Test
@@ -213,7 +220,10 @@ class SourceReviewTest extends SourceFixture {
     followWithCanary("a.txt", "1");
     addWebhook();
     write(new Change.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN));
-    push("a.txt", "2", "large.txt", "x".repeat(700_000));
+    List<String> files = new ArrayList<>(List.of("a.txt", "2", "large.txt", "x".repeat(600_000)));
+    // Each canary needs two more nodes than its item in the request.
+    IntStream.range(0, 500).forEach(i -> files.addAll(List.of("small-" + i + ".txt", "1")));
+    push(files.toArray(String[]::new));
     assertEquals(Phase.FAILED, progress().phase());
     assertNull(request(1).resolution());
     assertEquals(Phase.SYNCING, progress().stage());

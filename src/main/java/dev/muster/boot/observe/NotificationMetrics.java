@@ -1,13 +1,10 @@
 package dev.muster.boot.observe;
 
-import dev.muster.config.rollout.Rollout;
-import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
-import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.gitsource.Source;
 import dev.muster.outbox.Delivery.Status;
 import dev.muster.outbox.Outbox;
 import dev.muster.outbox.Webhook;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.webhook.Dispatcher;
@@ -49,16 +46,7 @@ public final class NotificationMetrics {
   }
 
   private static long haltedRollouts(State state) {
-    Node all = state.tree().find(Rollouts.ALL);
-    return all == null
-        ? 0
-        : all.children().values().stream()
-            .flatMap(namespace -> namespace.children().entrySet().stream())
-            .map(rollout -> Rollouts.read(rollout.getKey(), rollout.getValue()))
-            .filter(Objects::nonNull)
-            .map(Rollout::plan)
-            .filter(plan -> plan.status() == RolloutStatus.HALTED)
-            .count();
+    return ChangeRollout.listAll(state).stream().filter(each -> each.first().isHalted()).count();
   }
 
   private static long failedSources(State state) {

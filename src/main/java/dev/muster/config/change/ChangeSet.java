@@ -2,9 +2,14 @@ package dev.muster.config.change;
 
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.store.core.State;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The changes that a source asks for in one namespace, which the {@link Planner} turns into a plan.
@@ -15,13 +20,15 @@ import java.util.function.Predicate;
  *     it or make it plain, and only then is identical content reported as unchanged: otherwise the
  *     result would confirm a guess
  * @param reviewStatus the approval that the changes have
+ * @param request the number of the change request that is published, or 0
  */
 public record ChangeSet(
     String namespace,
     List<ItemChange> changes,
     Publication publication,
     Predicate<String> mayReveal,
-    ReviewStatus reviewStatus) {
+    ReviewStatus reviewStatus,
+    long request) {
 
   public ChangeSet {
     changes =
@@ -31,18 +38,33 @@ public record ChangeSet(
   }
 
   public ChangeSet(String namespace, List<ItemChange> changes, Publication publication) {
-    this(namespace, changes, publication, item -> false, ReviewStatus.NONE);
+    this(namespace, changes, publication, item -> false, ReviewStatus.NONE, 0);
   }
 
   public ChangeSet withReveal(Predicate<String> other) {
-    return new ChangeSet(namespace, changes, publication, other, reviewStatus);
+    return new ChangeSet(namespace, changes, publication, other, reviewStatus, request);
   }
 
   public ChangeSet withReviewStatus(ReviewStatus other) {
-    return new ChangeSet(namespace, changes, publication, mayReveal, other);
+    return new ChangeSet(namespace, changes, publication, mayReveal, other, request);
   }
 
-  ChangeSet withChanges(List<ItemChange> other) {
-    return new ChangeSet(namespace, other, publication, mayReveal, reviewStatus);
+  public ChangeSet withRequest(long number) {
+    return new ChangeSet(namespace, changes, publication, mayReveal, reviewStatus, number);
+  }
+
+  public ChangeSet withChanges(List<ItemChange> other) {
+    return new ChangeSet(namespace, other, publication, mayReveal, reviewStatus, request);
+  }
+
+  /** Returns the plan of the one rollout that delivers all changes, or null if there is none. */
+  public @Nullable RolloutPlan wholeRollout(State state) {
+    List<RolloutPlan> plans =
+        changes.stream()
+            .filter(change -> !change.replacesRollout())
+            .map(ItemChange::canary)
+            .filter(Objects::nonNull)
+            .toList();
+    return Rollouts.isWholeChange(state, plans) ? plans.get(0) : null;
   }
 }

@@ -52,7 +52,7 @@ public final class ConfigEvents {
     };
   }
 
-  /** Returns the event for a rollout that is halted with this plan. */
+  /** Returns the event for a rollout that is halted with this plan, because of one of its items. */
   public static Notification halted(String namespace, String item, RolloutPlan plan) {
     // What follows the first sentence is a client's error message, which may quote a secret.
     String reason = Outbox.truncate(plan.reason().split("(?<=\\.) ", 2)[0]);
@@ -64,7 +64,7 @@ public final class ConfigEvents {
         Map.of("item", item, "percent", percent, "reason", reason));
   }
 
-  /** Returns the one event for the rollouts that a transaction aborts. */
+  /** Returns the one event for the items of an aborted rollout. */
   static Notification aborted(String namespace, List<String> names, Publication publication) {
     ItemNames items = new ItemNames(names);
     return new Notification(

@@ -35,4 +35,9 @@ public interface ItemEdit {
   default List<String> replacedAttributes() {
     return List.of();
   }
+
+  /** Returns the number of the release that created the item, if a rollback deletes it, or 0. */
+  default long undoneCreation() {
+    return 0;
+  }
 }

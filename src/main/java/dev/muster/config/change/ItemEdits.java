@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Factories for {@link ItemEdit}. */
 public final class ItemEdits {
   /** Deletes the item. An item that does not exist is unchanged. */
-  public static final ItemEdit DELETE = new Deletion();
+  public static final ItemEdit DELETE = new Deletion(0);
 
   private ItemEdits() {}
 
@@ -85,9 +85,16 @@ public final class ItemEdits {
     };
   }
 
-  /** Publishes the content of a rollout to all clients. */
+  /** Deletes the item, as the rollback of the release that created it. */
+  static ItemEdit undoCreation(long number) {
+    return new Deletion(number);
+  }
+
+  /** Publishes an item's part of a rollout to all clients. */
   static ItemEdit promote(Rollout rollout) {
-    return new Promotion(rollout);
+    return rollout.isDeletion()
+        ? new Deletion(Releases.origin(rollout.content()))
+        : new Promotion(rollout);
   }
 
   /** Applies a JSON merge patch to the document at {@code line}. */
@@ -123,7 +130,7 @@ public final class ItemEdits {
     return Optional.of(new MergePatch.Patched(text, true));
   }
 
-  private record Deletion() implements ItemEdit {
+  private record Deletion(long undoneCreation) implements ItemEdit {
     @Override
     public @Nullable ItemVersion apply(CurrentItem current) {
       return null;
@@ -187,12 +194,14 @@ public final class ItemEdits {
   private record Promotion(Rollout rollout) implements ItemEdit {
     @Override
     public ItemVersion apply(CurrentItem current) {
-      if (current.node() == null) {
+      if (current.node() == null && !rollout.isWholeChange()) {
         throw Rollouts.notFound(current.name()).toException();
       }
       Node canary = rollout.content();
+      ItemMetadata metadata =
+          rollout.isWholeChange() ? ItemMetadata.of(canary.attributes()) : current.metadata();
       return new ItemVersion(
-          Content.of(canary), current.metadata(), Releases.origin(canary), Validation.SCHEMAS);
+          Content.of(canary), metadata, Releases.origin(canary), Validation.SCHEMAS);
     }
 
     @Override

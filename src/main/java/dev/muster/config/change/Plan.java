@@ -10,6 +10,7 @@ import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
@@ -137,7 +138,7 @@ public final class Plan {
   public List<Blocker> blockers() {
     List<Blocker> blockers = itemBlockers();
     blockers.addAll(PlanTransaction.of(planner, this).blockers());
-    if (steps.stream().anyMatch(step -> step.action != Action.UNCHANGED)) {
+    if (!changedSteps().isEmpty()) {
       blockers.addAll(ruleBlockers());
     }
     return blockers;
@@ -174,29 +175,38 @@ public final class Plan {
    * item that was written in the meantime is a conflict instead of being overwritten.
    */
   public Plan pinnedChanges() {
-    return withSteps(
-        steps.stream().filter(step -> step.action != Action.UNCHANGED).map(Step::pinned).toList());
+    return withSteps(changedSteps().stream().map(Step::pinned).toList());
+  }
+
+  /** Returns the plan that delivers all changes through one rollout. */
+  public Plan withCanary(RolloutPlan canary) {
+    List<Step> delivered = new ArrayList<>();
+    List<Blocker> invalid = new ArrayList<>(problems);
+    for (Step step : steps) {
+      boolean changes = step.action != Action.UNCHANGED;
+      if (changes && !state.settings().has(Feature.WHOLE_CHANGES)) {
+        invalid.addAll(Blocker.from(step.item(), () -> Planner.checkOwnRollout(step)));
+      }
+      ItemChange change = changes ? step.change.withCanary(canary) : step.change;
+      delivered.add(new Step(change, step.action, step.before, step.after));
+    }
+    return new Plan(planner, state, withSteps(delivered).changeSet, delivered, invalid);
   }
 
   /**
-   * Returns the plan that delivers new content of existing items through a rollout. If there is
-   * any, deletions are left out: the content that most clients still get may depend on those items.
+   * Returns this plan as a rollback if it does nothing but undo one earlier change, or else null.
+   * Undoing a rollback is a new change.
    */
-  public Plan withCanary(RolloutPlan canary) {
-    List<Step> remaining = new ArrayList<>();
-    List<Blocker> invalid = new ArrayList<>(problems);
-    boolean startsRollout = steps.stream().anyMatch(Step::replacesContent);
-    for (Step step : steps) {
-      Node before = step.before;
-      ItemVersion after = step.after;
-      if (before != null && after != null && step.replacesContent()) {
-        invalid.addAll(Blocker.from(step.item(), () -> Planner.checkCanary(before, after)));
-        remaining.add(new Step(step.change.withCanary(canary), step.action, before, after));
-      } else if (step.action != Action.DELETE || !startsRollout) {
-        remaining.add(step);
-      }
-    }
-    return new Plan(planner, state, withSteps(remaining).changeSet, remaining, invalid);
+  public @Nullable Plan asRollback() {
+    List<ItemChange> undo = Undo.equivalentTo(planner, pinnedChanges());
+    return undo.isEmpty() || !problems.isEmpty()
+        ? null
+        : planner.plan(state, changeSet.withChanges(undo));
+  }
+
+  /** Returns the steps that change something. */
+  public List<Step> changedSteps() {
+    return steps.stream().filter(step -> step.action != Action.UNCHANGED).toList();
   }
 
   /** Returns a plan of only these steps, which keeps all problems. */

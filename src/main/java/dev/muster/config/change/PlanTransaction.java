@@ -8,6 +8,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
@@ -68,6 +69,8 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
     private final Map<String, Releases.Action> releases = new TreeMap<>();
     private final List<Step> steps;
     private final boolean mayMerge;
+    private final boolean startsWholeRollout;
+    private final Set<Long> endedRequests = new HashSet<>();
 
     Builder(Planner planner, Plan plan) {
       this.planner = planner;
@@ -75,6 +78,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       this.namespace = plan.namespace();
       this.changeSet = plan.changeSet();
       this.steps = plan.steps();
+      this.startsWholeRollout = changeSet.wholeRollout(state) != null;
       long bytes = 0;
       for (Step step : steps) {
         ItemVersion after = step.after();
@@ -90,6 +94,9 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       for (int i = steps.size() - 1; i >= 0; i--) { // Children are deleted before their folder.
         prepare(steps.get(i));
       }
+      if (startsWholeRollout) {
+        changes.add(new Change.Ensure(Rollouts.path(namespace), NodeLifetime.persistent()));
+      }
       boolean stores = false;
       boolean validated = false;
       boolean needsQuota = false;
@@ -100,6 +107,8 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
           stores = true;
           validated |= after.validation() != Validation.NONE;
           needsQuota |= !step.change().promotesRollout(); // The rollout has passed the check.
+        } else if (startsWholeRollout && step.action() == Plan.Action.DELETE) {
+          addCanary(step, Bytes.EMPTY, TreePMap.empty(), step.change().edit().undoneCreation());
         }
       }
       if (validated) {
@@ -157,20 +166,41 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       }
       Rollout rollout = Rollouts.find(state, namespace, step.item());
       guards.add(Rollouts.unchanged(namespace, step.item(), rollout));
-      // A replaced canary keeps its node, whose creation decides which clients are targeted.
-      if (rollout != null && !(change.replacesRollout() && change.canary() != null)) {
-        changes.add(new Change.DeleteSubtree(Rollouts.path(namespace, step.item())));
+      if (rollout != null) {
+        end(rollout, change);
       }
-      if (node != null && step.action() == Plan.Action.DELETE) {
+      if (node != null && step.action() == Plan.Action.DELETE && !startsWholeRollout) {
         delete(step, path, node);
       }
+    }
+
+    /** Ends the rollout of a changed item, for all of its items. */
+    private void end(Rollout part, ItemChange change) {
+      boolean isHandled =
+          part.isWholeChange()
+              ? !endedRequests.add(part.request())
+              // A replaced canary keeps its node, whose creation decides which clients are
+              // targeted.
+              : change.replacesRollout() && change.canary() != null;
+      ChangeRollout rollout = isHandled ? null : ChangeRollout.find(state, namespace, part.item());
+      if (rollout != null) {
+        changes.addAll(
+            change.promotesRollout() ? rollout.delete() : RolloutWriter.discard(state, rollout));
+      }
+    }
+
+    private void addCanary(
+        Step step, Bytes data, PSortedMap<String, String> attributes, long origin) {
+      var all = Releases.with(Releases.withOrigin(attributes, origin), changeSet.publication());
+      Rollouts.addItem(namespace, step.item(), changeSet.request(), data, all, changes);
     }
 
     /**
      * Deletes an item and the folders that become empty. An item with children becomes a folder.
      */
     private void delete(Step step, Path item, Node node) {
-      changes.add(release(step, Releases.Action.DELETED, Bytes.EMPTY, TreePMap.empty(), 0));
+      long origin = step.change().edit().undoneCreation();
+      changes.add(release(step, Releases.Action.DELETED, Bytes.EMPTY, TreePMap.empty(), origin));
       if (!isEmptied(item, node)) {
         changes.add(new Change.Put(item, Bytes.EMPTY, TreePMap.empty()));
         return;
@@ -199,6 +229,10 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
     private void write(Step step, ItemVersion version) {
       Content content = version.metadata().isSecret() ? encrypt(step, version) : version.content();
 
+      if (startsWholeRollout) {
+        addCanary(step, content.data(), version.attributes(), version.origin());
+        return;
+      }
       RolloutPlan canary = step.change().canary();
       if (canary != null) {
         Rollouts.add(
@@ -258,7 +292,12 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       if (version.origin() != 0) {
         return Releases.Action.ROLLED_BACK;
       }
-      return step.before() == null || step.replacesContent() || step.change().promotesRollout()
+      Node before = step.before();
+      boolean promotesContent = // Of a whole change, some items may change only their metadata.
+          step.change().promotesRollout()
+              && before != null
+              && before.attributes().equals(version.attributes());
+      return before == null || step.replacesContent() || promotesContent
           ? Releases.Action.PUBLISHED
           : Releases.Action.DESCRIBED;
     }

@@ -1,6 +1,7 @@
 package dev.muster.config.change;
 
 import dev.muster.config.WriteResult;
+import dev.muster.config.history.Releases;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.outbox.Notification;
@@ -10,6 +11,7 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
@@ -17,6 +19,7 @@ import dev.muster.store.replicated.WhenFull;
 import dev.muster.store.replicated.write.LargeTransactions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -140,6 +143,21 @@ public record PlannedWrite(
     List<T> all = new ArrayList<>(first);
     all.addAll(second);
     return all;
+  }
+
+  /** Converts the reply to a transaction that adds a release to the history at this path. */
+  static WriteResult.Written released(Reply.Done done, Path history) {
+    var release =
+        done.results().stream()
+            .filter(result -> result.path().parent().equals(history))
+            .reduce((pruned, created) -> created)
+            .orElseThrow();
+    return new WriteResult.Written(
+        WriteResult.Effect.REPLACED,
+        done.revision(),
+        Objects.requireNonNull(release.stat()),
+        Releases.numberOf(release.path().name()),
+        true);
   }
 
   /** Converts the reply to a transaction whose last change is to the target node. */

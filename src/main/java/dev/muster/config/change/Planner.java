@@ -7,6 +7,7 @@ import dev.muster.config.change.Plan.Step;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.secret.SecretException;
@@ -42,9 +43,17 @@ public final class Planner {
   public Plan plan(State state, ChangeSet changeSet) {
     List<Step> steps = new ArrayList<>();
     List<Blocker> problems = new ArrayList<>();
-    for (ItemChange change : changeSet.changes()) {
+    RolloutPlan whole = changeSet.wholeRollout(state);
+    for (ItemChange requested : changeSet.changes()) {
+      ItemChange change = whole == null ? requested : requested.withCanary(whole);
       Runnable planItem =
-          () -> steps.add(step(new CurrentItem(state, changeSet, secrets, change.item()), change));
+          () -> {
+            Step step = step(new CurrentItem(state, changeSet, secrets, change.item()), change);
+            if (whole == null && change.canary() != null) {
+              checkOwnRollout(step);
+            }
+            steps.add(step);
+          };
       problems.addAll(Blocker.from(change.item(), planItem));
     }
     return new Plan(this, state, changeSet, steps, problems);
@@ -84,9 +93,8 @@ public final class Planner {
       // Otherwise the caller could read the next version in plaintext.
       throw revealDenied(change.item(), "making it a plain item requires the reveal permission");
     }
-    if (change.canary() != null) {
-      checkCanary(current.requireNode(), after);
-    } else if (before != null
+    if (before != null
+        && change.canary() == null
         && !change.replacesRollout()
         && before.attributes().equals(after.attributes())
         && current.hasContent(after.content())) {
@@ -97,11 +105,17 @@ public final class Planner {
         change, before == null ? Plan.Action.CREATE : Plan.Action.REPLACE, before, after);
   }
 
-  static void checkCanary(Node before, ItemVersion after) {
-    if (!after.metadata().equals(ItemMetadata.of(before.attributes()))) {
+  /** Rejects a step that a rollout of its item alone cannot deliver. */
+  static void checkOwnRollout(Step step) {
+    Node before = step.before();
+    ItemVersion after = step.after();
+    if (before == null
+        || after == null
+        || !after.metadata().equals(ItemMetadata.of(before.attributes()))) {
       throw new Rejected(
-              ErrorCode.INAPPLICABLE_CHANGE,
-              "A rollout can only change the content. Change the metadata in a separate request.")
+              before == null ? ErrorCode.UNKNOWN_ITEM : ErrorCode.INAPPLICABLE_CHANGE,
+              "This canary can only change the content of an existing item. Additions, deletions and"
+                  + " metadata need the same rollout for all changes, and every member upgraded.")
           .toException();
     }
   }
@@ -156,6 +170,13 @@ public final class Planner {
     }
     return content.withData(
         secrets.encrypt(state, namespace, item, content.data(), guards, changes), true);
+  }
+
+  /** Returns stored content as plain text. */
+  Content decrypt(State state, String namespace, String item, Content stored) {
+    return stored.isEncrypted()
+        ? stored.withData(secrets.decrypt(state, namespace, item, stored.data()), false)
+        : stored;
   }
 
   public static SecretException revealDenied(String item, String reason) {

@@ -2,12 +2,16 @@ package dev.muster.config.change;
 
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
@@ -18,7 +22,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -30,19 +33,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
 
-/** Starts, updates, promotes and aborts canary rollouts. */
+/** Starts, updates, promotes and aborts canary rollouts. Any of its items identifies a rollout. */
 @Singleton
 public class RolloutWriter {
   private final ReplicatedStore store;
   private final Planner planner;
+  private final Consumer<String> authorizer;
 
   @Inject
   public RolloutWriter(ReplicatedStore store, Secrets secrets) {
-    this(store, new Planner(secrets));
+    this(store, new Planner(secrets), item -> {});
   }
 
   /** Creates an instance without master keys. */
@@ -50,14 +55,22 @@ public class RolloutWriter {
     this(store, new Secrets(MasterKeys.NONE));
   }
 
-  private RolloutWriter(ReplicatedStore store, Planner planner) {
+  private RolloutWriter(ReplicatedStore store, Planner planner, Consumer<String> authorizer) {
     this.store = store;
     this.planner = planner;
+    this.authorizer = authorizer;
   }
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public RolloutWriter withStore(ReplicatedStore other) {
-    return new RolloutWriter(other, planner);
+    return new RolloutWriter(other, planner, authorizer);
+  }
+
+  /**
+   * Returns a copy that passes each item of a rollout that it changes to a check that may throw.
+   */
+  public RolloutWriter withAuthorizer(Consumer<String> other) {
+    return new RolloutWriter(store, planner, other);
   }
 
   /**
@@ -89,8 +102,11 @@ public class RolloutWriter {
         store,
         ConfigWrites.ATTEMPTS_MAX,
         state -> {
-          Preconditions.requireItem(state, namespace, item);
           Rollout rollout = Rollouts.find(state, namespace, item);
+          if (rollout != null && rollout.isWholeChange()) {
+            Rejected.throwIfPresent(Rollouts.findBlocker(state, namespace, item));
+          }
+          Preconditions.requireItem(state, namespace, item);
           Preconditions.checkRollout(precondition, item, rollout);
           var effect = rollout == null ? WriteResult.Effect.CREATED : WriteResult.Effect.REPLACED;
           PlannedWrite write =
@@ -105,29 +121,19 @@ public class RolloutWriter {
   /** Updates a rollout's plan, for example to raise its percentage or pause it. */
   public CompletableFuture<WriteResult> updatePlan(
       String namespace, String item, UnaryOperator<RolloutPlan> change, Precondition precondition) {
-    Path path = Rollouts.path(namespace, item);
     return update(
         namespace,
         item,
         precondition,
         (state, rollout) -> {
           RolloutPlan plan = change.apply(rollout.plan()).inheritApprovals(rollout.plan());
-          List<Change> changes = new ArrayList<>();
-          if (rollout.plan().status() == RolloutStatus.HALTED
-              && plan.status() != RolloutStatus.HALTED) {
-            // Use a new revision, or the earlier failure reports would halt it again.
-            Node content = rollout.content();
-            changes.add(
-                new Change.Put(path.child(Rollouts.CONTENT), content.data(), content.attributes()));
-          }
-          changes.add(new Change.SetAttributes(path, plan.addTo(TreePMap.empty())));
           PlannedWrite write =
               PlannedWrite.put(
-                      List.of(Rollouts.unchanged(namespace, item, rollout)),
-                      changes,
+                      List.of(rollout.unchanged()),
+                      rollout.setPlan(plan),
                       WriteResult.Effect.REPLACED)
                   .withReviewStatus(ChangeRule.reviewStatus(state, namespace, plan));
-          return reportingHalt(write, namespace, item, rollout, plan);
+          return reportingHalt(write, namespace, item, rollout.first(), plan);
         });
   }
 
@@ -138,7 +144,7 @@ public class RolloutWriter {
       String item,
       @Nullable Rollout before,
       RolloutPlan plan) {
-    boolean wasHalted = before != null && before.plan().status() == RolloutStatus.HALTED;
+    boolean wasHalted = before != null && before.isHalted();
     return plan.status() == RolloutStatus.HALTED && !wasHalted
         ? write.withEvent(ConfigEvents.halted(namespace, item, plan))
         : write;
@@ -149,38 +155,47 @@ public class RolloutWriter {
    *
    * @param publication empty fields default to the rollout's author and message
    * @param precondition applies to the rollout
+   * @param wasTried returns whether a client has received the canary
    */
   public CompletableFuture<WriteResult> promote(
-      String namespace, String item, Publication publication, Precondition precondition) {
+      String namespace,
+      String item,
+      Publication publication,
+      Precondition precondition,
+      BiPredicate<State, ChangeRollout> wasTried) {
     Rollout current = Rollouts.find(store.local(), namespace, item);
     Precondition effectivePrecondition =
         current != null && precondition instanceof Precondition.None
             ? new Precondition.Modified(current.node().stat().modifiedRevision())
             : precondition;
-    return ConfigWrites.runAsync(
+    return ConfigWrites.runOnWorker(
         store,
         ConfigWrites.ATTEMPTS_MAX,
         state -> {
           Preconditions.requireNamespace(state, namespace);
-          Rollout rollout = Rollouts.find(state, namespace, item);
+          ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
           if (rollout == null) {
             throw Rollouts.notFound(item).toException();
           }
-          Preconditions.checkRollout(effectivePrecondition, item, rollout);
-          return planPromotion(state, namespace, List.of(rollout), publication)
-              .thenApply(
-                  write -> {
-                    rejectEarlyPromotion(state, namespace, rollout);
-                    return write;
-                  });
+          rollout.itemNames().forEach(authorizer);
+          Preconditions.checkRollout(effectivePrecondition, item, rollout.first());
+          boolean tried = wasTried.test(state, rollout);
+          PlannedWrite write = planPromotion(state, rollout, item, publication, tried);
+          // The approved steps of such a rollout are over, and only an operator can end it.
+          if (!tried && rollout.plan().isPausedForLackOfClients()) {
+            return write.withReviewStatus(
+                ChangeRule.reviewStatus(state, namespace, rollout.plan()));
+          }
+          rejectEarlyPromotion(state, rollout);
+          return write;
         });
   }
 
   /** An approval covers a rollout's steps, so skipping them needs another review. */
-  private static void rejectEarlyPromotion(State state, String namespace, Rollout rollout) {
-    int approvals = ChangeRule.of(state, namespace).approvals();
+  private static void rejectEarlyPromotion(State state, ChangeRollout rollout) {
+    int approvals = ChangeRule.of(state, rollout.namespace()).approvals();
     if (approvals > 0 && rollout.plan().approvals() > 0) {
-      throw new WriteResult.Rejected(
+      throw new Rejected(
               ErrorCode.REVIEW_NEEDED,
               "An approved rollout cannot be promoted early. Wait for its remaining steps, or abort"
                   + " it and open another change request.",
@@ -190,90 +205,80 @@ public class RolloutWriter {
   }
 
   /**
-   * Promotes rollouts automatically in one transaction, provided that they are unchanged and the
-   * {@code fence} on the leader's term holds. The changes are added to that transaction.
-   *
-   * @param rollouts must have the same author, message and approvals
+   * Promotes a rollout automatically, provided that it is unchanged and the {@code fence} on the
+   * leader's term holds. The changes are added to that transaction.
    */
   public CompletableFuture<WriteResult> promote(
-      String namespace, List<Rollout> rollouts, Guard fence, List<Change> changes) {
-    List<Guard> guards = new ArrayList<>(List.of(fence));
-    guards.addAll(unchanged(namespace, rollouts));
-    RolloutPlan plan = rollouts.get(0).plan();
+      ChangeRollout rollout, boolean wasTried, Guard fence, List<Change> changes) {
+    String namespace = rollout.namespace();
+    String item = rollout.first().item();
     return ConfigWrites.runAsync(
         store,
         1,
         state ->
-            planPromotion(state, namespace, rollouts, Publication.ANONYMOUS)
-                .thenApply(
-                    write ->
-                        write
-                            .with(guards, changes)
-                            .withReviewStatus(ChangeRule.reviewStatus(state, namespace, plan))));
+            ParseExecutor.run(
+                rollout.items().size() > 1 || planner.isSlowToPublish(state, namespace, item),
+                () ->
+                    planPromotion(state, rollout, item, Publication.ANONYMOUS, wasTried)
+                        .with(List.of(fence, rollout.unchanged()), changes)
+                        .withReviewStatus(
+                            ChangeRule.reviewStatus(state, namespace, rollout.plan()))));
   }
 
-  private CompletableFuture<PlannedWrite> planPromotion(
-      State state, String namespace, List<Rollout> rollouts, Publication publication) {
+  /** Plans a promotion whose result is the release of one of the items. */
+  private PlannedWrite planPromotion(
+      State state, ChangeRollout rollout, String item, Publication publication, boolean wasTried) {
     List<ItemChange> changes =
-        rollouts.stream()
+        rollout.items().stream()
             .map(each -> new ItemChange(each.item(), ItemEdits.promote(each)).replacingRollout())
             .toList();
     var changeSet =
         new ChangeSet(
-            namespace, changes, publication.withDefaultsFrom(rollouts.get(0).publication()));
-    return changes.size() == 1
-        ? planner.planOne(state, changeSet)
-        : ParseExecutor.run(true, () -> planner.plan(state, changeSet).toWrite());
+            rollout.namespace(),
+            changes,
+            publication.withDefaultsFrom(rollout.first().publication()));
+    Path history = Releases.path(rollout.namespace(), item);
+    return planner
+        .plan(state, changeSet)
+        .toWrite()
+        .with(List.of(), record(state, rollout, wasTried ? Outcome.PROMOTED : Outcome.UNTRIED))
+        .withResult(done -> PlannedWrite.released(done, history));
   }
 
-  /** Aborts the rollout, so that all clients receive the published content. */
+  /** Aborts the rollout, so that all clients receive the published items. */
   public CompletableFuture<WriteResult> abort(
       String namespace, String item, Publication publication, Precondition precondition) {
     return update(
         namespace,
         item,
         precondition,
-        (state, rollout) -> planAbort(state, namespace, List.of(rollout), publication));
+        (state, rollout) ->
+            PlannedWrite.deletion(List.of(rollout.unchanged()), discard(state, rollout))
+                .withEvent(ConfigEvents.aborted(namespace, rollout.itemNames(), publication)));
   }
 
-  /** Aborts the rollouts of items in one transaction. Fails if one of them has already ended. */
-  public CompletableFuture<WriteResult> abortAll(
-      String namespace, List<String> items, Publication publication) {
-    return ConfigWrites.run(
-        store,
-        state -> {
-          List<Rollout> rollouts =
-              items.stream().map(item -> require(state, namespace, item)).toList();
-          return planAbort(state, namespace, rollouts, publication);
-        });
-  }
-
-  private static PlannedWrite planAbort(
-      State state, String namespace, List<Rollout> rollouts, Publication publication) {
-    List<String> items = rollouts.stream().map(Rollout::item).toList();
-    List<Change> changes = new ArrayList<>();
-    for (String item : items) {
-      changes.add(new Change.DeleteSubtree(Rollouts.path(namespace, item)));
-      Path history = Releases.path(namespace, item);
+  /** Returns the changes that end a rollout without publishing it. */
+  static List<Change> discard(State state, ChangeRollout rollout) {
+    List<Change> changes = new ArrayList<>(rollout.delete());
+    for (String item : rollout.itemNames()) {
+      Path history = Releases.path(rollout.namespace(), item);
       if (state.tree().find(history) != null) {
         changes.add(new Change.SetData(history, Bytes.EMPTY));
       }
     }
-    return PlannedWrite.deletion(unchanged(namespace, rollouts), changes)
-        .withEvent(ConfigEvents.aborted(namespace, items, publication));
+    changes.addAll(record(state, rollout, Outcome.ABORTED));
+    return changes;
   }
 
-  private static List<Guard> unchanged(String namespace, List<Rollout> rollouts) {
-    return rollouts.stream().map(each -> Rollouts.unchanged(namespace, each.item(), each)).toList();
-  }
-
-  private static Rollout require(State state, String namespace, String item) {
-    Rollout rollout = Rollouts.find(state, namespace, item);
-    if (rollout == null) {
-      Preconditions.requireItem(state, namespace, item);
-      throw Rollouts.notFound(item).toException();
-    }
-    return rollout;
+  /** Returns the change that stores the end of a rollout in its change request, if it has one. */
+  private static List<Change> record(State state, ChangeRollout rollout, Outcome outcome) {
+    long number = rollout.first().request();
+    ChangeRequest request = ChangeRequest.find(state, rollout.namespace(), number);
+    return request == null
+        ? List.of()
+        : List.of(
+            new Change.SetAttributes(
+                ChangeRequest.path(rollout.namespace(), number), request.withOutcome(outcome)));
   }
 
   /** Runs a write to an existing rollout. */
@@ -281,12 +286,17 @@ public class RolloutWriter {
       String namespace,
       String item,
       Precondition precondition,
-      BiFunction<State, Rollout, PlannedWrite> planner) {
+      BiFunction<State, ChangeRollout, PlannedWrite> planner) {
     return ConfigWrites.run(
         store,
         state -> {
-          Rollout rollout = require(state, namespace, item);
-          Preconditions.checkRollout(precondition, item, rollout);
+          ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
+          if (rollout == null) {
+            Preconditions.requireItem(state, namespace, item);
+            throw Rollouts.notFound(item).toException();
+          }
+          rollout.itemNames().forEach(authorizer);
+          Preconditions.checkRollout(precondition, item, rollout.first());
           return planner.apply(state, rollout);
         });
   }

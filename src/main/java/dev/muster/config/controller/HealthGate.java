@@ -1,12 +1,12 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +30,23 @@ public final class HealthGate {
   /**
    * The health of a rollout's canary instances.
    *
+   * @param healthy how many healthy instances run the canary
    * @param failed the ids of the instances that turned critical during the rollout and stayed so
    * @param isSettling whether an instance has been critical for less than {@link #SETTLE_MILLIS}
    * @param hasNoHealthyCanary whether clients received the canary, but no healthy instance runs it
    */
-  record Assessment(List<String> failed, boolean isSettling, boolean hasNoHealthyCanary) {
-    static final Assessment UNGATED = new Assessment(List.of(), false, false);
+  public record Assessment(
+      int healthy, List<String> failed, boolean isSettling, boolean hasNoHealthyCanary) {}
+
+  /** Returns the ids and addresses that a client's name may refer to. */
+  static Stream<String> names(String client) {
+    return Stream.of(client, client.substring(client.lastIndexOf('@') + 1));
+  }
+
+  static Set<String> names(List<InstanceHealth> instances) {
+    return instances.stream()
+        .flatMap(each -> Stream.of(each.id, each.address))
+        .collect(Collectors.toSet());
   }
 
   /**
@@ -43,18 +54,11 @@ public final class HealthGate {
    * address is the name of a client that received it, or the part of that name after an {@code @}.
    */
   static Assessment assess(
-      Rollout rollout,
-      List<Deliveries.DeliveryRecord> deliveries,
-      List<InstanceHealth> instances,
-      long nowMillis) {
-    Set<String> names = new HashSet<>();
-    for (var delivery : deliveries) {
-      names.add(delivery.client());
-      names.add(delivery.client().substring(delivery.client().lastIndexOf('@') + 1));
-    }
+      Rollout rollout, Set<String> clients, List<InstanceHealth> instances, long nowMillis) {
+    Set<String> names = clients.stream().flatMap(HealthGate::names).collect(Collectors.toSet());
     List<String> failed = new ArrayList<>();
     boolean isSettling = false;
-    boolean anyHealthy = false;
+    int healthy = 0;
     for (InstanceHealth instance : instances) {
       if (!names.contains(instance.id())
           && !names.contains(instance.address())
@@ -63,13 +67,13 @@ public final class HealthGate {
       }
       Long since = instance.criticalSinceMillis();
       if (since == null) {
-        anyHealthy = true;
+        healthy++;
       } else if (nowMillis - since < SETTLE_MILLIS) {
         isSettling = true;
       } else if (since >= rollout.content().stat().modifiedMillis()) {
         failed.add(instance.id());
       }
     }
-    return new Assessment(failed, isSettling, !deliveries.isEmpty() && !anyHealthy);
+    return new Assessment(healthy, failed, isSettling, !clients.isEmpty() && healthy == 0);
   }
 }

@@ -6,6 +6,7 @@ import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Node;
@@ -101,7 +102,7 @@ public final class Deliveries {
     }
   }
 
-  static Path of(String namespace) {
+  public static Path of(String namespace) {
     return ALL.child(namespace);
   }
 
@@ -179,6 +180,10 @@ public final class Deliveries {
    */
   static @Nullable Rejected checkRevision(
       State state, String namespace, String item, long revision) {
+    Rollout rollout = Rollouts.find(state, namespace, item);
+    if (rollout != null && rollout.revision() == revision) {
+      return null; // The item itself may not exist yet.
+    }
     Node node = Configs.find(state, namespace, item);
     Node history = state.tree().find(Releases.path(namespace, item));
     if (node == null || history == null) {
@@ -202,11 +207,16 @@ public final class Deliveries {
         current);
   }
 
-  /** Returns whether the item or a retained release is secret. A failure report may quote it. */
+  /**
+   * Returns whether the item, its canary or a retained release is secret. A failure report may
+   * quote it.
+   */
   static boolean mayQuoteSecret(State state, String namespace, String item) {
     Node node = Configs.find(state, namespace, item);
     Node history = state.tree().find(Releases.path(namespace, item));
+    Rollout rollout = Rollouts.find(state, namespace, item);
     return (node != null && ItemMetadata.isSecret(node.attributes()))
+        || (rollout != null && ItemMetadata.isSecret(rollout.content().attributes()))
         || (history != null
             && history.children().values().stream()
                 .anyMatch(release -> ItemMetadata.isSecret(release.attributes())));

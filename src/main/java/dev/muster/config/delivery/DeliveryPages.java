@@ -8,6 +8,7 @@ import dev.muster.config.change.Preconditions;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -59,7 +60,9 @@ final class DeliveryPages {
     if (namespaceNode == null) {
       throw Rejected.unknownNamespace(namespace).toException();
     }
-    Preconditions.requireItem(state, namespace, item);
+    if (Rollouts.find(state, namespace, item) == null) { // A rollout may add the item.
+      Preconditions.requireItem(state, namespace, item);
+    }
     List<Guard> guards = List.of(new Guard.Exists(NamespaceNodes.path(namespace)));
     Path path = Deliveries.of(namespace, item).child(Segments.encode(node));
     Node pages = state.tree().find(path);

@@ -144,9 +144,7 @@ public final class Watchlist {
       Node node = folder == null ? null : folder.child(path.substring(slash + 1));
       Node item = node != null && Configs.isItem(node) ? node : null;
       Node selected =
-          item == null || rollouts == null
-              ? item
-              : Rollouts.select(rollouts, name(path), item, recipient);
+          rollouts == null ? item : Rollouts.select(rollouts, name(path), item, recipient);
       if (revision(selected) != revisions[i]) {
         found.add(new Difference(namespaceName(path), name(path), selected, selected != item));
       }

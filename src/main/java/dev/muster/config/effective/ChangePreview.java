@@ -87,7 +87,7 @@ public final class ChangePreview {
   private int comparisons;
   private boolean truncated;
 
-  ChangePreview(
+  public ChangePreview(
       State state, String namespace, List<Preview.Edit> edits, ParsedItemCache parsedItems) {
     this.namespace = namespace;
     this.parsedItems = parsedItems;
@@ -137,6 +137,42 @@ public final class ChangePreview {
     return all.values().stream()
         .sorted(Comparator.comparing(app -> Collections.disjoint(edited, app.items())))
         .toList();
+  }
+
+  /**
+   * Returns the applications that use each edited item before or after the edits, by Muster's rules
+   * or by Config Server's. Items without one are absent, as may be others beyond the limits on
+   * work.
+   *
+   * @param running as for {@link #applications}
+   */
+  public Map<String, Set<String>> readers(Collection<String> running) {
+    Map<String, Set<String>> readers = new TreeMap<>();
+    for (Application app : applications(running)) {
+      for (ClientSpec client : app.clients(namespace).toList()) {
+        Reads reads = new Reads();
+        search(client, reads);
+        List.copyOf(reads.conditions).stream()
+            .filter(labels -> !labels.isEmpty())
+            .forEach(labels -> search(client.withLabels(labels), reads));
+        reads.items.stream()
+            .filter(edited::contains)
+            .forEach(
+                item -> readers.computeIfAbsent(item, first -> new TreeSet<>()).add(app.name()));
+      }
+    }
+    return readers;
+  }
+
+  private void search(ClientSpec client, Reads reads) {
+    if (startComparison()) {
+      for (State state : List.of(before, after)) {
+        var unused =
+            List.of(
+                new Side(state, client, reads),
+                new Side(state, client.throughConfigServer(), reads));
+      }
+    }
   }
 
   /** Returns whether a limit has left out an edit, an application or a comparison. */

@@ -16,8 +16,8 @@ import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.effective.search.Variant;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
-import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.SecretException;
 import dev.muster.format.Format;
@@ -93,8 +93,14 @@ public final class PublishCheck {
   public List<Failure> failures() {
     Map<String, Failure> failures = new LinkedHashMap<>();
 
+    List<Rollout> canaries =
+        ChangeRollout.list(state, namespace).stream()
+            .filter(rollout -> !Collections.disjoint(written, rollout.itemNames()))
+            .map(ChangeRollout::first)
+            .filter(rollout -> !rollout.isHalted())
+            .toList();
     for (ClientSpec client : clients()) {
-      Failure failure = findFailure(client);
+      Failure failure = findFailure(client, canaries);
       if (failure != null) {
         failures.putIfAbsent(failure.detail(), failure);
       }
@@ -162,14 +168,14 @@ public final class PublishCheck {
         .toList();
   }
 
-  private @Nullable Failure findFailure(ClientSpec client) {
+  private @Nullable Failure findFailure(ClientSpec client, List<Rollout> canaries) {
     Set<String> used = new HashSet<>();
     try {
       Layers layers =
           LayerSearch.find(
               state,
               client,
-              new RecordingViewer(mayReveal, written, used),
+              new RecordingViewer(mayReveal, canaries, used),
               (item, node) -> {
                 ParsedItem parsed = reader.read(item, node);
                 processed = processed.plus(parsed.size());
@@ -188,8 +194,8 @@ public final class PublishCheck {
   }
 
   /** A viewer that receives the canaries of the written items and records which items are read. */
-  private record RecordingViewer(Predicate<String> revealed, Set<String> written, Set<String> used)
-      implements Viewer {
+  private record RecordingViewer(
+      Predicate<String> revealed, List<Rollout> canaries, Set<String> used) implements Viewer {
     @Override
     public boolean mayReveal(String item) {
       return revealed.test(item);
@@ -202,8 +208,7 @@ public final class PublishCheck {
 
     @Override
     public boolean receives(Rollout rollout) {
-      return written.contains(rollout.item())
-          && rollout.plan().status() != RolloutPlan.RolloutStatus.HALTED;
+      return canaries.stream().anyMatch(rollout::sharesPlanWith);
     }
   }
 }

@@ -16,6 +16,8 @@ import dev.muster.store.namespace.Segments;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -68,7 +70,8 @@ public final class Releases {
    *
    * @param number its sequence number within the item, starting at 1
    * @param revision the revision that created it
-   * @param origin the number of the republished release, or 0
+   * @param origin for a rollback, the number of the release that it republishes or, if it deletes
+   *     the item, undoes; otherwise 0
    */
   public record Release(
       long number,
@@ -80,6 +83,11 @@ public final class Releases {
       String contentType,
       Bytes content,
       ItemMetadata metadata) {
+
+    /** Returns whether a rollback made this release, which may be a deletion. */
+    public boolean isRollback() {
+      return origin != 0;
+    }
 
     /** Returns the item's content as of this release. */
     public Content itemContent() {
@@ -132,6 +140,33 @@ public final class Releases {
         .filter(release -> release.millis() <= millis)
         .findFirst()
         .orElse(null);
+  }
+
+  /** Returns an item's latest release, or null if it has no history. */
+  public static @Nullable Release latest(State state, String namespace, String item) {
+    return newestFirst(state, namespace, item).findFirst().orElse(null);
+  }
+
+  /** Returns the item's release that a revision created, or null if none is retained. */
+  public static @Nullable Release createdBy(
+      State state, String namespace, String item, long revision) {
+    return newestFirst(state, namespace, item)
+        .takeWhile(release -> release.revision() >= revision)
+        .filter(release -> release.revision() == revision)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the retained releases that a revision created, by item. Visits every history. */
+  public static SortedMap<String, Release> createdBy(State state, String namespace, long revision) {
+    SortedMap<String, Release> releases = new TreeMap<>();
+    ListPage.childrenAfter(state.tree().find(path(namespace)), "")
+        .filter(history -> history.getValue().stat().subtreeRevision() >= revision)
+        .map(history -> Segments.decode(history.getKey()))
+        .forEach(
+            item ->
+                releases.compute(item, (key, none) -> createdBy(state, namespace, item, revision)));
+    return releases;
   }
 
   /** Returns up to {@code limit} releases below a number, newest first. */

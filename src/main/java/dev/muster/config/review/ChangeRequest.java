@@ -4,14 +4,18 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.ListPage;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -67,6 +71,7 @@ public record ChangeRequest(
   private static final String RESOLUTION = "ended";
   private static final String REJECTED = "rejected";
   private static final String SCHEDULE_FAILURE = "missed";
+  private static final String OUTCOME = "outcome";
   private static final String BASE = "base";
   private static final String DELETE = "delete";
 
@@ -78,6 +83,21 @@ public record ChangeRequest(
 
     public String text() {
       return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** What became of the rollout that a published request started for all of its items. */
+  public enum Outcome {
+    /** The rollout has not ended. It may be paused or halted. */
+    ROLLING_OUT,
+    PROMOTED,
+    /** Promoted, although no client had received the canary. */
+    UNTRIED,
+    /** Aborted, or ended by another write after it had halted. */
+    ABORTED;
+
+    public String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
@@ -115,23 +135,25 @@ public record ChangeRequest(
     public PSortedMap<String, String> attributes() {
       PSortedMap<String, String> based =
           Releases.withOrigin(TreePMap.singleton(BASE, Long.toString(base)), origin);
-      if (isDeletion) {
-        return based.plus(DELETE, "true");
-      }
       PSortedMap<String, String> all =
-          content == null
-              ? based
-              : metadata.addTo(based.plus(Configs.CONTENT_TYPE, content.type()));
+          isDeletion
+              ? based.plus(DELETE, "true")
+              : content == null
+                  ? based
+                  : metadata.addTo(based.plus(Configs.CONTENT_TYPE, content.type()));
       return plan == null ? all : plan.addTo(all);
     }
 
     /**
-     * Returns this change based on the current item. A rollout adopts the item's metadata.
-     *
-     * @param current null if the item does not exist
+     * Returns this change based on the current item. Until rollouts can change metadata, a rollout
+     * adopts the item's.
      */
-    public Item rebased(@Nullable Node current) {
-      ItemMetadata now = current == null ? metadata : ItemMetadata.of(current.attributes());
+    public Item rebased(State state, String namespace) {
+      Node current = Configs.find(state, namespace, name);
+      ItemMetadata now =
+          current == null || state.settings().has(Feature.WHOLE_CHANGES)
+              ? metadata
+              : ItemMetadata.of(current.attributes());
       return new Item(
           name,
           isDeletion,
@@ -276,6 +298,56 @@ public record ChangeRequest(
     return resolution != null ? resolution.text() : scheduledAtMillis == 0 ? "open" : "scheduled";
   }
 
+  /** Returns null unless the request has started one rollout for all of its items. */
+  public @Nullable Outcome outcome() {
+    String stored = node.attributes().get(OUTCOME);
+    return stored == null ? null : Outcome.valueOf(stored);
+  }
+
+  /** Returns the revision that published all items to all clients, or 0 if no single one did. */
+  public long publishedRevision() {
+    Outcome outcome = outcome();
+    boolean isPublished =
+        outcome == null
+            ? resolution == Resolution.PUBLISHED
+                && items().stream().allMatch(item -> item.plan == null)
+            : outcome == Outcome.PROMOTED || outcome == Outcome.UNTRIED;
+    return isPublished ? node.stat().modifiedRevision() : 0;
+  }
+
+  /** Returns the message of the request's releases. */
+  public String releaseMessage() {
+    String message = publication.message();
+    return (message.isEmpty() ? "" : message + "\n") + "change request " + number;
+  }
+
+  /** Returns an item's part of the rollout that this request has started, unless it has ended. */
+  public @Nullable Rollout rollout(State state, String namespace, String item) {
+    Rollout rollout = Rollouts.find(state, namespace, item);
+    return rollout != null
+            && (rollout.isWholeChange()
+                ? rollout.request() == number
+                : isOwn(rollout.publication()))
+        ? rollout
+        : null;
+  }
+
+  /** Returns the release that this request has published for an item, if it is retained. */
+  public @Nullable Release release(State state, String namespace, String item) {
+    return outcome() != null
+        ? Releases.createdBy(state, namespace, item, node.stat().modifiedRevision())
+        : Releases.page(state, namespace, item, Long.MAX_VALUE, Integer.MAX_VALUE - 1)
+            .entries()
+            .stream()
+            .filter(release -> isOwn(release.publication()))
+            .findFirst()
+            .orElse(null);
+  }
+
+  private boolean isOwn(Publication other) {
+    return other.message().equals(releaseMessage());
+  }
+
   /** Returns the error for a caller that expected another version. */
   public Rejected versionConflict(long expected) {
     return new Rejected(
@@ -335,6 +407,13 @@ public record ChangeRequest(
             ? Map.of(RESOLUTION, Resolution.WITHDRAWN.text(), REJECTED, "")
             : Map.of(RESOLUTION, resolution.text());
     return node.attributes().minus(SCHEDULED_AT).minus(SCHEDULE_FAILURE).plusAll(end);
+  }
+
+  /**
+   * Returns the attributes of the request once it is published and its rollout has this outcome.
+   */
+  public PSortedMap<String, String> withOutcome(Outcome outcome) {
+    return closed(Resolution.PUBLISHED).plus(OUTCOME, outcome.name());
   }
 
   /** Returns the changes that drop the contents of a request that is closed, to free the quota. */

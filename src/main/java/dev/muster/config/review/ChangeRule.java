@@ -214,7 +214,8 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   /** Returns whether the change only pauses, halts or aborts a rollout. */
   private static boolean onlyStopsRollout(State state, Change change) {
     if (!(change instanceof Change.SetAttributes set)) {
-      return change instanceof Change.DeleteSubtree;
+      // Setting the data of an item's rollout only wakes its watchers.
+      return change instanceof Change.DeleteSubtree || change instanceof Change.SetData;
     }
     RolloutPlan plan = RolloutPlan.of(set.attributes());
     Node current = state.tree().find(set.path());

@@ -130,16 +130,17 @@ public final class CanaryFeed implements ChangeFeed {
     List<Event> events = new ArrayList<>();
     for (String name : names) {
       Node item = Configs.find(state, namespace, name);
-      if (item == null || item.stat().modifiedRevision() > after) {
+      if (item != null && item.stat().modifiedRevision() > after) {
         continue; // The item's own event must be sent first.
       }
       Node selected = Rollouts.select(state, namespace, name, item, recipient);
-      Long revision = selected.stat().modifiedRevision();
+      // A change to a node that is no item is a deletion.
+      Node sent = selected != null ? selected : state.tree().root();
+      Long revision = selected == null ? 0 : selected.stat().modifiedRevision();
       if (selected == item && sentCanaries.remove(name) != null) {
-        events.add(new Event(after, Event.Type.DATA_CHANGED, Configs.path(namespace, name), item));
+        events.add(new Event(after, Event.Type.DATA_CHANGED, Configs.path(namespace, name), sent));
       } else if (selected != item && !revision.equals(sentCanaries.put(name, revision))) {
-        events.add(
-            new Event(after, Event.Type.DATA_CHANGED, Rollouts.path(namespace, name), selected));
+        events.add(new Event(after, Event.Type.DATA_CHANGED, Rollouts.path(namespace, name), sent));
       }
     }
     return events;

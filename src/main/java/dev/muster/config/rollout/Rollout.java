@@ -3,25 +3,51 @@ package dev.muster.config.rollout;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.NodeCache;
 import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 
-/** An immutable rollout in progress, with the nodes that store its plan and its canary. */
-public record Rollout(String item, RolloutPlan plan, Node node, Node content) {
+/**
+ * One item's part of a rollout in progress. Immutable.
+ *
+ * @param request the change request whose items all share this plan, or 0 if the item has its own
+ * @param node stores the plan
+ * @param content stores the canary
+ */
+public record Rollout(String item, long request, RolloutPlan plan, Node node, Node content) {
   /** Caches parsed plans, because many clients evaluate the same one after a change. */
   private static final NodeCache<RolloutPlan> PLANS =
       new NodeCache<>(ConfigLimits.CACHED_PLANS_MAX, node -> RolloutPlan.of(node.attributes()));
 
-  static Rollout of(String item, Node node, Node content) {
-    return new Rollout(item, PLANS.get(node), node, content);
+  static Rollout of(String item, long request, Node node, Node content) {
+    return new Rollout(item, request, PLANS.get(node), node, content);
+  }
+
+  /** Returns whether the rollout covers a whole change, and so also the item's metadata. */
+  public boolean isWholeChange() {
+    return request != 0;
+  }
+
+  /** Returns whether the item does not exist for canary clients. */
+  public boolean isDeletion() {
+    return !Configs.isItem(content);
+  }
+
+  /** Returns whether both items belong to the same rollout in the same state. */
+  public boolean sharesPlanWith(Rollout other) {
+    return node == other.node;
+  }
+
+  public boolean isHalted() {
+    return plan.status() == RolloutStatus.HALTED;
   }
 
   /** Decides whether a client receives the canary. */
   public Audience.Targeting evaluate(Recipient recipient) {
-    return plan.status() == RolloutStatus.HALTED
+    return isHalted()
         ? new Audience.Targeting(false, "the rollout is halted")
         : plan.audience().evaluate(recipient, node.stat().createdRevision());
   }

@@ -94,6 +94,11 @@ public record RolloutPlan(
         && approvals <= before.approvals;
   }
 
+  /** Returns whether the rollout is paused at the step after which no more clients can be added. */
+  public boolean isPausedForLackOfClients() {
+    return status == RolloutStatus.PAUSED && audience.percent() >= RolloutSteps.LAST_TRIAL_PERCENT;
+  }
+
   private boolean hasSameSettings(RolloutPlan other) {
     return audience.equals(other.audience)
         && steps.equals(other.steps)

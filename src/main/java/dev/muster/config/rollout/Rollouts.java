@@ -8,10 +8,10 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience.Recipient;
-import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -25,10 +25,12 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * Canary rollouts, which serve an item's new content to some clients first. The plan is stored at
- * {@code /muster/rollouts/{namespace}/{item}}, with the item name encoded as one segment, and the
- * content in a child node. The item cannot be published until the rollout is promoted, aborted or
- * halted.
+ * Canary rollouts, which serve a change to some clients first. Each item has the node {@code
+ * /muster/rollouts/{namespace}/{item}}, with the name encoded as one segment, and its canary in a
+ * child node. The item cannot be published until the rollout is promoted, aborted or halted.
+ *
+ * <p>The rollout of a single item stores its plan on that node. The items of a change request
+ * instead refer to one plan in a sibling node, so that they cannot advance or halt separately.
  *
  * <p>The canary has its own revision, so the item and its other clients are unaffected.
  */
@@ -38,14 +40,23 @@ public final class Rollouts {
   /** The name of the child node that holds the canary. */
   public static final String CONTENT = "content";
 
+  /** Starts the name of a shared plan. No encoded item name contains this escape. */
+  static final String SHARED_PLAN = "%request-";
+
+  /** The attribute that names the change request of an item's shared plan. */
+  private static final String REQUEST = "request";
+
   private Rollouts() {}
+
+  /** Returns whether the items of a change request with these plans get one rollout. */
+  public static boolean isWholeChange(State state, List<RolloutPlan> plans) {
+    return state.settings().has(Feature.WHOLE_CHANGES) && plans.stream().distinct().count() == 1;
+  }
 
   /** Returns the revision of an item's canary, or 0 if there is none or it is halted. */
   public static long revision(State state, Path item) {
     Rollout rollout = find(state, item.segment(1), Configs.name(item));
-    return rollout == null || rollout.plan().status() == RolloutStatus.HALTED
-        ? 0
-        : rollout.revision();
+    return rollout == null || rollout.isHalted() ? 0 : rollout.revision();
   }
 
   public static Path path(String namespace) {
@@ -56,16 +67,23 @@ public final class Rollouts {
     return path(namespace).child(Segments.encode(item));
   }
 
+  /** Returns the path of a plan: the shared one of a change request or, for 0, the item's own. */
+  static Path planPath(String namespace, String item, long request) {
+    return request == 0 ? path(namespace, item) : path(namespace).child(SHARED_PLAN + request);
+  }
+
   /** Returns the last revision that changed a rollout of the namespace; 0 if it never had one. */
   public static long lastChanged(State state, String namespace) {
     Node namespaceRollouts = state.tree().find(path(namespace));
     return namespaceRollouts == null ? 0 : namespaceRollouts.stat().subtreeRevision();
   }
 
-  /** Returns the item that a rollout's path belongs to, or empty for a path above the rollouts. */
+  /** Returns the item that a rollout's path belongs to, or empty if it is no item's. */
   public static String item(Path rollout) {
     int depth = ALL.depth() + 1;
-    return rollout.depth() > depth ? Segments.decode(rollout.segment(depth)) : "";
+    return rollout.depth() > depth && !rollout.segment(depth).startsWith(SHARED_PLAN)
+        ? Segments.decode(rollout.segment(depth))
+        : "";
   }
 
   public static boolean isRolloutPath(Path path) {
@@ -77,18 +95,19 @@ public final class Rollouts {
   }
 
   public static @Nullable Rollout find(@Nullable Node namespaceRollouts, String item) {
-    if (namespaceRollouts == null) {
-      return null;
-    }
-    String name = Segments.encode(item);
-    Node node = namespaceRollouts.child(name);
-    return node == null ? null : read(name, node);
+    return namespaceRollouts == null ? null : read(namespaceRollouts, Segments.encode(item));
   }
 
-  /** Decodes a child of a namespace's rollouts node, or returns null if it has no content. */
-  public static @Nullable Rollout read(String name, Node node) {
-    Node content = node.child(CONTENT);
-    return content == null ? null : Rollout.of(Segments.decode(name), node, content);
+  /** Decodes a child of a namespace's rollouts node, or returns null if it is no item's rollout. */
+  public static @Nullable Rollout read(Node namespaceRollouts, String name) {
+    Node node = namespaceRollouts.child(name);
+    Node content = node == null ? null : node.child(CONTENT);
+    if (node == null || content == null) {
+      return null;
+    }
+    long request = Long.parseLong(node.attributes().getOrDefault(REQUEST, "0"));
+    Node plan = request == 0 ? node : namespaceRollouts.child(SHARED_PLAN + request);
+    return plan == null ? null : Rollout.of(Segments.decode(name), request, plan, content);
   }
 
   /**
@@ -96,29 +115,40 @@ public final class Rollouts {
    * list.
    */
   public static ListPage<Rollout> page(State state, String namespace, String afterItem, int limit) {
+    Node all = state.tree().find(path(namespace));
     return ListPage.of(
-        ListPage.childrenAfter(state.tree().find(path(namespace)), Segments.encode(afterItem))
-            .map(entry -> read(entry.getKey(), entry.getValue()))
+        ListPage.childrenAfter(all, Segments.encode(afterItem))
+            .map(entry -> read(Objects.requireNonNull(all), entry.getKey()))
             .filter(Objects::nonNull),
         limit);
   }
 
-  /** Returns the node to serve to a client: the canary if it is targeted, or else the item. */
-  public static Node select(
-      State state, String namespace, String name, Node item, Recipient recipient) {
+  /**
+   * Returns the node to serve to a client: the canary if it is targeted, or else the published
+   * item. Returns null if the item does not exist for this client.
+   */
+  public static @Nullable Node select(
+      State state, String namespace, String name, @Nullable Node item, Recipient recipient) {
     return select(state.tree().find(path(namespace)), name, item, recipient);
   }
 
   /** Selects the canary or the item, given the node at {@link #path(String)} if it exists. */
-  public static Node select(
-      @Nullable Node namespaceRollouts, String name, Node item, Recipient recipient) {
+  public static @Nullable Node select(
+      @Nullable Node namespaceRollouts, String name, @Nullable Node item, Recipient recipient) {
     Rollout rollout = find(namespaceRollouts, name);
-    return rollout != null && rollout.evaluate(recipient).isTargeted() ? rollout.content() : item;
+    return rollout != null && applies(rollout, item) && rollout.evaluate(recipient).isTargeted()
+        ? Configs.asItem(rollout.content())
+        : item;
+  }
+
+  /** Returns false for the rollout of an item that a member on an older version has deleted. */
+  private static boolean applies(Rollout rollout, @Nullable Node item) {
+    return item != null || rollout.isWholeChange();
   }
 
   /**
-   * Appends the changes that store a rollout. The content must already be validated and, for a
-   * secret item, encrypted.
+   * Appends the changes that store the rollout of a single item. The content must already be
+   * validated and, for a secret item, encrypted.
    *
    * @param origin the number of the release that the content rolls back to, or 0
    */
@@ -141,6 +171,31 @@ public final class Rollouts {
             content.data(),
             ItemMetadata.withSecretFlag(
                 Releases.withOrigin(attributes, origin), content.isEncrypted())));
+  }
+
+  /**
+   * Appends the changes that store one item of a change request's rollout.
+   *
+   * @param attributes the item's next attributes, which have no content type if it is deleted
+   */
+  public static void addItem(
+      String namespace,
+      String item,
+      long request,
+      Bytes data,
+      PSortedMap<String, String> attributes,
+      List<Change> changes) {
+    Path path = path(namespace, item);
+    changes.add(
+        new Change.Put(path, Bytes.EMPTY, TreePMap.singleton(REQUEST, Long.toString(request))));
+    changes.add(new Change.Put(path.child(CONTENT), data, attributes));
+  }
+
+  /** Returns the change that stores the plan that the items of a change request share. */
+  public static Change putPlan(
+      String namespace, long request, RolloutPlan plan, AffectedApplications applications) {
+    return new Change.Put(
+        planPath(namespace, "", request), applications.encode(), plan.addTo(TreePMap.empty()));
   }
 
   /**
@@ -168,9 +223,8 @@ public final class Rollouts {
   public static @Nullable Rejected findBlocker(State state, String namespace, String item) {
     Rollout rollout = find(state, namespace, item);
     return rollout == null
-            || rollout.plan().status() == RolloutStatus.HALTED
-            || Configs.find(state, namespace, item)
-                == null // A member on an older version left the rollout.
+            || rollout.isHalted()
+            || !applies(rollout, Configs.find(state, namespace, item))
         ? null
         : new Rejected(
             ErrorCode.ROLLOUT_UNDER_WAY,
@@ -179,9 +233,9 @@ public final class Rollouts {
 
   /** Returns a guard that the rollout is unchanged or, for null, that the item still has none. */
   public static Guard unchanged(String namespace, String item, @Nullable Rollout rollout) {
-    Path path = path(namespace, item);
     return rollout == null
-        ? new Guard.Absent(path)
-        : new Guard.Unchanged(path, rollout.node().stat().subtreeRevision());
+        ? new Guard.Absent(path(namespace, item))
+        : new Guard.Unchanged(
+            planPath(namespace, item, rollout.request()), rollout.node().stat().subtreeRevision());
   }
 }

@@ -4,6 +4,7 @@ import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -19,10 +20,7 @@ public record InstanceKey(String namespace, String service, String id) {
   /** The depth of a service's path. Its instances are its children. */
   public static final int SERVICE_DEPTH = 3;
 
-  /**
-   * Ids start with a letter or digit. A service's other children start with a dot and sort first.
-   */
-  private static final String FIRST_ID = "0";
+  private static final String FIRST_ID = NamespaceNodes.FIRST_INSTANCE_ID;
 
   private static final String BEFORE_FIRST_ID = "/";
 
@@ -63,7 +61,7 @@ public record InstanceKey(String namespace, String service, String id) {
 
   /** Returns a service's instances by id, without the children that hold service-wide data. */
   public static SortedMap<String, Node> instances(Node service) {
-    return service.children().tailMap(FIRST_ID);
+    return NamespaceNodes.instances(service);
   }
 
   /** Returns the instances after an id. An empty id selects all. */

@@ -91,12 +91,12 @@ public class ConfigService {
           @Override
           public Observation<ConfigView> observe(State state) {
             Node published = find(state, key, path);
-            if (published == null) {
-              return Observation.absent(key::notFound);
-            }
             Node selected =
                 Rollouts.select(
                     state, key.namespace(), key.name(), published, call.caller().recipient());
+            if (selected == null) {
+              return Observation.absent(key::notFound);
+            }
             Content stored = Content.of(selected);
             if (stored.isEncrypted()) {
               SecretAccess.requireReveal(call, key);

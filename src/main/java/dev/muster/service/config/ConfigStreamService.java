@@ -114,12 +114,12 @@ public class ConfigStreamService {
   private Object put(Call call, String namespace, String name, Event event, StreamOptions options) {
     Node node = event.node();
     Node published =
-        Rollouts.isRolloutPath(event.path()) ? Configs.find(store.local(), namespace, name) : null;
+        Rollouts.isRolloutPath(event.path()) ? Configs.find(store.local(), namespace, name) : node;
     if (options.withContent && !ItemMetadata.isSecret(node.attributes())) {
       tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
     }
     return options.renderer.render(
         options.withContent ? new CacheKey("event\n" + event.path(), node) : null,
-        () -> Item.of(name, published == null ? node : published, node, options.withContent));
+        () -> Item.of(name, published, node, options.withContent));
   }
 }

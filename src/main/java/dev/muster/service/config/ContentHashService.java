@@ -99,11 +99,11 @@ public class ContentHashService {
   private ContentHash hashItem(Call call, State state, ItemKey key) {
     call.require(Verb.READ, key.address());
     Node published = Configs.find(state, key.namespace(), key.name());
-    if (published == null) {
-      return ContentHash.ABSENT;
-    }
     Node selected =
         Rollouts.select(state, key.namespace(), key.name(), published, call.caller().recipient());
+    if (selected == null) {
+      return ContentHash.ABSENT;
+    }
     Content stored = Content.of(selected);
     if (stored.isEncrypted()) {
       SecretAccess.requireReveal(call, key);

@@ -24,7 +24,8 @@ public record Item(
     @Nullable String contentBase64,
     @Nullable Boolean rollout) {
   /** Describes an item with the content of a node: its own, or a rollout's. */
-  static Item of(String name, Node item, Node node, boolean withContent) {
+  static Item of(String name, @Nullable Node published, Node node, boolean withContent) {
+    Node item = published == null ? node : published; // A rollout can add an item.
     ItemMetadata metadata = ItemMetadata.of(item.attributes());
     Payload payload =
         withContent && !ItemMetadata.isSecret(node.attributes())
@@ -43,6 +44,6 @@ public record Item(
         metadata.isSecret() ? true : null,
         payload.content(),
         payload.contentBase64(),
-        node == item ? null : true);
+        node == published ? null : true);
   }
 }

@@ -20,6 +20,7 @@ import dev.muster.service.Workers;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -51,12 +52,31 @@ public class PublishWarnings {
     return written(call, key, writeResult, false);
   }
 
+  public Uni<Versioned<ItemWritten>> rolledBack(Call call, ItemKey key, WriteResult writeResult) {
+    return written(call, key, writeResult, false, ofRollback(store.local(), key.namespace()));
+  }
+
+  /** Returns what the author of a rollback must know if the namespace follows Git. */
+  public static List<String> ofRollback(State state, String namespace) {
+    return state.tree().find(NamespaceNodes.source(namespace)) == null
+        ? List.of()
+        : List.of(
+            "This namespace follows Git. The rollback stays until a commit changes one of its files, and"
+                + " holds back commits that affect the same applications. Revert the change in Git too.");
+  }
+
   Uni<Versioned<ItemWritten>> written(
       Call call, ItemKey key, WriteResult writeResult, boolean patch) {
+    return written(call, key, writeResult, patch, List.of());
+  }
+
+  private Uni<Versioned<ItemWritten>> written(
+      Call call, ItemKey key, WriteResult writeResult, boolean patch, List<String> notes) {
     WriteResult.Written written = WriteResults.written(writeResult);
     return withWarnings(
         call,
         key,
+        notes,
         warnings ->
             WriteResults.versioned(
                 written,
@@ -75,11 +95,12 @@ public class PublishWarnings {
     return withWarnings(
         call,
         key,
+        List.of(),
         warnings -> Versioned.at(revision, new Deleted(key.name(), revision, "deleted", warnings)));
   }
 
   private <T> Uni<T> withWarnings(
-      Call call, ItemKey key, Function<@Nullable List<String>, T> result) {
+      Call call, ItemKey key, List<String> notes, Function<@Nullable List<String>, T> result) {
     State state = store.local();
     Set<String> items = Set.of(key.name());
     PublishCheck check = check(call, state, key.namespace(), items);
@@ -91,7 +112,8 @@ public class PublishWarnings {
         needed || ParseExecutor.isLarge(bytes),
         () -> {
           List<String> warnings =
-              concat(needed ? describe(call, check) : List.of(), ofContents(contents));
+              concat(
+                  notes, concat(needed ? describe(call, check) : List.of(), ofContents(contents)));
           return result.apply(warnings.isEmpty() ? null : warnings);
         });
   }
@@ -141,7 +163,10 @@ public class PublishWarnings {
     Map<String, Content> contents = new TreeMap<>();
     for (String item : items) {
       Rollout rollout = Rollouts.find(state, namespace, item);
-      Node node = rollout == null ? Configs.find(state, namespace, item) : rollout.content();
+      Node node =
+          rollout == null
+              ? Configs.find(state, namespace, item)
+              : Configs.asItem(rollout.content());
       if (node != null) {
         contents.put(item, Content.of(node));
       }

@@ -44,7 +44,7 @@ public class NamespaceQueries {
 
   /** Converts a child of a namespace's node, or returns null to skip it. */
   public interface EntryReader<T> {
-    @Nullable T read(String namespace, String name, Node node);
+    @Nullable T read(String namespace, Node parent, String name);
   }
 
   NamespaceQueries(BlockingQueries queries) {
@@ -151,8 +151,8 @@ public class NamespaceQueries {
         continue;
       }
       String from = namespace.equals(after[0]) ? after[1] : "";
-      for (var child : parent.getValue().children().tailMap(from, false).entrySet()) {
-        T entry = reader.read(namespace, child.getKey(), child.getValue());
+      for (String child : parent.getValue().children().tailMap(from, false).keySet()) {
+        T entry = reader.read(namespace, parent.getValue(), child);
         if (scanned++ == ConfigLimits.PAGE_SCAN_MAX
             || (entry != null && entries.size() == cursor.limit())) {
           return page.apply(entries, cursor.next(last));
@@ -160,7 +160,7 @@ public class NamespaceQueries {
         if (entry != null) {
           entries.add(entry);
         }
-        last = namespace + "/" + child.getKey();
+        last = namespace + "/" + child;
       }
     }
     return page.apply(entries, null);

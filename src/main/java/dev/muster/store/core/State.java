@@ -115,6 +115,14 @@ public record State(
     return tree.root().stat().createdRevision();
   }
 
+  /**
+   * Returns a copy in which an existing node is replaced. The copy is a view for one reader, and no
+   * entry may be applied to it.
+   */
+  public State withView(Path path, Node node) {
+    return withChanges(revision, tree.with(path, node, revision, timeMillis), sessions, settings);
+  }
+
   State withChanges(
       long newRevision, Tree newTree, PSortedMap<Long, Session> newSessions, Settings newSettings) {
     return new State(

@@ -4,6 +4,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.PlainText;
 import dev.muster.store.core.State;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,11 @@ public final class NamespaceNodes {
   public static final String INSTANCES_MAX = "instances-max";
 
   public static final long INSTANCES_MAX_DEFAULT = 100_000;
+
+  /**
+   * Ids start with a letter or digit. A service's other children start with a dot and sort first.
+   */
+  public static final String FIRST_INSTANCE_ID = "0";
 
   private static final Path SERVICES = Path.of("/services");
   private static final int NAME_CHARS_MAX = 128;
@@ -54,6 +60,11 @@ public final class NamespaceNodes {
 
   public static Path services(String name) {
     return SERVICES.child(name);
+  }
+
+  /** Returns the children of a service's node that are instances, by id. */
+  public static SortedMap<String, Node> instances(Node service) {
+    return service.children().tailMap(FIRST_INSTANCE_ID);
   }
 
   public static Path coordination(String name) {

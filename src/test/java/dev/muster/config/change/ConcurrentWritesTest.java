@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.InterleavingStore;
 import dev.muster.config.WriteResult;
+import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -143,12 +144,12 @@ class ConcurrentWritesTest {
     concurrentWrites.add(() -> startRollout("3"));
     WriteResult rejected =
         new RolloutWriter(interleaving)
-            .promote("n", "x", Publication.ANONYMOUS, NO_PRECONDITION)
+            .promote("n", "x", Publication.ANONYMOUS, NO_PRECONDITION, CanaryProgress::wasTried)
             .join();
     assertEquals(ErrorCode.REVISION_CONFLICT, errorCode(rejected));
     assertEquals(Bytes.utf8("1"), item("x").data());
     new RolloutWriter(interleaving)
-        .promote("n", "x", Publication.ANONYMOUS, NO_PRECONDITION)
+        .promote("n", "x", Publication.ANONYMOUS, NO_PRECONDITION, CanaryProgress::wasTried)
         .join();
     assertEquals(Bytes.utf8("3"), item("x").data());
     assertNull(Rollouts.find(store.local(), "n", "x"));

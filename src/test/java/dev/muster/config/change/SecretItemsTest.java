@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Proposal;
+import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -189,7 +190,7 @@ class SecretItemsTest {
     Recipient recipient = new Recipient("c1", "", Map.of());
     Node selected = Rollouts.select(store.local(), "n", "db.yaml", item, recipient);
     assertEquals("password: " + PASSWORD, decrypt("db.yaml", Content.of(selected)));
-    rollouts.promote("n", "db.yaml", Publication.ANONYMOUS, ANY).join();
+    rollouts.promote("n", "db.yaml", Publication.ANONYMOUS, ANY, CanaryProgress::wasTried).join();
     assertEquals("password: " + PASSWORD, decrypt("db.yaml"));
   }
 

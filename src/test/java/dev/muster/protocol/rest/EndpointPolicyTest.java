@@ -61,6 +61,7 @@ class EndpointPolicyTest {
       promoteConfigs from={from} {"items":[{"name":"a"}]}
       rollBackConfig rollback=1
       rollBackWithPlan release=1
+      rollBackChange revision=1
       getProperty key=a
       putProperty key=a
       deleteProperty key=a

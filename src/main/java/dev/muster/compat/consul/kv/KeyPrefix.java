@@ -14,8 +14,8 @@ import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
-import dev.muster.store.watch.Scope;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -70,12 +70,11 @@ record KeyPrefix(String namespace, String text) {
    * blocks on its prefixes in turn, so a missing one would otherwise delay a change to the others.
    */
   long index(State state, List<StoredKey> keys) {
-    if (keys.isEmpty()) {
-      return Math.max(
-          state.tree().subtreeRevision(nearestFolder(state)),
-          Scope.SUBTREE.lastChangeUpperBound(state, Rollouts.path(namespace)));
-    }
-    long index = Objects.requireNonNull(state.tree().find(folder())).stat().childrenRevision();
+    // A rollout can add and delete keys for its clients.
+    long index = Rollouts.lastChanged(state, namespace);
+    Stat nearest = Objects.requireNonNull(state.tree().find(nearestFolder(state))).stat();
+    index =
+        Math.max(index, keys.isEmpty() ? nearest.subtreeRevision() : nearest.childrenRevision());
     for (Node child : matches(state).values()) {
       index = Math.max(index, child.stat().subtreeRevision());
     }

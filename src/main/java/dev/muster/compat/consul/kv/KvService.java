@@ -6,6 +6,7 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.change.Planner;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.rollout.CanaryView;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
@@ -53,6 +54,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads, watches and writes configuration items as keys. */
@@ -138,7 +140,8 @@ public class KvService {
     @Override
     public Observation<List<KvEntry>> observe(State state) {
       NamespaceChecks.requireExists(state, id.namespace());
-      var stored = new StoredKey(state, key, id, Configs.asItem(state.tree().find(path)));
+      State view = CanaryView.of(state, id.namespace(), call.caller().recipient());
+      var stored = new StoredKey(view, key, id, Configs.asItem(view.tree().find(path)));
       KvEntry entry = stored.entry();
       if (entry == null) {
         return observation(stored.index(), List.of(), List::of);
@@ -338,7 +341,8 @@ public class KvService {
           @Override
           public Observation<T> observe(State state) {
             NamespaceChecks.requireExists(state, namespace);
-            List<StoredKey> all = prefix.keys(state);
+            List<StoredKey> all =
+                prefix.keys(CanaryView.of(state, namespace, call.caller().recipient()));
             List<StoredKey> readable =
                 all.stream().filter(key -> call.isAllowed(Verb.READ, key.id().address())).toList();
             long index = prefix.index(state, all);
@@ -352,7 +356,9 @@ public class KvService {
           @Override
           public @Nullable Observation<T> observeInline(State state) {
             Node folder = state.tree().find(prefix.folder());
-            return folder == null || folder.subtreeNodes() <= INLINE_NODES_MAX
+            Node canaries = state.tree().find(Rollouts.path(namespace));
+            return Stream.of(folder, canaries)
+                    .allMatch(node -> node == null || node.subtreeNodes() <= INLINE_NODES_MAX)
                 ? observe(state)
                 : null;
           }

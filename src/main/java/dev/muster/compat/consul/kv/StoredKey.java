@@ -85,7 +85,9 @@ record StoredKey(State state, String key, ItemKey id, @Nullable Node item) {
    */
   long index() {
     if (item == null) {
-      return Scope.NODE.lastChangeUpperBound(state, id.path());
+      return Math.max(
+          Scope.NODE.lastChangeUpperBound(state, id.path()),
+          Rollouts.lastChanged(state, id.namespace()));
     }
     return index(item, lockNode());
   }

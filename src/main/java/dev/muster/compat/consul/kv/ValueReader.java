@@ -37,12 +37,14 @@ final class ValueReader {
   KvEntry read(StoredKey stored, KvEntry entry) {
     ItemKey id = stored.id();
     Node selected =
-        Rollouts.select(
-            stored.state(),
-            id.namespace(),
-            id.name(),
-            Objects.requireNonNull(stored.item()),
-            call.caller().recipient());
+        Objects.requireNonNullElse(
+            Rollouts.select(
+                stored.state(),
+                id.namespace(),
+                id.name(),
+                stored.item(),
+                call.caller().recipient()),
+            Objects.requireNonNull(stored.item())); // A transaction works on the published keys.
     Bytes value = secrets.decryptIfSecret(call, stored.state(), id, Content.of(selected)).data();
     if (keys++ < TRACKED_KEYS_MAX) {
       tracker.delivered(call, id.namespace(), id.name(), 0, selected.stat().modifiedRevision());

@@ -2,14 +2,10 @@ package dev.muster.config.change.request;
 
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.Plan;
-import dev.muster.config.change.Plan.Step;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +32,7 @@ public class ChangePipeline {
   /**
    * How changes reach the clients.
    *
-   * @param canary the rollout for changed contents, which always needs a change request
+   * @param canary the rollout that delivers the changes, which always needs a change request
    * @param editor the identity that creates the request, and so cannot approve it
    * @param replaces a request that gets these changes as a new version if it is still open, or 0
    */
@@ -54,11 +50,17 @@ public class ChangePipeline {
    * @param state should be linearizable, because unchanged items are not checked again
    */
   public Submission prepare(State state, ChangeSet changeSet, Route route) {
-    Plan requested = requests.planner().plan(state, changeSet);
+    return prepare(plan(state, changeSet), route);
+  }
+
+  /** Routes a plan that the caller has inspected or reduced. */
+  public Submission prepare(Plan requested, Route route) {
     Plan plan = route.canary == null ? requested : requested.withCanary(route.canary);
-    Set<String> planned = plan.steps().stream().map(Step::item).collect(Collectors.toSet());
-    List<String> postponed =
-        requested.steps().stream().map(Step::item).filter(item -> !planned.contains(item)).toList();
-    return new Submission(requests, route, plan, plan.pinnedChanges(), postponed);
+    return new Submission(requests, route, plan, plan.pinnedChanges());
+  }
+
+  /** Plans a change set for {@link #prepare(Plan, Route)}. */
+  public Plan plan(State state, ChangeSet changeSet) {
+    return requests.planner().plan(state, changeSet);
   }
 }

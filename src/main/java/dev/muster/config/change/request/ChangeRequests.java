@@ -18,6 +18,8 @@ import dev.muster.config.review.ChangeRequest.Resolution;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.review.ReviewEvent;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
@@ -147,7 +149,7 @@ public class ChangeRequests {
     Preconditions.requireNamespace(state, namespace);
     Plan plan = planner.plan(state, Proposal.changeSet(namespace, proposals, publication));
     var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.ALWAYS, null, author, 0);
-    return new Submission(this, route, plan, plan, List.of());
+    return new Submission(this, route, plan, plan);
   }
 
   /** Replaces the changes of a request, which resets its approvals. */
@@ -417,9 +419,17 @@ public class ChangeRequests {
       List<Guard> extraGuards,
       List<Change> audit) {
     Rejected.throwIfPresent(missingApprovals(state, namespace, request));
-    PlannedWrite items = plan(state, namespace, request).toWrite().with(extraGuards, audit);
-    return planClosing(
-            namespace, request, Resolution.PUBLISHED, null, ReviewEvent.published(request))
+    Plan plan = plan(state, namespace, request);
+    PlannedWrite items = plan.toWrite().with(extraGuards, audit);
+    RolloutPlan canary = plan.changeSet().wholeRollout(state);
+    var attributes = request.closed(Resolution.PUBLISHED);
+    List<Change> more = new ArrayList<>(request.dropContents(namespace));
+    if (canary != null && !plan.changedSteps().isEmpty()) {
+      attributes = request.withOutcome(ChangeRequest.Outcome.ROLLING_OUT);
+      more.add(Rollouts.putPlan(namespace, request.number(), canary, PlanReaders.of(plan)));
+    }
+    return planUpdate(namespace, request, attributes, null, ReviewEvent.published(request))
+        .with(List.of(), more)
         .including(items)
         .withReviewStatus(reviewStatus);
   }

@@ -7,6 +7,7 @@ import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.CurrentItem;
 import dev.muster.config.change.ItemChange;
+import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.NamespaceQuota;
@@ -52,15 +53,25 @@ final class RequestContents {
     for (Item item : request.items()) {
       RolloutPlan plan = item.plan();
       changes.add(
-          new ItemChange(item.name(), current -> requestedVersion(item, current))
+          new ItemChange(item.name(), new RequestedEdit(item))
               .withCanary(plan == null ? null : plan.withApprovals(request.approvals().size())));
     }
-    String message = request.publication().message();
-    Publication publication =
-        new Publication(
-            request.publication().author(),
-            (message.isEmpty() ? "" : message + "\n") + "change request " + request.number());
-    return new ChangeSet(namespace, changes, publication).withReviewStatus(ReviewStatus.APPROVED);
+    var publication = new Publication(request.publication().author(), request.releaseMessage());
+    return new ChangeSet(namespace, changes, publication)
+        .withReviewStatus(ReviewStatus.APPROVED)
+        .withRequest(request.number());
+  }
+
+  private record RequestedEdit(Item item) implements ItemEdit {
+    @Override
+    public @Nullable ItemVersion apply(CurrentItem current) {
+      return requestedVersion(item, current);
+    }
+
+    @Override
+    public long undoneCreation() {
+      return item.origin();
+    }
   }
 
   private static @Nullable ItemVersion requestedVersion(Item item, CurrentItem current) {
@@ -72,6 +83,7 @@ final class RequestContents {
       return null;
     }
     if (item.plan() != null
+        && !current.state().settings().has(Feature.WHOLE_CHANGES)
         && content.isEncrypted() != Content.of(current.requireNode()).isEncrypted()) {
       throw new Rejected(
               ErrorCode.INAPPLICABLE_CHANGE,
@@ -106,7 +118,9 @@ final class RequestContents {
       Node before = step.before();
       ItemVersion after = step.after();
       long base = bases.getOrDefault(name, before == null ? 0 : before.stat().modifiedRevision());
-      Item item = new Item(name, true, null, ItemMetadata.NONE, base, 0, null);
+      RolloutPlan canary = step.change().canary();
+      long undone = step.change().edit().undoneCreation();
+      Item item = new Item(name, true, null, ItemMetadata.NONE, base, undone, canary);
       if (after != null) {
         Content content = after.content();
         if (after.metadata().isSecret()) {
@@ -114,7 +128,6 @@ final class RequestContents {
         } else if (Releases.wasSecret(state, namespace, name)) {
           throw Planner.revealDenied(name, "a change request cannot publish it in plain text");
         }
-        RolloutPlan canary = step.change().canary();
         item = new Item(name, false, content, after.metadata(), base, after.origin(), canary);
       }
       changes.add(item.put(request));
@@ -156,13 +169,13 @@ final class RequestContents {
       Item item,
       List<Guard> guards,
       List<Change> changes) {
-    Node current = Configs.find(state, namespace, item.name());
+    Item rebased = item.rebased(state, namespace);
     Content content = item.content();
     if (content != null && item.becameSecret(state, namespace)) {
       Content encrypted = planner.encrypt(state, namespace, item.name(), content, guards, changes);
-      changes.add(item.asSecret(encrypted).rebased(current).put(request));
-    } else if (!item.rebased(current).equals(item)) {
-      changes.add(new Change.SetAttributes(item.path(request), item.rebased(current).attributes()));
+      changes.add(item.asSecret(encrypted).rebased(state, namespace).put(request));
+    } else if (!rebased.equals(item)) {
+      changes.add(new Change.SetAttributes(item.path(request), rebased.attributes()));
     }
   }
 
@@ -183,7 +196,8 @@ final class RequestContents {
     int evictedItems = 0;
     for (Map.Entry<String, Node> entry : closed) {
       Node node = entry.getValue();
-      if (evicted < ConfigLimits.REQUEST_EVICTION_BATCH_MAX
+      if (ChangeRequest.read(entry.getKey(), node).outcome() != ChangeRequest.Outcome.ROLLING_OUT
+          && evicted < ConfigLimits.REQUEST_EVICTION_BATCH_MAX
           && evictedItems < Limits.SUBTREE_DELETE_NODES_MAX / 2
           && (evicted < surplus
               || (itemsIfLarge(node) > 0 && evictedItems < surplusItems)

@@ -34,7 +34,7 @@ public final class Submission {
   private final Route route;
   private final Plan plan;
   private final Plan changes;
-  private final List<String> postponedDeletions;
+
   private @Nullable List<Blocker> blockers;
 
   /**
@@ -48,27 +48,16 @@ public final class Submission {
       long revision, long request, Map<String, Long> published, @Nullable Rejected rejection) {}
 
   /** Creates a submission of {@code changes}, which is the part of the plan that is written. */
-  Submission(
-      ChangeRequests requests,
-      Route route,
-      Plan plan,
-      Plan changes,
-      List<String> postponedDeletions) {
+  Submission(ChangeRequests requests, Route route, Plan plan, Plan changes) {
     this.requests = requests;
     this.route = route;
     this.plan = plan;
     this.changes = changes;
-    this.postponedDeletions = postponedDeletions;
   }
 
   /** Returns the plan, including unchanged items. */
   public Plan plan() {
     return plan;
-  }
-
-  /** Returns the items that are not deleted, because a canary is rolled out first. */
-  public List<String> postponedDeletions() {
-    return postponedDeletions;
   }
 
   public boolean hasChanges() {

@@ -25,6 +25,13 @@ public record Layer(
   /** The reason given for a Spring client's layer that comes from {@code muster.include}. */
   public static final String INCLUDED = "included";
 
+  /** The reason given for the empty layer that stands for an item that a canary takes away. */
+  public static final String REMOVED = "removed by a rollout";
+
+  public static Layer removed(String item, long canaryRevision) {
+    return new Layer(item, 0, canaryRevision, "", REMOVED, false, true, -1, Map.of());
+  }
+
   public Layer withSecrets(Map<String, Property> decrypted) {
     return new Layer(
         item, section, revision, contentType, reason, true, isCanary, prefixRank, decrypted);

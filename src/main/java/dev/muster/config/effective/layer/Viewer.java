@@ -11,7 +11,9 @@ public interface Viewer {
   /** Called before an item is used; throws if the caller may not read it. */
   default void checkRead(String item) {}
 
-  /** Returns whether the caller gets the rollout's content instead of the published one. */
+  /**
+   * Returns whether the caller gets the canary. The result must be the same for all of its items.
+   */
   default boolean receives(Rollout rollout) {
     return false;
   }

@@ -20,6 +20,9 @@ import dev.muster.config.effective.parse.Section;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.rollout.CanaryView;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -27,6 +30,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the layers of a client's configuration in one state. */
@@ -62,6 +67,52 @@ public final class LayerSearch {
    * @throws EffectiveException if a layer is unreadable, missing, circular or too large
    */
   public static Layers find(
+      State state, ClientSpec client, Viewer viewer, ParsedItemCache.Reader reader) {
+    State view = CanaryView.of(state, client.namespace(), viewer::receives);
+    Layers layers = search(view, client, viewer, reader);
+    return view == state ? layers : withRemovedCanaries(layers, state, client, viewer, reader);
+  }
+
+  /**
+   * Adds an empty layer for each item that a rollout takes away from the client, so that the client
+   * counts as a canary and can report on it.
+   */
+  private static Layers withRemovedCanaries(
+      Layers found, State state, ClientSpec client, Viewer viewer, ParsedItemCache.Reader reader) {
+    Set<String> removed = new TreeSet<>();
+    try {
+      search(state, client, new PublishedItems(removed), reader);
+    } catch (EffectiveException broken) {
+      // The rollout may be the fix. The items that were read until the error still count.
+    }
+    removed.removeAll(found.revisions().keySet());
+    found.withheld().forEach(removed::remove);
+    List<Layer> layers = new ArrayList<>();
+    for (String item : removed) {
+      Rollout rollout = Rollouts.find(state, client.namespace(), item);
+      if (rollout != null && rollout.isWholeChange() && viewer.receives(rollout)) {
+        viewer.checkRead(item);
+        layers.add(Layer.removed(item, rollout.revision()));
+      }
+    }
+    layers.addAll(found.layers());
+    return new Layers(layers, found.ignored(), found.profiles(), found.revision(), found.size());
+  }
+
+  /** Collects the items that a client outside all rollouts reads, without decrypting any. */
+  private record PublishedItems(Set<String> names) implements Viewer {
+    @Override
+    public boolean mayReveal(String item) {
+      return false;
+    }
+
+    @Override
+    public void checkRead(String item) {
+      names.add(item);
+    }
+  }
+
+  private static Layers search(
       State state, ClientSpec client, Viewer viewer, ParsedItemCache.Reader reader) {
     if (client.configServer() != null) {
       return SpringSearch.find(state, client, client.configServer(), viewer, reader);

@@ -60,6 +60,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   /** The rollouts that the latest evaluation used, by item. */
   private final Map<String, Rollout> canaries = new HashMap<>();
 
+  private State evaluated = State.EMPTY;
   private @Nullable Subscription subscription;
 
   EffectivePoll(
@@ -91,15 +92,15 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   @Override
   public void checkRead(String item) {
     call.require(Verb.READ, Addresses.item(namespace, item));
+    Rollout rollout = acceptsCanaries ? Rollouts.find(evaluated, namespace, item) : null;
+    if (rollout != null && receives(rollout)) {
+      canaries.put(item, rollout);
+    }
   }
 
   @Override
   public boolean receives(Rollout rollout) {
-    boolean receives = acceptsCanaries && rollout.evaluate(call.caller().recipient()).isTargeted();
-    if (receives) {
-      canaries.put(rollout.item(), rollout);
-    }
-    return receives;
+    return acceptsCanaries && rollout.evaluate(call.caller().recipient()).isTargeted();
   }
 
   @Override
@@ -139,6 +140,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   private void begin(State state) {
     NamespaceChecks.requireExists(state, namespace);
+    evaluated = state;
     canaries.clear();
   }
 
@@ -190,16 +192,16 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     if (!tracked || canaries.isEmpty() || failsWith(state, null)) {
       return;
     }
-    List<Rollout> broken =
-        canaries.values().stream().filter(canary -> failsWith(state, canary.item())).toList();
+    List<Rollout> used = List.copyOf(canaries.values());
+    List<Rollout> broken = used.stream().filter(canary -> failsWith(state, canary)).toList();
     // The error's detail may quote items that readers of the report have no access to.
     String reason = "The effective configuration fails with " + code.text() + ".";
-    for (Rollout canary : broken.isEmpty() ? canaries.values() : broken) {
+    for (Rollout canary : broken.isEmpty() ? used : broken) {
       tracker.failed(call, namespace, canary.item(), canary.revision(), reason);
     }
   }
 
-  private boolean failsWith(State state, @Nullable String canary) {
+  private boolean failsWith(State state, @Nullable Rollout canary) {
     try {
       Layers layers = configs.layers(state, query.client(), new OneCanary(this, canary));
       EffectiveConfig.of(layers, query.resolve());
@@ -232,8 +234,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     subscription = Subscription.NONE; // An evaluation that is still running must not subscribe.
   }
 
-  /** A viewer that receives the canary of at most one item. */
-  private record OneCanary(Viewer caller, @Nullable String canary) implements Viewer {
+  /** A viewer that receives at most one rollout. */
+  private record OneCanary(Viewer caller, @Nullable Rollout canary) implements Viewer {
     @Override
     public boolean mayReveal(String item) {
       return caller.mayReveal(item);
@@ -246,7 +248,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
     @Override
     public boolean receives(Rollout rollout) {
-      return rollout.item().equals(canary);
+      return canary != null && rollout.sharesPlanWith(canary);
     }
   }
 }

@@ -23,9 +23,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The items that a list of fallbacks selects in one state. The result is the same for every caller.
- */
+/** The items that a list of fallbacks selects in one state. It depends on no permission. */
 final class FallbackSelection {
   private final State state;
   private final String namespace;
@@ -92,7 +90,11 @@ final class FallbackSelection {
     boolean found = false;
     for (String candidate : fallback.candidates()) {
       String name = candidates.computeIfAbsent(prefix + candidate, stored);
-      Node item = found ? null : find(name);
+      if (found) {
+        continue;
+      }
+      addRollout(name);
+      Node item = find(name);
       if (item != null) {
         add(name, item);
         found = true;
@@ -143,14 +145,17 @@ final class FallbackSelection {
   }
 
   private void add(String name, Node item) {
+    items.put(name, item);
+    fingerprint.append(List.of(name, item.stat().modifiedRevision()));
+  }
+
+  /** Depends on a candidate's rollout, which may also add or delete it. */
+  private void addRollout(String name) {
     Node rollout =
         Rollouts.lastChanged(state, namespace) == 0 ? null : lookUp(Rollouts.path(namespace, name));
-    items.put(name, item);
-    fingerprint.append(
-        List.of(
-            name,
-            item.stat().modifiedRevision(),
-            rollout == null ? 0 : rollout.stat().subtreeRevision()));
+    if (rollout != null) {
+      fingerprint.append(List.of(name, "rollout", rollout.stat().subtreeRevision()));
+    }
   }
 
   /** Returns the folder that a pointer names, with a trailing slash. */

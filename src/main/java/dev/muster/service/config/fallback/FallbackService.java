@@ -5,6 +5,8 @@ import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.CanaryView;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -37,6 +39,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -142,7 +145,9 @@ public class FallbackService {
 
   private Versioned<List<SelectedItem>> select(
       Call call, State state, String namespace, List<Fallback> fallbacks) {
-    FallbackSelection selection = new FallbackSelection(state, namespace, fallbacks);
+    Recipient recipient = call.caller().recipient();
+    FallbackSelection selection =
+        new FallbackSelection(CanaryView.of(state, namespace, recipient), namespace, fallbacks);
     String denied = selection.findDenied(call);
     if (denied != null) {
       call.require(Verb.READ, Addresses.item(namespace, denied));
@@ -153,7 +158,8 @@ public class FallbackService {
         .forEach(
             (name, published) -> {
               Node node =
-                  Rollouts.select(state, namespace, name, published, call.caller().recipient());
+                  Objects.requireNonNull(
+                      Rollouts.select(state, namespace, name, published, recipient));
               Content content =
                   secrets.decryptIfSecret(
                       call, state, new ItemKey(namespace, name), Content.of(node));
@@ -204,10 +210,10 @@ public class FallbackService {
       Map<String, Node> items = new HashMap<>();
       StringBuilder fingerprint = new StringBuilder();
       Set<String> searched = new HashSet<>();
+      State view = CanaryView.of(state, namespace, call.caller().recipient());
       watches.forEach(
           (name, watch) -> {
-            FallbackSelection selection =
-                new FallbackSelection(state, namespace, watch.fallbacks());
+            FallbackSelection selection = new FallbackSelection(view, namespace, watch.fallbacks());
             searched.addAll(selection.folders());
             if (!selection.items().isEmpty() && selection.findDenied(call) == null) {
               items.putAll(selection.items());

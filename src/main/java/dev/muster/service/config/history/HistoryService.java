@@ -1,9 +1,11 @@
 package dev.muster.service.config.history;
 
+import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.Undo;
 import dev.muster.config.history.Histories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
@@ -151,7 +153,7 @@ public class HistoryService {
                           key.namespace(), key.name(), release, call.publication(), precondition);
               return Uni.createFrom()
                   .completionStage(write)
-                  .flatMap(result -> warnings.written(call, key, result));
+                  .flatMap(result -> warnings.rolledBack(call, key, result));
             });
   }
 
@@ -161,18 +163,41 @@ public class HistoryService {
     List<ItemChange> rollback =
         List.of(
             new ItemChange(key.name(), ItemEdits.rollback(release)).withPrecondition(precondition));
-    String origin = "release " + release;
+    return rollBack(
+        call, key.namespace(), key.address(), state -> rollback, "release " + release, options);
+  }
+
+  /** Previews, publishes or submits the rollback of everything that a revision published. */
+  public Uni<Versioned<Transfer>> rollBack(
+      Call call, String namespace, long revision, ChangeOptions options) {
+    return rollBack(
+        call,
+        namespace,
+        Addresses.configs(NamespaceChecks.requireName(namespace)),
+        state -> Undo.of(state, namespace, revision),
+        "the state before revision " + revision,
+        options);
+  }
+
+  private Uni<Versioned<Transfer>> rollBack(
+      Call call,
+      String namespace,
+      Address target,
+      Function<State, List<ItemChange>> rollback,
+      String origin,
+      ChangeOptions options) {
     Function<State, Uni<Versioned<Transfer>>> work =
         state ->
             changes.submit(
                 call,
-                changes.prepare(call, state, key.namespace(), rollback, origin, options),
-                Transfer.Source.of(origin),
+                changes.prepare(call, state, namespace, rollback.apply(state), origin, options),
+                new Transfer.Source(
+                    origin, List.of(), PublishWarnings.ofRollback(state, namespace)),
                 options);
     Action action = options.dryRun() ? Action.IMPORT_OR_COPY_DRY_RUN : Action.CONFIG_RESTORE;
-    return call.perform(action, key.address())
-        .requiring(Verb.READ, key.address())
-        .run(() -> changes.withLatest(key.namespace(), work));
+    return call.perform(action, target)
+        .requiring(Verb.READ, target)
+        .run(() -> changes.withLatest(namespace, work));
   }
 
   /** Permanently deletes all releases of an item except the current one. */

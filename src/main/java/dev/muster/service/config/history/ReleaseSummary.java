@@ -1,5 +1,6 @@
 package dev.muster.service.config.history;
 
+import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import java.time.Instant;
 import java.util.Map;
@@ -27,7 +28,7 @@ public record ReleaseSummary(
         release.revision(),
         Instant.ofEpochMilli(release.millis()).toString(),
         release.action().text(),
-        release.origin() == 0 ? null : release.origin(),
+        release.action() == Releases.Action.ROLLED_BACK ? release.origin() : null,
         release.publication().author(),
         release.publication().message(),
         release.contentType(),

@@ -107,8 +107,9 @@ public class ChangeRequestQueries {
   public Uni<Versioned<AllRequestsPage>> listAll(
       Call call, boolean openOnly, boolean missedOnly, Cursor cursor, ReadOptions options) {
     NamespaceQueries.EntryReader<NamespacedRequest> reader =
-        (namespace, name, node) -> {
-          ChangeRequest request = ChangeRequest.read(name, node);
+        (namespace, parent, name) -> {
+          ChangeRequest request =
+              ChangeRequest.read(name, Objects.requireNonNull(parent.child(name)));
           return (openOnly && request.resolution() != null)
                   || (missedOnly && request.scheduleFailure().isEmpty())
               ? null
@@ -137,13 +138,7 @@ public class ChangeRequestQueries {
 
   private RequestDetail detail(
       Call call, State state, String namespace, long number, String after) {
-    NamespaceChecks.requireExists(state, namespace);
-    ChangeRequest request = ChangeRequest.find(state, namespace, number);
-    if (request == null) {
-      throw new MusterException(
-          ErrorCode.UNKNOWN_CHANGE_REQUEST, "Change request " + number + " does not exist.");
-    }
-    request.itemNames().forEach(item -> call.require(Verb.READ, Addresses.item(namespace, item)));
+    ChangeRequest request = require(call, state, namespace, number);
     Plan plan = request.resolution() == null ? requests.plan(state, namespace, request) : null;
     Map<String, Rejected> problems = new HashMap<>();
     Rejected blocked = null;
@@ -165,8 +160,7 @@ public class ChangeRequestQueries {
         page.entries().stream()
             .map(
                 item ->
-                    RequestedItem.of(
-                        state, namespace, item, plan != null, problems.get(item.name())))
+                    RequestedItem.of(state, namespace, request, item, problems.get(item.name())))
             .toList(),
         page.next(ChangeRequest.Item::name),
         request.comments().stream().map(RequestComment::of).toList(),
@@ -175,6 +169,18 @@ public class ChangeRequestQueries {
         found.impact().applications(),
         found.impact().truncated(),
         found.warnings());
+  }
+
+  /** Returns a request, or fails if it does not exist or the caller may not read all its items. */
+  static ChangeRequest require(Call call, State state, String namespace, long number) {
+    NamespaceChecks.requireExists(state, namespace);
+    ChangeRequest request = ChangeRequest.find(state, namespace, number);
+    if (request == null) {
+      throw new MusterException(
+          ErrorCode.UNKNOWN_CHANGE_REQUEST, "Change request " + number + " does not exist.");
+    }
+    request.itemNames().forEach(item -> call.require(Verb.READ, Addresses.item(namespace, item)));
+    return request;
   }
 
   private static ListPage<ChangeRequest.Item> page(
@@ -189,7 +195,7 @@ public class ChangeRequestQueries {
       Content content = item.content();
       Node current = Configs.find(state, namespace, item.name());
       bytes += content == null ? 0 : content.data().length();
-      bytes += current == null || request.resolution() != null ? 0 : current.data().length();
+      bytes += current == null ? 0 : current.data().length();
     }
     return new ListPage<>(items, false);
   }

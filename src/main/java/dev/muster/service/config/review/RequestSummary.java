@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record RequestSummary(
     long number,
     String state,
+    @Nullable String outcome,
     long version,
     List<String> makers,
     String author,
@@ -31,9 +32,11 @@ public record RequestSummary(
   public record Approval(String by, String at) {}
 
   static RequestSummary of(ChangeRequest request) {
+    ChangeRequest.Outcome outcome = request.outcome();
     return new RequestSummary(
         request.number(),
         request.state(),
+        outcome == null ? null : outcome.text(),
         request.version(),
         List.copyOf(request.editors()),
         request.publication().author(),

@@ -1,11 +1,14 @@
 package dev.muster.service.config.review;
 
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
 import dev.muster.config.item.MetadataDiff;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.service.Payload;
 import dev.muster.service.config.schema.ValidationError;
@@ -63,9 +66,10 @@ public record RequestedItem(
   static RequestedItem of(
       State state,
       String namespace,
+      ChangeRequest request,
       ChangeRequest.Item item,
-      boolean open,
       @Nullable Rejected rejection) {
+    boolean open = request.resolution() == null;
     Node current = Configs.find(state, namespace, item.name());
     Content content = item.content();
     boolean secret =
@@ -74,7 +78,7 @@ public record RequestedItem(
     List<MetadataDiff> metadata =
         content == null
             ? List.of()
-            : MetadataDiff.between(current, content, item.rebased(current).metadata());
+            : MetadataDiff.between(current, content, item.rebased(state, namespace).metadata());
     return new RequestedItem(
         item.name(),
         item.isDeletion(),
@@ -91,7 +95,7 @@ public record RequestedItem(
         item.origin() == 0 ? null : item.origin(),
         item.base(),
         open && item.isOutdated(state, namespace),
-        open && !secret ? diff(current == null ? null : Content.of(current), item) : null,
+        secret ? null : diff(state, namespace, request, item),
         rejection == null ? null : rejection.detail(),
         ValidationError.allOf(rejection));
   }
@@ -104,9 +108,40 @@ public record RequestedItem(
         .toList();
   }
 
-  private static @Nullable String diff(@Nullable Content before, ChangeRequest.Item item) {
-    return before != null && before.isEncrypted()
+  /** A closed request has no contents, so its diff comes from its canary or its release. */
+  private static @Nullable String diff(
+      State state, String namespace, ChangeRequest request, ChangeRequest.Item item) {
+    String name = item.name();
+    Content current = content(Configs.find(state, namespace, name));
+    if (request.resolution() == null) {
+      return diff(name, current, item.content());
+    }
+    Rollout rollout = request.rollout(state, namespace, name);
+    if (rollout != null) {
+      return diff(name, current, content(Configs.asItem(rollout.content())));
+    }
+    Release release = request.release(state, namespace, name);
+    Release previous =
+        release == null ? null : Releases.find(state, namespace, name, release.number() - 1);
+    return release == null || (previous == null && item.base() != 0)
         ? null
-        : ContentDiff.unified(item.name(), before, item.name() + " (requested)", item.content());
+        : diff(name, content(previous), content(release));
+  }
+
+  private static @Nullable String diff(
+      String name, @Nullable Content before, @Nullable Content after) {
+    return (before != null && before.isEncrypted()) || (after != null && after.isEncrypted())
+        ? null
+        : ContentDiff.unified(name, before, name + " (requested)", after);
+  }
+
+  private static @Nullable Content content(@Nullable Node item) {
+    return item == null ? null : Content.of(item);
+  }
+
+  private static @Nullable Content content(@Nullable Release release) {
+    return release == null || release.action() == Releases.Action.DELETED
+        ? null
+        : release.itemContent();
   }
 }

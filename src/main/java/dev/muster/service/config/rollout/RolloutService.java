@@ -1,7 +1,9 @@
 package dev.muster.service.config.rollout;
 
+import dev.muster.access.permission.Verb;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
@@ -49,7 +51,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Manages canary rollouts. Preconditions apply to the rollout, not to its item. */
+/**
+ * Manages canary rollouts. An item stands for its rollout, which may cover a whole change.
+ * Preconditions apply to the rollout, not to the item.
+ */
 @Singleton
 public class RolloutService {
   private final RolloutWriter rollouts;
@@ -81,7 +86,9 @@ public class RolloutService {
   public record RolloutDetail(
       String namespace,
       RolloutSummary rollout,
+      int received,
       int applied,
+      int restartRequired,
       int failed,
       @Nullable String content,
       @Nullable String contentBase64,
@@ -112,8 +119,8 @@ public class RolloutService {
   public Uni<Versioned<AllRolloutsPage>> listAll(
       Call call, @Nullable RolloutStatus status, Cursor cursor, ReadOptions options) {
     NamespaceQueries.EntryReader<NamespacedRollout> reader =
-        (namespace, name, node) -> {
-          Rollout rollout = Rollouts.read(name, node);
+        (namespace, parent, name) -> {
+          Rollout rollout = Rollouts.read(parent, name);
           return rollout == null || (status != null && rollout.plan().status() != status)
               ? null
               : new NamespacedRollout(namespace, RolloutSummary.of(rollout));
@@ -163,7 +170,7 @@ public class RolloutService {
         watchers -> {
           Publication publication = call.publication();
           RolloutPlan plan = spec.initialPlan(watchers, publication.message());
-          return fenced(call)
+          return writer(call, key)
               .put(key.namespace(), key.name(), content, plan, base, publication, precondition);
         });
   }
@@ -180,7 +187,7 @@ public class RolloutService {
         key,
         spec.count() != null,
         watchers ->
-            fenced(call)
+            writer(call, key)
                 .updatePlan(
                     key.namespace(),
                     key.name(),
@@ -195,19 +202,29 @@ public class RolloutService {
         key,
         false,
         unused ->
-            fenced(call).promote(key.namespace(), key.name(), call.publication(), precondition));
+            writer(call, key)
+                .promote(
+                    key.namespace(),
+                    key.name(),
+                    call.publication(),
+                    precondition,
+                    CanaryProgress::wasTried));
   }
 
   /** Returns all clients to the published content. */
   public Uni<Versioned<Deleted>> abort(Call call, ItemKey key, Precondition precondition) {
     return call.perform(Action.ROLLOUT_DELETE, key.address())
         .submit(
-            () -> fenced(call).abort(key.namespace(), key.name(), call.publication(), precondition),
+            () ->
+                writer(call, key)
+                    .abort(key.namespace(), key.name(), call.publication(), precondition),
             result -> WriteResults.deleted(result, key.name()));
   }
 
-  private RolloutWriter fenced(Call call) {
-    return call.fenced(rollouts, rollouts::withStore);
+  /** Returns a writer with the call's fences, which needs its permission for all of the items. */
+  private RolloutWriter writer(Call call, ItemKey key) {
+    return call.fenced(rollouts, rollouts::withStore)
+        .withAuthorizer(item -> call.require(Verb.PUBLISH, Addresses.item(key.namespace(), item)));
   }
 
   private Uni<Versioned<ItemWritten>> write(
@@ -247,7 +264,7 @@ public class RolloutService {
       Call call, State state, ItemKey key, Rollout rollout, @Nullable Recipient client) {
     Content stored = Content.of(rollout.content());
     Payload payload =
-        stored.isEncrypted() && !SecretAccess.tryReveal(call, key)
+        rollout.isDeletion() || (stored.isEncrypted() && !SecretAccess.tryReveal(call, key))
             ? Payload.NONE
             : Payload.of(secrets.decryptIfSecret(call, state, key, stored).data());
     var results =
@@ -258,7 +275,9 @@ public class RolloutService {
     return new RolloutDetail(
         key.namespace(),
         RolloutSummary.of(rollout),
+        Collections.frequency(results, Deliveries.Result.RECEIVED),
         Collections.frequency(results, Deliveries.Result.APPLIED),
+        Collections.frequency(results, Deliveries.Result.NEEDS_RESTART),
         Collections.frequency(results, Deliveries.Result.FAILED),
         payload.content(),
         payload.contentBase64(),

@@ -9,9 +9,11 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A rollout without its content. */
+/** One item's part of a rollout, without its content. */
 public record RolloutSummary(
     String name,
+    @Nullable Long request,
+    @Nullable Boolean delete,
     long revision,
     String state,
     @Nullable String why,
@@ -31,12 +33,14 @@ public record RolloutSummary(
     String begun,
     String modified) {
 
-  static RolloutSummary of(Rollout rollout) {
+  public static RolloutSummary of(Rollout rollout) {
     RolloutPlan plan = rollout.plan();
     Audience audience = plan.audience();
     Integer next = rollout.nextPercent();
     return new RolloutSummary(
         rollout.item(),
+        rollout.isWholeChange() ? rollout.request() : null,
+        rollout.isDeletion() ? true : null,
         rollout.revision(),
         plan.status().text(),
         plan.reason().isEmpty() ? null : plan.reason(),

@@ -1,8 +1,8 @@
 package dev.muster.service.config.transfer;
 
-import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
+import dev.muster.config.change.request.PlanReaders;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.item.Content;
 import dev.muster.format.Format;
@@ -47,13 +47,9 @@ public class PlanEffects {
     List<Preview.Edit> edits = new ArrayList<>();
     List<Preview.Edit> withoutSecrets = new ArrayList<>();
     for (Step step : plan.pinnedChanges().steps()) {
-      ItemVersion after = step.after();
-      Preview.Edit edit =
-          after == null
-              ? new Preview.Edit(step.item(), null)
-              : new Preview.Edit(step.item(), after.content(), after.metadata());
+      Preview.Edit edit = PlanReaders.edit(step);
       edits.add(edit);
-      boolean hidden = after != null && step.isSecret();
+      boolean hidden = step.after() != null && step.isSecret();
       withoutSecrets.add(hidden ? new Preview.Edit(step.item(), EMPTY) : edit);
     }
     Set<String> items = plan.steps().stream().map(Step::item).collect(Collectors.toSet());

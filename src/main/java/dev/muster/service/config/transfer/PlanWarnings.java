@@ -44,7 +44,7 @@ final class PlanWarnings {
                         + " or name them in muster.include. Spring clients find them if the folder is in"
                         + " muster.spring.search-paths."));
     if (options.canary() != null) {
-      addCanaryWarnings(submission, warnings);
+
       addServiceWarning(submission.plan(), options.canary().service(), warnings);
     }
     submission.requestBlockers().stream()
@@ -55,38 +55,11 @@ final class PlanWarnings {
     return warnings;
   }
 
-  private static void addCanaryWarnings(Submission submission, List<String> warnings) {
-    List<String> immediate =
-        submission.plan().steps().stream()
-            .filter(
-                step -> step.action() != Plan.Action.UNCHANGED && step.change().canary() == null)
-            .map(Step::item)
-            .toList();
-    if (!immediate.isEmpty()) {
-      warnings.add(
-          "Only new content of an existing item can have a canary. These changes reach all clients"
-              + " when the request is published: "
-              + names(immediate));
-    }
-    if (!submission.postponedDeletions().isEmpty()) {
-      warnings.add(
-          "Clients outside the canary may still need the items that the source lacks. Repeat this"
-              + " call after the rollouts to delete them: "
-              + names(submission.postponedDeletions()));
-    }
-  }
-
   private static void addServiceWarning(Plan plan, String service, List<String> warnings) {
     Node services = plan.state().tree().find(NamespaceNodes.services(plan.namespace()));
     if (!service.isEmpty() && (services == null || services.child(service) == null)) {
       warnings.add(
           "Service '%s' does not exist, so its health cannot halt the canary.".formatted(service));
     }
-  }
-
-  private static String names(List<String> items) {
-    int shown = Math.min(items.size(), NAMES_MAX);
-    return String.join(", ", items.subList(0, shown))
-        + (shown < items.size() ? " and " + (items.size() - shown) + " more." : ".");
   }
 }

@@ -107,9 +107,7 @@ public record Transfer(
       steps.add(TransferStep.of(step, outcome, diffCharsLeft < 0 ? null : diff));
     }
     List<Plan.Action> actions = plan.steps().stream().map(Step::action).toList();
-    Stream<Bundle.SkippedFile> postponed =
-        submission.postponedDeletions().stream()
-            .map(item -> new Bundle.SkippedFile(item, "is not deleted together with a canary"));
+
     return new Transfer(
         plan.namespace(),
         options.dryRun(),
@@ -126,7 +124,7 @@ public record Transfer(
             : List.of(),
         effects.impact().applications(),
         effects.impact().truncated(),
-        Stream.concat(source.skipped.stream(), postponed).toList(),
+        source.skipped,
         Stream.of(source.warnings, PlanWarnings.of(submission, options), effects.warnings())
             .flatMap(List::stream)
             .toList());

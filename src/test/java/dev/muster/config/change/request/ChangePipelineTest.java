@@ -18,6 +18,7 @@ import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangePipeline.ReviewMode;
 import dev.muster.config.change.request.ChangePipeline.Route;
 import dev.muster.config.change.request.Submission.Outcome;
+import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -208,14 +209,17 @@ class ChangePipelineTest extends PipelineFixture {
   }
 
   @Test
-  void aCanaryCoversChangedContentsAndPostponesDeletions() {
+  void beforeTheUpgradeACanaryCoversOnlyChangedContents() {
     List.of("a", "b", "old").forEach(item -> put(item, "1"));
-    Submission submission = prepare(Map.of("a", "2", "b", "2", "new", "2"), CANARY);
-    assertEquals(List.of("old"), submission.postponedDeletions());
+    assertBlocked(
+        prepare(Map.of("a", "2", "b", "2", "new", "2"), CANARY),
+        ErrorCode.UNKNOWN_ITEM,
+        ErrorCode.INAPPLICABLE_CHANGE);
+    Submission submission = prepare(Map.of("a", "2", "b", "2", "old", "1"), CANARY);
 
     assertInstanceOf(WriteResult.RequestUpdated.class, publish(submission.run().join().request()));
 
-    assertEquals(Map.of("a", "1", "b", "1", "old", "1", "new", "2"), contents());
+    assertEquals(Map.of("a", "1", "b", "1", "old", "1"), contents());
     assertEquals("2", rollout("a").content().data().utf8());
     assertEquals(
         rollout("a").node().stat().createdRevision(),
@@ -224,14 +228,7 @@ class ChangePipelineTest extends PipelineFixture {
   }
 
   @Test
-  void deletesIfNothingCanHaveACanary() {
-    put("old", "1");
-    publish(prepare(Map.of("new", "2"), CANARY).run().join().request());
-    assertEquals(Map.of("new", "2"), contents());
-  }
-
-  @Test
-  void aCanaryCannotChangeMetadataTogetherWithTheContent() {
+  void beforeTheUpgradeACanaryCannotChangeMetadata() {
     put("a", "1");
     assertBlocked(prepare(List.of(change("a", "2", OWNED)), CANARY), ErrorCode.INAPPLICABLE_CHANGE);
   }
@@ -251,7 +248,9 @@ class ChangePipelineTest extends PipelineFixture {
             .join()
             .request());
     assertNotNull(rollout("a"));
-    new RolloutWriter(store).promote("n", "a", Publication.ANONYMOUS, ANY).join();
+    new RolloutWriter(store)
+        .promote("n", "a", Publication.ANONYMOUS, ANY, CanaryProgress::wasTried)
+        .join();
 
     for (long origin = 1; origin <= 2; origin++) {
       Releases.Release release = release("a", origin + 2);

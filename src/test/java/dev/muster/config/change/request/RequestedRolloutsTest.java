@@ -12,6 +12,7 @@ import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests.Actor;
+import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
@@ -168,7 +169,7 @@ class RequestedRolloutsTest {
         rollouts
             .updatePlan("n", "x", plan -> plan.withAudience(plan.audience().withPercent(50)), NONE)
             .join());
-    WriteResult promotion = rollouts.promote("n", "x", ANN, NONE).join();
+    WriteResult promotion = rollouts.promote("n", "x", ANN, NONE, CanaryProgress::wasTried).join();
     assertRejected(ErrorCode.REVIEW_NEEDED, promotion);
     assertTrue(((WriteResult.Rejected) promotion).detail().contains("cannot be promoted early"));
     assertEquals(5, plan().audience().percent());
@@ -193,7 +194,7 @@ class RequestedRolloutsTest {
     Actor ann = new Actor("ann", any -> {});
     requests.rebase("n", number, ann).join();
     assertInstanceOf(WriteResult.RequestUpdated.class, publish(number));
-    rollouts.promote("n", "x", ANN, NONE).join();
+    rollouts.promote("n", "x", ANN, NONE, CanaryProgress::wasTried).join();
     assertEquals(
         "team-web", ItemMetadata.of(Configs.find(store.local(), "n", "x").attributes()).owner());
   }

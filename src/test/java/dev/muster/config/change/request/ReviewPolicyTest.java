@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
@@ -73,7 +74,9 @@ class ReviewPolicyTest extends ChangeRequestFixture {
         "rollout", () -> rolloutWriter.put("n", "x.json", content("{}"), plan(all), 0, ANN, NONE));
     writes.put(
         "wider rollout", () -> rolloutWriter.updatePlan("n", "rolled", any -> plan(all), NONE));
-    writes.put("promotion", () -> rolloutWriter.promote("n", "rolled", ANN, NONE));
+    writes.put(
+        "promotion",
+        () -> rolloutWriter.promote("n", "rolled", ANN, NONE, CanaryProgress::wasTried));
     writes.put("namespace", () -> new Namespaces(target).delete("n", true, NONE));
     return writes;
   }

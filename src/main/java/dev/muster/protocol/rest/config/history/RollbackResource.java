@@ -23,10 +23,11 @@ import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
 import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-@Path("/api/v1/namespaces/{namespace}/rollback/{item:.+}")
+@Path("/api/v1/namespaces/{namespace}/rollback")
 @Tag(name = "Configuration")
 public class RollbackResource {
   private final HistoryService history;
@@ -36,6 +37,34 @@ public class RollbackResource {
   }
 
   @POST
+  @Operation(
+      operationId = "rollBackChange",
+      summary = "Roll back everything that one revision published, or preview that",
+      description =
+          "Restores each item's previous release in one transaction, and deletes the items that the revision created."
+              + " Fails if an item has changed since. Requires `read` and `publish` permission on all items of the namespace.")
+  @Performs(
+      value = Action.CONFIG_RESTORE,
+      unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))
+  @Accepts(ApiHeader.FENCE)
+  @Statuses({202, 422})
+  public Uni<Versioned<Transfer>> rollBackChange(
+      @RestPath String namespace,
+      @Parameter(required = true, description = "The revision that published the change")
+          @RestQuery
+          @Min(1)
+          @Nullable Long revision,
+      @BeanParam ChangeParams change,
+      @BeanParam Attribution attribution) {
+    if (revision == null) {
+      throw MusterException.invalidParameter(
+          "revision", "is required. Send the revision that published the change");
+    }
+    return history.rollBack(attribution.call(), namespace, revision, change.options());
+  }
+
+  @POST
+  @Path("/{item:.+}")
   @Operation(
       operationId = "rollBackWithPlan",
       summary = "Preview a rollback, publish it or submit it for review",

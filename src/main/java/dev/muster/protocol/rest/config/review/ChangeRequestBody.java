@@ -133,9 +133,7 @@ public record ChangeRequestBody(
     if (change.rollout == null) {
       return null;
     }
-    if (Boolean.TRUE.equals(change.delete)) {
-      throw MusterException.invalidField(field + ".rollout", "cannot be combined with 'delete'");
-    }
+
     PlannedRollout rollout = change.rollout;
     RolloutSteps steps =
         parse(

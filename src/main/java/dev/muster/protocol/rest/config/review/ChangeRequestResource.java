@@ -18,6 +18,8 @@ import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.review.ChangeProgressQueries;
+import dev.muster.service.config.review.ChangeProgressQueries.ChangeProgress;
 import dev.muster.service.config.review.ChangeRequestQueries;
 import dev.muster.service.config.review.ChangeRequestQueries.RequestDetail;
 import dev.muster.service.config.review.ChangeRequestQueries.RequestPage;
@@ -54,10 +56,13 @@ import org.jspecify.annotations.Nullable;
 public class ChangeRequestResource {
   private final ChangeRequestService requests;
   private final ChangeRequestQueries queries;
+  private final ChangeProgressQueries progress;
 
-  ChangeRequestResource(ChangeRequestService requests, ChangeRequestQueries queries) {
+  ChangeRequestResource(
+      ChangeRequestService requests, ChangeRequestQueries queries, ChangeProgressQueries progress) {
     this.requests = requests;
     this.queries = queries;
+    this.progress = progress;
   }
 
   public record RequestParams(
@@ -137,6 +142,17 @@ public class ChangeRequestResource {
       @BeanParam ReadParams read) {
     return queries.get(
         call(), namespace, parseNumber(number), after == null ? "" : after, read.options());
+  }
+
+  @GET
+  @Path("/{number}/progress")
+  @Operation(
+      operationId = "getChangeProgress",
+      summary = "Get or long-poll a change's state, and its canary in each application",
+      description = "Requires `read` permission on each item.")
+  public Uni<Versioned<ChangeProgress>> progress(
+      @RestPath String namespace, @RestPath String number, @BeanParam PollParams poll) {
+    return progress.get(call(), namespace, parseNumber(number), poll.options());
   }
 
   @PUT

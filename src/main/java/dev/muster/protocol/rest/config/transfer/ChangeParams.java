@@ -33,7 +33,7 @@ public record ChangeParams(
         @Nullable String review,
     @Parameter(
             description =
-                "Opens a change request whose changed contents start as a canary, with steps such"
+                "Opens a change request whose changes start as one canary, with steps such"
                     + " as `5:10m,25:1h,100`")
         @RestQuery
         @Nullable String steps,

@@ -129,10 +129,10 @@ class ReviewedTransfersTest {
     post("/copy?mode=mirror&author=ann&steps=5:10m,100&failures=2&from=" + staging)
         .statusCode(202)
         .body("request", equalTo(1))
-        .body("steps.canary", contains(null, true))
-        .body("steps.result", contains(nullValue(), nullValue()))
-        .body("skipped.file", contains("old.txt"))
-        .body("warnings", contains(containsString("new.txt"), containsString("old.txt")))
+        .body("steps.canary", contains(true, true, true))
+        .body("steps.result", contains(nullValue(), nullValue(), nullValue()))
+        .body("skipped", empty())
+        .body("warnings", empty())
         .body("applications[0].keys[0].after", equalTo("2"));
     post("/change-requests/1?action=approve&version=1&author=ann")
         .body("code", equalTo("own-change-request"));
@@ -143,7 +143,8 @@ class ReviewedTransfersTest {
 
     get("/rollouts/shop.yaml").statusCode(200);
     get("/configs/shop.yaml").body(equalTo("pool: 1"));
-    get("/configs/new.txt").statusCode(200);
+    get("/configs/new.txt").statusCode(404);
+    get("/configs/old.txt").statusCode(200);
   }
 
   @Test

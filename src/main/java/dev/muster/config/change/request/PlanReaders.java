@@ -1,0 +1,43 @@
+package dev.muster.config.change.request;
+
+import dev.muster.config.ListPage;
+import dev.muster.config.change.ItemVersion;
+import dev.muster.config.change.Plan;
+import dev.muster.config.effective.ChangePreview;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.rollout.AffectedApplications;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Finds the applications whose effective configuration uses the items that a plan changes. */
+public final class PlanReaders {
+  private PlanReaders() {}
+
+  /** Parses the namespace's layers before and after the plan, so call it on a worker. */
+  public static AffectedApplications of(Plan plan) {
+    Set<String> registered = new TreeSet<>();
+    ListPage.childrenAfter(plan.state().tree().find(NamespaceNodes.services(plan.namespace())), "")
+        .filter(service -> !NamespaceNodes.instances(service.getValue()).isEmpty())
+        .forEach(service -> registered.add(service.getKey()));
+    List<Preview.Edit> edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
+    Map<String, Set<String>> readers =
+        new ChangePreview(plan.state(), plan.namespace(), edits, new ParsedItemCache())
+            .readers(registered);
+    registered.retainAll(
+        readers.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+    return new AffectedApplications(readers, registered);
+  }
+
+  /** Returns a step as the edit of a preview. It can hold a secret's plaintext. */
+  public static Preview.Edit edit(Plan.Step step) {
+    ItemVersion after = step.after();
+    return after == null
+        ? new Preview.Edit(step.item(), null)
+        : new Preview.Edit(step.item(), after.content(), after.metadata());
+  }
+}

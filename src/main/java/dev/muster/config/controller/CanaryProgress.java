@@ -1,0 +1,168 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.controller.HealthGate.Assessment;
+import dev.muster.config.controller.HealthGate.InstanceHealth;
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.rollout.AffectedApplications;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What a rollout's clients have made of its canary. Each application is judged by its own clients
+ * and instances.
+ *
+ * @param applications sorted by name
+ */
+public record CanaryProgress(List<ApplicationProgress> applications) {
+  /** Stands for the clients whose application is unknown. */
+  static final String UNKNOWN = "application";
+
+  /** A client that reports several items has the last of their results in this list. */
+  private static final List<Result> BEST_FIRST =
+      List.of(Result.APPLIED, Result.RECEIVED, Result.NEEDS_RESTART, Result.FAILED);
+
+  /**
+   * One application's part in a rollout.
+   *
+   * @param items the changed items that it is known to read
+   * @param clients the result of each client that has received the canary
+   * @param isGated whether its health can halt the rollout
+   */
+  public record ApplicationProgress(
+      String name,
+      Set<String> items,
+      Map<String, Result> clients,
+      int instances,
+      Assessment health,
+      boolean isGated) {
+    public int count(Result result) {
+      return Collections.frequency(clients.values(), result);
+    }
+  }
+
+  /** A client's report that it cannot use an item of the canary. */
+  public record CanaryFailure(String client, String item, String reason) {}
+
+  /** Reads every delivery record of the canary, so it can be slow. */
+  public static CanaryProgress of(
+      State state, ChangeRollout rollout, HealthGate.Registry registry, long nowMillis) {
+    AffectedApplications affected = rollout.applications();
+    String gate = rollout.plan().service();
+    Map<String, Set<String>> itemsOfApplications = new TreeMap<>();
+    Map<String, Result> results = new HashMap<>();
+    Map<String, Set<String>> candidates = new HashMap<>();
+    for (Rollout part : rollout.items()) {
+      // An item that clients read directly belongs to the service that the plan names.
+      Set<String> readers =
+          affected.readers().getOrDefault(part.item(), gate.isEmpty() ? Set.of() : Set.of(gate));
+      readers.forEach(
+          name ->
+              itemsOfApplications.computeIfAbsent(name, first -> new TreeSet<>()).add(part.item()));
+      for (var delivery : Deliveries.of(state, rollout.namespace(), part.item(), part.revision())) {
+        results.merge(delivery.client(), delivery.result(), CanaryProgress::worse);
+        if (!readers.isEmpty()) {
+          candidates
+              .computeIfAbsent(delivery.client(), first -> new HashSet<>(readers))
+              .retainAll(readers);
+        }
+      }
+    }
+    Map<String, List<InstanceHealth>> instances = new HashMap<>();
+    Map<String, Set<String>> instanceNames = new HashMap<>();
+    Map<String, Map<String, Result>> clients = new TreeMap<>();
+    for (String name : itemsOfApplications.keySet()) {
+      instances.put(name, registry.instances(state, rollout.namespace(), name));
+      instanceNames.put(name, HealthGate.names(instances.get(name)));
+      clients.put(name, new TreeMap<>());
+    }
+    results.forEach(
+        (client, result) -> {
+          for (String name :
+              applicationsOf(client, candidates.getOrDefault(client, Set.of()), instanceNames)) {
+            clients.computeIfAbsent(name, first -> new TreeMap<>()).put(client, result);
+          }
+        });
+    List<ApplicationProgress> applications = new ArrayList<>();
+    clients.forEach(
+        (name, own) -> {
+          List<InstanceHealth> running = instances.getOrDefault(name, List.of());
+          applications.add(
+              new ApplicationProgress(
+                  name,
+                  itemsOfApplications.getOrDefault(name, Set.of()),
+                  own,
+                  running.size(),
+                  HealthGate.assess(rollout.first(), own.keySet(), running, nowMillis),
+                  !gate.isEmpty() && (name.equals(gate) || affected.registered().contains(name))));
+        });
+    applications.removeIf(each -> each.name.equals(UNKNOWN) && each.clients.isEmpty());
+    return new CanaryProgress(applications);
+  }
+
+  private static Result worse(Result first, Result second) {
+    return BEST_FIRST.indexOf(first) > BEST_FIRST.indexOf(second) ? first : second;
+  }
+
+  /**
+   * Attributes a client by a name such as {@code cart@host}, by what it reads, or by the instances
+   * that it names, which may share an address.
+   *
+   * @param candidates the applications that read everything that the client has received
+   */
+  private static Collection<String> applicationsOf(
+      String client, Set<String> candidates, Map<String, Set<String>> instanceNames) {
+    String prefix = client.substring(0, Math.max(0, client.indexOf('@')));
+    if (instanceNames.containsKey(prefix)) {
+      return List.of(prefix);
+    }
+    if (candidates.size() == 1) {
+      return candidates;
+    }
+    List<String> running =
+        candidates.stream()
+            .filter(
+                name ->
+                    HealthGate.names(client)
+                        .anyMatch(instanceNames.getOrDefault(name, Set.of())::contains))
+            .toList();
+    return running.isEmpty() ? List.of(UNKNOWN) : running;
+  }
+
+  /** Returns the failures that clients have reported, by item and client. */
+  public static List<CanaryFailure> failures(State state, ChangeRollout rollout) {
+    List<CanaryFailure> failures = new ArrayList<>();
+    for (Rollout part : rollout.items()) {
+      Deliveries.failures(state, rollout.namespace(), part.item(), part.revision())
+          .forEach(
+              each -> failures.add(new CanaryFailure(each.client(), part.item(), each.failure())));
+    }
+    return failures;
+  }
+
+  /** Returns whether any client has received the canary. */
+  public static boolean wasTried(State state, ChangeRollout rollout) {
+    return rollout.items().stream()
+        .anyMatch(
+            part ->
+                !Deliveries.of(state, rollout.namespace(), part.item(), part.revision()).isEmpty());
+  }
+
+  /** Returns whether an affected application runs, or a client has recently read a changed item. */
+  static boolean hasAffectedClients(State state, ChangeRollout rollout) {
+    return !rollout.applications().registered().isEmpty()
+        || rollout.itemNames().stream()
+            .anyMatch(item -> !Deliveries.recipients(state, rollout.namespace(), item).isEmpty());
+  }
+}

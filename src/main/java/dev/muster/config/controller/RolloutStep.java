@@ -1,0 +1,105 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.controller.CanaryProgress.ApplicationProgress;
+import dev.muster.config.controller.CanaryProgress.CanaryFailure;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.store.core.State;
+import java.util.List;
+
+/** What a rollout does next, decided from its reports, its health and the time. */
+sealed interface RolloutStep {
+  /** How often a health gate is evaluated. */
+  long HEALTH_INTERVAL_MILLIS = 1_000;
+
+  /** Does nothing until a write or this time. */
+  record Wait(long untilMillis) implements RolloutStep {}
+
+  /** Widens, pauses or halts the rollout, because of an item. */
+  record Update(RolloutPlan plan, String item) implements RolloutStep {}
+
+  record Promote() implements RolloutStep {}
+
+  /** Decides the next step of a rollout that has not halted. */
+  static RolloutStep next(
+      State state, ChangeRollout rollout, HealthGate.Registry registry, long now) {
+    RolloutPlan plan = rollout.plan();
+    List<CanaryFailure> failures = CanaryProgress.failures(state, rollout);
+    long failedClients = failures.stream().map(CanaryFailure::client).distinct().count();
+    if (failedClients > plan.failuresMax()) {
+      CanaryFailure first = failures.get(0);
+      String where = rollout.items().size() == 1 ? "" : " (" + first.item() + ")";
+      String reason =
+          "%d client(s) failed to apply the new content. %s%s: %s"
+              .formatted(failedClients, first.client(), where, first.reason());
+      return new Update(plan.withStatus(RolloutStatus.HALTED, reason), first.item());
+    }
+    List<ApplicationProgress> gated =
+        plan.service().isEmpty()
+            ? List.of()
+            : CanaryProgress.of(state, rollout, registry, now).applications().stream()
+                .filter(ApplicationProgress::isGated)
+                .toList();
+    for (ApplicationProgress application : gated) {
+      List<String> failed = application.health().failed();
+      if (failed.size() > plan.failuresMax()) {
+        return halt(
+            plan,
+            application,
+            "%d canary instance(s) of '%s' turned unhealthy: %s"
+                .formatted(failed.size(), application.name(), String.join(", ", failed)));
+      }
+    }
+    long recheckMillis = plan.service().isEmpty() ? Long.MAX_VALUE : now + HEALTH_INTERVAL_MILLIS;
+    Integer percent = rollout.first().nextPercent();
+    // An instance that has just turned critical holds the step until it recovers or fails.
+    if (percent == null || gated.stream().anyMatch(each -> each.health().isSettling())) {
+      return new Wait(recheckMillis);
+    }
+    if (now < rollout.first().dueMillis()) {
+      return new Wait(Math.min(recheckMillis, rollout.first().dueMillis()));
+    }
+    for (ApplicationProgress application : gated) {
+      if (application.health().hasNoHealthyCanary()) {
+        return halt(
+            plan,
+            application,
+            "No client that received the new content is a healthy instance of '%s'."
+                .formatted(application.name()));
+      }
+    }
+    return advance(state, rollout, percent);
+  }
+
+  private static Update halt(RolloutPlan plan, ApplicationProgress application, String reason) {
+    return new Update(
+        plan.withStatus(RolloutStatus.HALTED, reason), application.items().iterator().next());
+  }
+
+  /** Takes a step that is due. A canary is not promoted past clients that have never tried it. */
+  private static RolloutStep advance(State state, ChangeRollout rollout, int percent) {
+    RolloutPlan plan = rollout.plan();
+    Rejected rejection = ChangeRule.rejection(state, rollout.namespace(), plan);
+    RolloutPlan next;
+    if (rejection != null) {
+      next = plan.withStatus(RolloutStatus.PAUSED, rejection.detail());
+    } else if (percent < RolloutSteps.PROMOTION_PERCENT) {
+      next = plan.withAudience(plan.audience().withPercent(percent));
+    } else if (CanaryProgress.wasTried(state, rollout)
+        || !CanaryProgress.hasAffectedClients(state, rollout)) {
+      return new Promote();
+    } else if (plan.audience().percent() < RolloutSteps.LAST_TRIAL_PERCENT) {
+      next = plan.withAudience(plan.audience().withPercent(RolloutSteps.LAST_TRIAL_PERCENT));
+    } else {
+      next =
+          plan.withStatus(
+              RolloutStatus.PAUSED,
+              "No affected client has tried the canary. Resume the rollout once one has, or promote it untried.");
+    }
+    return new Update(next, rollout.first().item());
+  }
+}

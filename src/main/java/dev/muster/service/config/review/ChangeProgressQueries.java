@@ -1,0 +1,172 @@
+package dev.muster.service.config.review;
+
+import dev.muster.config.controller.CanaryProgress;
+import dev.muster.config.controller.CanaryProgress.CanaryFailure;
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRequest.Outcome;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.service.config.rollout.RolloutSummary;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reports how far a change has come, from its review to its publication. */
+@Singleton
+public class ChangeProgressQueries {
+  private static final int FAILURES_MAX = 100;
+
+  private final BlockingQueries queries;
+
+  ChangeProgressQueries(BlockingQueries queries) {
+    this.queries = queries;
+  }
+
+  /** A change's state. The rollout and its reports are present until it is promoted or aborted. */
+  public record ChangeProgress(
+      String namespace,
+      long number,
+      String state,
+      boolean untried,
+      @Nullable RolloutSummary rollout,
+      List<CanaryApplication> applications,
+      List<CanaryFailure> failures,
+      @Nullable Long publishedRevision,
+      long revision) {}
+
+  /** The canary's clients and instances in one application. */
+  public record CanaryApplication(
+      String name,
+      List<String> items,
+      int received,
+      int applied,
+      int restartRequired,
+      int failed,
+      int instances,
+      int healthyCanaries,
+      int failedCanaries) {
+    static CanaryApplication of(CanaryProgress.ApplicationProgress application) {
+      return new CanaryApplication(
+          application.name(),
+          List.copyOf(application.items()),
+          application.count(Result.RECEIVED),
+          application.count(Result.APPLIED),
+          application.count(Result.NEEDS_RESTART),
+          application.count(Result.FAILED),
+          application.instances(),
+          application.health().healthy(),
+          application.health().failed().size());
+    }
+  }
+
+  /** Polls a change's progress, if the caller may read all of its items. */
+  public Uni<Versioned<ChangeProgress>> get(
+      Call call, String namespace, long number, ReadOptions options) {
+    Path path = ChangeRequest.path(NamespaceChecks.requireName(namespace), number);
+    List<Path> canary =
+        List.of(
+            Rollouts.path(namespace), Deliveries.of(namespace), NamespaceNodes.services(namespace));
+    var query =
+        new StateQuery<ChangeProgress>() {
+          @Override
+          public Observation<ChangeProgress> observe(State state) {
+            ChangeRequest request = ChangeRequestQueries.require(call, state, namespace, number);
+            List<Rollout> parts = parts(state, namespace, request);
+            long version =
+                canary.stream()
+                    .filter(each -> !parts.isEmpty() || each.equals(Rollouts.path(namespace)))
+                    .mapToLong(state.tree()::subtreeRevision)
+                    .reduce(request.node().stat().subtreeRevision(), Math::max);
+            return Observation.of(
+                    version, () -> progress(state, namespace, request, parts, version))
+                .slowIf(true);
+          }
+
+          @Override
+          public @Nullable Observation<ChangeProgress> observeInline(State state) {
+            return null;
+          }
+
+          @Override
+          public List<WatchPoint> dependencies() {
+            return canary.stream().map(WatchPoint::subtree).toList();
+          }
+        };
+    return call.perform(Action.BROWSE, Addresses.configs(namespace))
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
+  }
+
+  /** Returns the items that are still being rolled out, halted ones first. */
+  private static List<Rollout> parts(State state, String namespace, ChangeRequest request) {
+    return request
+        .itemNames()
+        .map(item -> request.rollout(state, namespace, item))
+        .filter(Objects::nonNull)
+        .sorted(Comparator.comparing(part -> !part.isHalted()))
+        .toList();
+  }
+
+  private static ChangeProgress progress(
+      State state, String namespace, ChangeRequest request, List<Rollout> parts, long version) {
+    if (parts.isEmpty()) {
+      long published = request.publishedRevision();
+      return new ChangeProgress(
+          namespace,
+          request.number(),
+          wasAborted(state, namespace, request) ? "aborted" : request.state(),
+          request.outcome() == Outcome.UNTRIED,
+          null,
+          List.of(),
+          List.of(),
+          published == 0 ? null : published,
+          version);
+    }
+    var rollout = new ChangeRollout(namespace, parts);
+    return new ChangeProgress(
+        namespace,
+        request.number(),
+        rollout.plan().status().text(),
+        !CanaryProgress.wasTried(state, rollout),
+        RolloutSummary.of(rollout.first()),
+        CanaryProgress.of(state, rollout, new RegisteredInstances(), System.currentTimeMillis())
+            .applications()
+            .stream()
+            .map(CanaryApplication::of)
+            .toList(),
+        CanaryProgress.failures(state, rollout).stream().limit(FAILURES_MAX).toList(),
+        null,
+        version);
+  }
+
+  /** Items with rollouts of their own leave no outcome, only releases. */
+  private static boolean wasAborted(State state, String namespace, ChangeRequest request) {
+    return request.outcome() != null
+        ? request.outcome() == Outcome.ABORTED
+        : request.resolution() == ChangeRequest.Resolution.PUBLISHED
+            && request.items().stream()
+                .anyMatch(
+                    item ->
+                        item.plan() != null
+                            && request.release(state, namespace, item.name()) == null);
+  }
+}

@@ -1,0 +1,139 @@
+package dev.muster.gitsource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.cluster.Await;
+import dev.muster.config.controller.CanaryProgress;
+import dev.muster.config.history.Releases;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.discovery.instance.Health;
+import dev.muster.gitsource.SourceProgress.Phase;
+import dev.muster.service.config.rollout.RegisteredInstances;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A commit is one rollout, which each application's own clients judge. */
+class CommitRolloutTest extends CanaryFixture {
+  @Test
+  void haltsAndIsRetriedAsOne() {
+    followWithCanary("", "application.yml", "timeout: 5", "cart.yml", "pool: 1");
+    push("application.yml", "other: 1", "cart.yml", "pool: 0\ntimeout: 5");
+    assertEquals(Map.of("other", "1", "pool", "0", "timeout", "5"), values("cart", true));
+    halt("cart.yml");
+    assertEquals(
+        "1 client(s) failed to apply the new content. victim (cart.yml): cannot start",
+        rollout().plan().reason());
+    advance(2 * STEP_MILLIS);
+    assertEquals(Map.of("pool", "1", "timeout", "5"), values("cart", true));
+
+    done(
+        rollouts.updatePlan(
+            NS, "application.yml", plan -> plan.withStatus(RolloutStatus.RUNNING, ""), NONE));
+    advance(0);
+    assertEquals("0", values("cart", true).get("pool"));
+  }
+
+  @Test
+  void onlyCanariesGetAdditionsAndDeletions() {
+    followWithCanary("", "application.yml", "old: 1", "cart.yml", "pool: 1");
+    push("application.yml", null, "cart-prod.yml", "pool: 2");
+    assertEquals(Map.of("pool", "2"), values("cart", true));
+    assertEquals(Map.of("old", "1", "pool", "1"), values("cart", false));
+    promote();
+    assertEquals(Map.of("pool", "2"), values("cart", false));
+    assertEquals(ChangeRequest.Outcome.UNTRIED, ChangeRequest.find(store.local(), NS, 1).outcome());
+  }
+
+  @Test
+  void coversAThousandItemsInOneTransactionPerStep() {
+    List<String> files = new ArrayList<>();
+    for (int i = 0; i < 1_000; i++) {
+      files.addAll(List.of("services/app-" + i + ".yml", "size: " + i));
+    }
+    followWithCanary("", "cart.yml", "pool: 1");
+    push(files.toArray(String[]::new));
+    assertEquals(1_000, rollout().items().size());
+    halt("services/app-7.yml");
+    done(
+        rollouts.updatePlan(
+            NS, "services/app-7.yml", plan -> plan.withStatus(RolloutStatus.RUNNING, ""), NONE));
+    promote();
+    long revision = ChangeRequest.find(store.local(), NS, 1).publishedRevision();
+    assertEquals(1_000, Releases.createdBy(store.local(), NS, revision).size());
+    assertNoRollout();
+  }
+
+  @Test
+  void anotherApplicationsGateDoesNotHaltAHealthyCanary() {
+    followWithCanary("cart", "cart.yml", "pool: 1", "pay.yml", "fee: 1");
+    register("cart", "10.0.0.1", Health.PASSING);
+    register("pay", "10.0.0.2", Health.PASSING);
+    push("pay.yml", "fee: 2");
+    report("10.0.0.2", "pay.yml", null);
+    advance(STEP_MILLIS);
+    Await.until("the promotion", () -> "fee: 2".equals(content("pay.yml")));
+    assertEquals(
+        ChangeRequest.Outcome.PROMOTED, ChangeRequest.find(store.local(), NS, 1).outcome());
+  }
+
+  @Test
+  void eachApplicationIsJudgedByItsOwnInstances() {
+    followWithCanary(
+        "cart", "application.yml", "size: 1", "cart.yml", "pool: 1", "pay.yml", "fee: 1");
+    register("cart", "10.0.0.1", Health.PASSING);
+    register("pay", "10.0.0.2", Health.PASSING);
+    push("application.yml", "size: 2");
+    report("cart@10.0.0.1", "application.yml", null);
+    report("10.0.0.2", "application.yml", null);
+    report("stranger", "application.yml", null);
+    assertEquals(
+        List.of("application [stranger]", "cart [cart@10.0.0.1]", "pay [10.0.0.2]"),
+        CanaryProgress.of(store.local(), rollout(), new RegisteredInstances(), clock())
+            .applications()
+            .stream()
+            .map(each -> each.name() + " " + each.clients().keySet())
+            .toList());
+    register("pay", "10.0.0.2", Health.CRITICAL);
+    advance(10_000);
+    assertEquals(
+        "1 canary instance(s) of 'pay' turned unhealthy: 10.0.0.2", rollout().plan().reason());
+  }
+
+  @Test
+  void aCanaryThatNoClientHasTriedIsWidenedAndThenPaused() {
+    followWithCanary("", "cart.yml", "pool: 1");
+    report("cart-1", "cart.yml", null);
+    push("cart.yml", "pool: 2");
+    advance(STEP_MILLIS);
+    assertEquals(99, rollout().plan().audience().percent());
+    advance(STEP_MILLIS);
+    assertEquals(RolloutStatus.PAUSED, rollout().plan().status());
+    assertEquals("pool: 1", content("cart.yml"));
+    promote();
+    assertEquals(ChangeRequest.Outcome.UNTRIED, ChangeRequest.find(store.local(), NS, 1).outcome());
+  }
+
+  @Test
+  void aRevertNeedsNoCanaryButRepeatingTheChangeDoes() {
+    followWithCanary("", "cart.yml", "pool: 1");
+    push("cart.yml", "pool: 2", "cart-prod.yml", "new: 1");
+    promote();
+    String revert = push("cart.yml", "pool: 1", "cart-prod.yml", null);
+    assertEquals(Map.of("pool", "1"), values("cart", false));
+    assertEquals(revert, progress().current().id());
+    assertEquals(Phase.SYNCED, progress().phase());
+    push("cart.yml", "pool: 2", "cart-prod.yml", "new: 1");
+    assertEquals(Phase.ROLLING_OUT, progress().phase());
+  }
+
+  @Test
+  void aPartialRevertEndsTheRunningCanary() {
+    followWithCanary("", "cart.yml", "pool: 1", "pay.yml", "fee: 1");
+    push("cart.yml", "pool: 2", "pay.yml", "fee: 2");
+    push("cart.yml", "pool: 1");
+    assertEquals(List.of("pay.yml"), rollout().itemNames());
+  }
+}

@@ -1,0 +1,113 @@
+package dev.muster.gitsource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.Undo;
+import dev.muster.config.change.request.ChangePipeline;
+import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.error.ErrorCode;
+import dev.muster.gitsource.SourceProgress.Phase;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoppedFilesTest extends CanaryFixture {
+  @BeforeEach
+  void pushBadCommit() {
+    followWithCanary(
+        "", "application.yml", "timeout: 5", "cart.yml", "pool: 1", "pay.yml", "fee: 1");
+    push("cart.yml", "pool: 0", "cart-prod.yml", "new: 1");
+  }
+
+  private void stop(String how) {
+    switch (how) {
+      case "halt" -> halt("cart.yml");
+      case "abort" -> abort();
+      default -> {
+        promote();
+        long revision = ChangeRequest.find(store.local(), NS, 1).publishedRevision();
+        var undo = new ChangeSet(NS, Undo.of(store.local(), NS, revision), Publication.ANONYMOUS);
+        var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.NEVER, null, "ann", 0);
+        new ChangePipeline(new ChangeRequests(store, secrets))
+            .prepare(store.local(), undo, route)
+            .run()
+            .join();
+      }
+    }
+  }
+
+  private void assertOldCart() {
+    assertEquals(Map.of("timeout", "5", "pool", "1"), values("cart", true));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"halt", "abort", "rollback"})
+  void staysStoppedUntilACommitChangesTheFile(String how) {
+    stop(how);
+    for (String[] file : new String[][] {{"README.md", "Hello"}, {"pay.yml", "fee: 2"}}) {
+      push(file);
+      assertEquals(List.of(file[0]), rollout().itemNames());
+      promote();
+      assertOldCart();
+      assertEquals(Phase.HALTED, progress().phase());
+      assertTrue(
+          syncError().detail().contains("'cart-prod.yml' (and 1 more)"), syncError()::detail);
+    }
+    poll();
+    assertIdle();
+    push("cart.yml", "pool: 2");
+    assertEquals(Map.of("timeout", "5", "pool", "2", "new", "1"), values("cart", true));
+    promote();
+    assertEquals(Phase.SYNCED, progress().phase());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"halt", "abort", "rollback"})
+  void blocksACommitThatWouldMixWithIt(String how) {
+    stop(how);
+    push("application.yml", "timeout: 6");
+    assertEquals(ErrorCode.SYNC_BLOCKED, syncError().code());
+    assertOldCart();
+    push("cart.yml", "pool: 1", "cart-prod.yml", null);
+    assertEquals(List.of("application.yml"), rollout().itemNames());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"halt", "abort", "rollback"})
+  void isReleasedOnRequest(String how) {
+    stop(how);
+    sources.trigger(NS, true).join();
+    tick();
+    assertEquals("0", values("cart", true).get("pool"));
+    assertEquals("1", values("cart", false).get("pool"));
+  }
+
+  @Test
+  void aChangeToAnInnocentFileDoesNotReleaseTheCulprit() {
+    halt("cart.yml");
+    push("cart-prod.yml", "new: 2");
+    assertNoRollout();
+    assertOldCart();
+    assertEquals(Phase.HALTED, progress().phase());
+  }
+
+  @Test
+  void aRetryThatIsPromotedIsNotStopped() {
+    halt("cart.yml");
+    done(
+        rollouts.updatePlan(
+            NS, "cart.yml", plan -> plan.withStatus(RolloutStatus.RUNNING, ""), NONE));
+    promote();
+    push("application.yml", "timeout: 6");
+    promote();
+    assertEquals(Phase.SYNCED, progress().phase());
+  }
+}
