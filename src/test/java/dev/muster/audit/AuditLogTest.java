@@ -89,6 +89,8 @@ class AuditLogTest extends AuditLogFixture {
         fill(log, message);
         clock.addAndGet(Duration.ofDays(1).toMillis());
       }
+      // Retention runs with a write. Without this one, batch sizes would decide what is left.
+      record(log, entry("a", "", AuditOutcome.DONE));
       List<String> lines = searchAll(log, AuditFilter.ALL);
       assertTrue(
           positionOf(lines.get(0)).atMillis() >= clock.get() - Duration.ofDays(3).toMillis(),
