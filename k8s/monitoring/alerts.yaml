@@ -129,6 +129,12 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "The clock on {{ $labels.instance }} is behind the cluster."
+        - alert: MusterClockSkew
+          expr: abs(muster_clock_skew_seconds) > 30
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "The clock on {{ $labels.instance }} differs from the other members' by more than 30 seconds."
         - alert: MusterBackupFailing
           expr: increase(muster_backup_failures_total[1d]) > 0
           for: 1m

@@ -3264,6 +3264,11 @@ export interface components {
              * @description The last Raft log position that the node has applied
              */
             appliedPosition: number;
+            /**
+             * Format: int64
+             * @description How far the node's clock is ahead of the cluster's time, negative if it is behind; absent for a node of an older version
+             */
+            clockSkewMillis?: number;
             /** @description The hash of the node's state; only with `digest=true` */
             digest?: components["schemas"]["NodeDigest"];
             /**

@@ -45,6 +45,8 @@ tests:
         values: 0x10 1x60
       - series: 'muster_clock_behind_seconds{job="muster"}'
         values: 0x10 90x60
+      - series: 'muster_clock_skew_seconds{job="muster"}'
+        values: 0x10 -90x60
       - series: 'muster_backup_failures_total{job="muster"}'
         values: 0x10 1x60
       - series: 'muster_tree_capacity_bytes{job="muster"}'
@@ -80,5 +82,6 @@ tests:
           - {labels: '{alertname="MusterBridgeIncomplete"}', value: 1}
           - {labels: '{alertname="MusterBridgeConfigUnsynced"}', value: 1}
           - {labels: '{alertname="MusterClockBehind"}', value: 1}
+          - {labels: '{alertname="MusterClockSkew"}', value: 1}
           - {labels: '{alertname="MusterBackupFailing"}', value: 1}
           - {labels: '{alertname="MusterBackupStale"}', value: 1}

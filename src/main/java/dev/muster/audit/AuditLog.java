@@ -1,6 +1,7 @@
 package dev.muster.audit;
 
 import dev.muster.concurrent.Scheduler;
+import dev.muster.store.replicated.ClusterClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +51,8 @@ public final class AuditLog implements AutoCloseable {
   /** The age, and the total size without the newest file, at which old files are deleted. */
   public record Retention(Duration time, long bytes) {}
 
-  /** Opens or creates a node's log for appending. The clock returns epoch milliseconds. */
-  public static AuditLog open(Path directory, String node, Retention retention, LongSupplier clock)
+  /** Opens or creates a node's log for appending. */
+  public static AuditLog open(Path directory, String node, Retention retention, ClusterClock clock)
       throws IOException {
     AuditLog log = new AuditLog(directory, new AuditWriter(directory, node, retention, clock));
     log.fsyncThread.repeat(Duration.ofMillis(AuditLimits.FSYNC_INTERVAL_MILLIS), log::fsync);

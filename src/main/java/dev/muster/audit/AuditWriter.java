@@ -1,5 +1,6 @@
 package dev.muster.audit;
 
+import dev.muster.store.replicated.ClusterClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -11,7 +12,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ final class AuditWriter {
 
   private final Path directory;
   private final AuditLog.Retention retention;
-  private final LongSupplier clock;
+  private final ClusterClock clock;
 
   private @Nullable FileChannel channel;
   private long fileBytes;
@@ -36,7 +36,7 @@ final class AuditWriter {
   private volatile ChainHead fsynced;
 
   /** Opens the log for appending after its last complete record. */
-  AuditWriter(Path directory, String node, AuditLog.Retention retention, LongSupplier clock)
+  AuditWriter(Path directory, String node, AuditLog.Retention retention, ClusterClock clock)
       throws IOException {
     this.directory = directory;
     this.retention = retention;
@@ -78,7 +78,7 @@ final class AuditWriter {
 
   /** Writes all entries or none. Returns their lines, including any record of deleted files. */
   synchronized List<String> write(List<AuditEntry> entries) throws IOException {
-    long atMillis = Math.max(last.atMillis(), clock.getAsLong()); // The clock can go backwards.
+    long atMillis = Math.max(last.atMillis(), clock.millis()); // The clock can go backwards.
     long next = last.number() + 1;
     FileChannel file = channel;
     List<AuditFile> expired = List.of();
@@ -151,7 +151,9 @@ final class AuditWriter {
     long endMillis = nowMillis; // A file ends where the next one starts.
     for (int i = files.size() - 1; i >= 0; i--) {
       bytes += Files.size(files.get(i).path());
-      if (bytes > retention.bytes() || endMillis < nowMillis - retention.time().toMillis()) {
+      // The log's own times never go back, so they can be ahead of the clock.
+      long ageMillis = Math.min(nowMillis - endMillis, clock.ageMillis(endMillis));
+      if (bytes > retention.bytes() || ageMillis > retention.time().toMillis()) {
         return i + 1;
       }
       endMillis = files.get(i).sinceMillis();

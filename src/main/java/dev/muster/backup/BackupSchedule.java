@@ -83,6 +83,7 @@ public final class BackupSchedule {
   /** Saves a backup if one is due. A failure is logged, counted and retried. Not thread-safe. */
   public void runIfDue() {
     Instant now = clock.instant();
+    due = Collections.min(List.of(due, now.plus(options.interval))); // The clock can step back.
     if (now.isBefore(due)) {
       return;
     }

@@ -43,7 +43,7 @@ class AccessProducer {
   @Produces
   @Singleton
   Tokens tokens(ReplicatedStore store, OptimisticWriter writer) {
-    return new Tokens(store, writer, System::currentTimeMillis);
+    return new Tokens(store, writer, store.clock());
   }
 
   @Produces
@@ -55,7 +55,7 @@ class AccessProducer {
   @Produces
   @Singleton
   SignIns signIns(Users users, ReplicatedStore store, OptimisticWriter writer) {
-    return new SignIns(users, store, writer, System::currentTimeMillis);
+    return new SignIns(users, store, writer, store.clock());
   }
 
   @Produces

@@ -5,6 +5,7 @@ import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditLimits;
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.ClusterAuditLog;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.peer.Peers;
 import io.quarkus.runtime.Startup;
@@ -25,13 +26,12 @@ class AuditProducer {
   /** Depends on {@link Peers} so that the store has already locked the data directory. */
   @Produces
   @Singleton
-  AuditLog auditLog(MusterConfig config, Peers peers, AuthenticationMode authenticationMode) {
+  AuditLog auditLog(
+      MusterConfig config, ClusterClock clock, Peers peers, AuthenticationMode authenticationMode) {
     Path directory = config.data().dir().resolve(DIRECTORY);
     AuditLog auditLog;
     try {
-      auditLog =
-          AuditLog.open(
-              directory, peers.self(), retention(config.audit()), System::currentTimeMillis);
+      auditLog = AuditLog.open(directory, peers.self(), retention(config.audit()), clock);
     } catch (IOException failure) {
       throw StartFailures.storeFailure(failure, directory.toAbsolutePath(), "");
     }

@@ -63,7 +63,7 @@ class CheckProducer {
             statusWriter,
             new ClusterPeerProbes(peers, store, prober),
             listener,
-            System::currentTimeMillis,
+            store.clock()::millis,
             () -> ThreadLocalRandom.current().nextDouble());
     CheckMetrics.registerGauges(registry, runner);
     return new ActiveChecks(prober, runner);

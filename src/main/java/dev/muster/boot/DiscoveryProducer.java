@@ -32,8 +32,7 @@ class DiscoveryProducer {
       Heartbeats heartbeats,
       AddressPolicy policy,
       InstanceLimits limits) {
-    return new InstanceRegistry(
-        store, sessions, heartbeats, policy, limits, System::currentTimeMillis);
+    return new InstanceRegistry(store, sessions, heartbeats, policy, limits, store.clock()::millis);
   }
 
   @Produces
@@ -65,13 +64,13 @@ class DiscoveryProducer {
   @Produces
   @Singleton
   InstanceStatusWriter statusWriter(ReplicatedStore store) {
-    return new InstanceStatusWriter(store, System::currentTimeMillis);
+    return new InstanceStatusWriter(store, store.clock()::millis);
   }
 
   @Produces
   @Singleton
   InstanceDrains drains(ReplicatedStore store, InstanceStatusWriter statusWriter) {
-    return new InstanceDrains(store, statusWriter, System::currentTimeMillis);
+    return new InstanceDrains(store, statusWriter, store.clock()::millis);
   }
 
   @Produces
@@ -90,7 +89,7 @@ class DiscoveryProducer {
   @Produces
   @Singleton
   HealthReports healthReports(ReplicatedStore store, InstanceStatusWriter statusWriter) {
-    return new HealthReports(store, statusWriter, System::currentTimeMillis);
+    return new HealthReports(store, statusWriter, store.clock()::millis);
   }
 
   @Produces

@@ -5,9 +5,11 @@ import dev.muster.config.secret.Credentials;
 import dev.muster.outbound.AllowList;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundPolicy;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.webhook.HttpSender;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.inject.Disposes;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -27,9 +29,12 @@ class OutboundProducer {
 
   @Produces
   @Singleton
-  HttpSender webhookSender(OutboundPolicy policy, Credentials credentials) {
+  HttpSender webhookSender(
+      OutboundPolicy policy,
+      Credentials credentials,
+      Instance<ClusterClock> clock) { // Lazy: it depends on this bean.
     return new HttpSender(
-        policy, credentials::decrypt, System::currentTimeMillis, HttpSender.TIMEOUT);
+        policy, credentials::decrypt, () -> clock.get().millis(), HttpSender.TIMEOUT);
   }
 
   void close(@Disposes HttpSender sender) {

@@ -13,7 +13,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 
 /** Runs the backup schedule, if one is configured, and publishes its metrics. */
 @Singleton
@@ -38,7 +38,10 @@ class ScheduledBackups {
       var options =
           new BackupSchedule.Options(
               directory, name, config.backup().interval(), config.backup().keep());
-      return new BackupSchedule(options, () -> store.linearizable().join(), InstantSource.system());
+      return new BackupSchedule(
+          options,
+          () -> store.linearizable().join(),
+          () -> Instant.ofEpochMilli(store.clock().millis()));
     } catch (IllegalArgumentException e) {
       throw StartFailures.invalidConfiguration(e);
     } catch (IOException e) {

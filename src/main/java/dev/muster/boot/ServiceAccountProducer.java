@@ -3,6 +3,7 @@ package dev.muster.boot;
 import dev.muster.access.identity.KubernetesIssuer;
 import dev.muster.access.identity.ServiceAccountTokens;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.store.replicated.ClusterClock;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.event.Observes;
@@ -34,8 +35,8 @@ class ServiceAccountProducer {
   @Produces
   @Singleton
   @Startup
-  Optional<ServiceAccountTokens> tokens(KubernetesConfig config) {
-    return config.audience().map(audience -> start(audience, issuer(config)));
+  Optional<ServiceAccountTokens> tokens(KubernetesConfig config, ClusterClock clock) {
+    return config.audience().map(audience -> start(audience, issuer(config), clock));
   }
 
   void stop(@Observes ShutdownEvent event) {
@@ -62,8 +63,8 @@ class ServiceAccountProducer {
     return file;
   }
 
-  private ServiceAccountTokens start(String audience, KubernetesIssuer issuer) {
-    ServiceAccountTokens tokens = new ServiceAccountTokens(audience, System::currentTimeMillis);
+  private ServiceAccountTokens start(String audience, KubernetesIssuer issuer, ClusterClock clock) {
+    ServiceAccountTokens tokens = new ServiceAccountTokens(audience, clock::millis);
     refresher.execute(() -> refresh(tokens, issuer));
     refresher.repeat(REFRESH_INTERVAL, () -> refresh(tokens, issuer));
     return tokens;

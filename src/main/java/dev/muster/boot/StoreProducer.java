@@ -42,6 +42,7 @@ import dev.muster.store.raft.DataDirectory;
 import dev.muster.store.raft.RaftConfig;
 import dev.muster.store.raft.RaftStore;
 import dev.muster.store.raft.log.LogOptions;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ClusterMembership;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.StoreListener;
@@ -96,11 +97,9 @@ class StoreProducer {
       this.store = new EvictingStore(raft, ForkJoinPool.commonPool());
 
       this.taskStore = new ReportingStore(store, System::nanoTime);
+      ClusterClock clock = raft.clock();
       this.leaseMonitor =
-          new LeaseMonitor(
-              taskStore,
-              new InstanceStatusWriter(taskStore, System::currentTimeMillis),
-              System::currentTimeMillis);
+          new LeaseMonitor(taskStore, new InstanceStatusWriter(taskStore, clock::millis), clock);
       SessionExpiry expiry =
           new SessionExpiry(
               taskStore, leaseMonitor, ZnodeSessions.expiryGranularity(zookeeper.tick()));
@@ -116,18 +115,18 @@ class StoreProducer {
                   new SessionReaper(taskStore),
                   new NodeCheckPropagation(taskStore),
                   new EnsembleConfig(taskStore, () -> taskStore.status().members()),
-                  new CriticalReaper(taskStore, System::currentTimeMillis),
+                  new CriticalReaper(taskStore, clock),
                   new OverrideReaper(taskStore),
                   new NodeReaper(
                       taskStore,
                       path -> path.isAtOrUnder(InstanceKey.SERVICES),
                       zookeeper.containerGrace().toMillis(),
-                      System::currentTimeMillis),
-                  new HistoryReaper(taskStore, System::currentTimeMillis),
+                      clock),
+                  new HistoryReaper(taskStore, clock),
                   new RolloutProgress(
                       taskStore,
                       new RegisteredInstances(),
-                      System::currentTimeMillis,
+                      clock::millis,
                       entry -> {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(entry);
@@ -136,12 +135,8 @@ class StoreProducer {
                   new BridgeScheduler(taskStore, bridgeConnector, instanceLimits),
                   new FollowScheduler(taskStore, new Secrets(masterKeys), bridgeConnector),
                   new MasterKeyRotation(taskStore, masterKeys),
-                  new ScheduledRequests(
-                      taskStore,
-                      new Secrets(masterKeys),
-                      System::currentTimeMillis,
-                      () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
-                  new ServiceMonitor(taskStore, System::currentTimeMillis),
+                  new ScheduledRequests(taskStore, new Secrets(masterKeys), clock),
+                  new ServiceMonitor(taskStore, clock),
                   webhooks,
                   // Must come after the tasks that add audit events.
                   new AuditOutbox(
@@ -237,6 +232,12 @@ class StoreProducer {
   @Typed(ReplicatedStore.class)
   ReplicatedStore store(ClusterNode node) {
     return node.store;
+  }
+
+  @Produces
+  @Singleton
+  ClusterClock clock(ClusterNode node) {
+    return node.store.clock();
   }
 
   @Produces

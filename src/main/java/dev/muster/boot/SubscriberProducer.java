@@ -56,7 +56,7 @@ class SubscriberProducer {
   @Produces
   @Singleton
   DeliveryRecorder deliveryRecorder(ReplicatedStore store, Peers peers) {
-    return DeliveryRecorder.open(store, peers.self(), System::currentTimeMillis);
+    return DeliveryRecorder.open(store, peers.self(), store.clock());
   }
 
   /**

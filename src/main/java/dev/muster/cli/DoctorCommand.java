@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
     description = "Check the cluster's health. Exits with 3 if a check fails.")
 record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements Callable<Integer> {
   private static final long LAG_ENTRIES_MAX = 10_000;
+  private static final long CLOCK_SKEW_MILLIS_MAX = 30_000;
   private static final long DISK_FREE_BYTES_MIN = 1L << 30;
 
   @Override
@@ -62,6 +63,24 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
         "Members run different versions. Finish the upgrade.");
     List<String> lagging = names(nodes, node -> node.path("lag").asLong() > LAG_ENTRIES_MAX);
     add(checks, "replication", lagging.isEmpty(), "warn", "Far behind the leader: " + lagging);
+    List<String> skewed =
+        nodes
+            .valueStream()
+            .filter(node -> Math.abs(node.path("clockSkewMillis").asLong()) > CLOCK_SKEW_MILLIS_MAX)
+            .map(
+                node ->
+                    "%s %+d s"
+                        .formatted(
+                            node.path("name").asText(),
+                            Math.round(node.path("clockSkewMillis").asLong() / 1_000.0)))
+            .toList();
+    add(
+        checks,
+        "clocks",
+        skewed.isEmpty(),
+        "warn",
+        "Clocks differ from the cluster's time: " + skewed + ". Synchronize them.");
+
     // Digests are comparable only at the same log position.
     boolean consistent =
         Set.copyOf(nodes.findValues("digest")).size()

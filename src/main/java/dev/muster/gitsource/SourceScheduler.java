@@ -52,7 +52,7 @@ public final class SourceScheduler implements LeaderTask {
   private LeaderTerm term = new LeaderTerm(0);
 
   public SourceScheduler(ReplicatedStore store, Secrets secrets, Supplier<GitClient> git) {
-    this(store, secrets, git, System::currentTimeMillis, Threads.perTask("muster-git-sync"));
+    this(store, secrets, git, store.clock()::millis, Threads.perTask("muster-git-sync"));
   }
 
   SourceScheduler(

@@ -146,7 +146,7 @@ public final class Dispatcher implements LeaderTask {
 
   private synchronized Delivery after(Webhook webhook, Delivery delivery, Attempt attempt) {
     boolean isLast =
-        attempt.atMillis() - delivery.eventMillis() >= AGE_MILLIS_MAX
+        store.clock().ageMillis(delivery.eventMillis()) >= AGE_MILLIS_MAX
             || (isBodyRejected(attempt)
                 && isBodyRejected(delivery.last())
                 && delivery.attempts() + 1 >= REJECTED_ATTEMPTS_MAX);

@@ -18,13 +18,13 @@ import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -50,13 +50,13 @@ public final class ServiceMonitor implements LeaderTask {
   private static final Bytes DOWN = Bytes.utf8("down");
 
   private final ReplicatedStore store;
-  private final LongSupplier clockMillis;
+  private final ClusterClock clock;
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
 
-  public ServiceMonitor(ReplicatedStore store, LongSupplier clockMillis) {
+  public ServiceMonitor(ReplicatedStore store, ClusterClock clock) {
     this.store = store;
-    this.clockMillis = clockMillis;
+    this.clock = clock;
   }
 
   @Override
@@ -111,19 +111,19 @@ public final class ServiceMonitor implements LeaderTask {
 
   private List<Change> update(
       State state, String namespace, String name, @Nullable Node service, @Nullable Node marker) {
-    long now = clockMillis.getAsLong();
     Map<String, Node> instances = service == null ? Map.of() : InstanceKey.instances(service);
     boolean isUp = instances.values().stream().anyMatch(ServiceMonitor::isHealthy);
     Bytes status = isUp ? UP : DOWN;
     if (marker != null && marker.data().equals(status)) {
-      return instances.isEmpty() && now - marker.stat().modifiedMillis() >= FORGET_MILLIS
+      return instances.isEmpty() && clock.ageMillis(marker.stat().modifiedMillis()) >= FORGET_MILLIS
           ? List.of(new Change.Delete(MARKERS.child(namespace).trustedChild(name)))
           : List.of();
     }
     if (marker == null
         && !isUp
         && instances.values().stream()
-            .allMatch(instance -> now - instance.stat().createdMillis() < STARTUP_MILLIS)) {
+            .allMatch(
+                instance -> clock.ageMillis(instance.stat().createdMillis()) < STARTUP_MILLIS)) {
       return List.of();
     }
     Path folder = MARKERS.child(namespace);

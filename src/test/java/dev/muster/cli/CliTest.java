@@ -189,11 +189,11 @@ class CliTest extends CliFixture {
         ApiClient.JSON.readTree(
             """
     {"ready": false, "failuresTolerated": 0, "dataBytes": 9, "dataBudgetBytes": 10, "silentNodes": ["n3"], "nodes": [
-      {"name": "n1", "version": "1", "diskFreeBytes": 5, "digest": {"applied": 7, "sha256": "a"}},
+      {"name": "n1", "version": "1", "diskFreeBytes": 5, "clockSkewMillis": -31000, "digest": {"applied": 7, "sha256": "a"}},
       {"name": "n2", "version": "2", "lag": 20000, "missingMasterKeys": ["k"], "digest": {"applied": 7, "sha256": "b"}}]}
     """);
     assertEquals(
-        List.of("fail", "fail", "warn", "warn", "warn", "fail", "fail", "warn", "fail"),
+        List.of("fail", "fail", "warn", "warn", "warn", "warn", "fail", "fail", "warn", "fail"),
         DoctorCommand.diagnose(broken, broken).findValuesAsText("status"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.access.ratelimit;
 
+import io.github.bucket4j.local.LocalBucket;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.AccessLimits;
@@ -35,15 +36,13 @@ public final class RateLimiter {
       return byKey.get(key, each -> newBucket(each.rate.perSecond(settings)));
     }
 
-    private static Bucket newBucket(long perSecond) {
-      return Bucket.builder()
-          .addLimit(
-              limit ->
-                  limit
-                      .capacity(perSecond * AccessLimits.BURST_SECONDS)
-                      .refillGreedy(perSecond, Duration.ofSeconds(1)))
-          .build();
     }
+
+  static LocalBucket newBucket(long perSecond) {
+    return Bucket.builder()
+        .withNanosecondPrecision() // The default is the wall clock.
+        .addLimit(limit -> limit.capacity(perSecond * AccessLimits.BURST_SECONDS).refillGreedy(perSecond, Duration.ofSeconds(1)))
+        .build();
   }
 
   /**

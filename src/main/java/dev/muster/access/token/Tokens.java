@@ -18,6 +18,7 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.WriteDecision;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -46,12 +46,12 @@ public final class Tokens {
 
   private final ReplicatedStore store;
   private final OptimisticWriter writer;
-  private final LongSupplier clock;
+  private final ClusterClock clock;
   private final SecureRandom random = new SecureRandom();
 
   private final LastUseRecorder lastUse;
 
-  public Tokens(ReplicatedStore store, OptimisticWriter writer, LongSupplier clock) {
+  public Tokens(ReplicatedStore store, OptimisticWriter writer, ClusterClock clock) {
     this.store = store;
     this.writer = writer;
     this.clock = clock;
@@ -65,7 +65,7 @@ public final class Tokens {
 
   /** Returns whether a token has expired since it was authenticated. */
   public boolean isExpired(Token token) {
-    return token.isExpired(clock.getAsLong());
+    return token.isExpired(clock.millis());
   }
 
   /** Authenticates a token against this node's state. Fails if it is unknown or has expired. */
@@ -98,7 +98,7 @@ public final class Tokens {
 
   private Token checkAndRecordUse(String name, Node node) {
     Token token = Token.of(name, node);
-    long now = clock.getAsLong();
+    long now = clock.millis();
     if (token.isExpired(now)) {
       throw new MusterException(
           ErrorCode.INVALID_TOKEN, "The token '" + token.name() + "' has expired.");
@@ -158,7 +158,7 @@ public final class Tokens {
     List<Guard> guards = new ArrayList<>();
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(PATH, NodeLifetime.persistent()));
-    long now = clock.getAsLong();
+    long now = clock.millis();
     if (all.containsKey(spec.name())) {
       throw new MusterException(
           ErrorCode.ALREADY_EXISTS,
@@ -186,11 +186,17 @@ public final class Tokens {
         done -> new Created(token, secret.text(), done.revision()));
   }
 
+  private boolean isObsolete(Token token, long now) {
+    Long expiresMillis = token.expiresMillis();
+    return expiresMillis != null
+        && token.isExpired(now)
+        && clock.ageMillis(expiresMillis) >= AccessLimits.EXPIRED_RETENTION_MILLIS;
+  }
+
   /** Returns the changes that delete a few tokens that expired long ago. */
-  private static List<Change> deleteExpired(Map<String, Node> all, long now) {
-    long cutoff = now - AccessLimits.EXPIRED_RETENTION_MILLIS;
+  private List<Change> deleteExpired(Map<String, Node> all, long now) {
     return all.entrySet().stream()
-        .filter(token -> Token.of(token.getKey(), token.getValue()).isExpired(cutoff))
+        .filter(token -> isObsolete(Token.of(token.getKey(), token.getValue()), now))
         .limit(10)
         .<Change>map(token -> new Change.Delete(PATH.child(token.getKey())))
         .toList();

@@ -18,6 +18,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.WriteDecision;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -44,20 +44,22 @@ public final class SignIns {
   private final ReplicatedStore store;
   private final OptimisticWriter writer;
   private final Passwords passwords;
-  private final LongSupplier clock;
+  private final ClusterClock clock;
   private final SecureRandom random = new SecureRandom();
   private final LastUseRecorder lastUse;
   private final SignInThrottle byUser;
   private final SignInThrottle byAddress;
 
-  public SignIns(Users users, ReplicatedStore store, OptimisticWriter writer, LongSupplier clock) {
+  public SignIns(Users users, ReplicatedStore store, OptimisticWriter writer, ClusterClock clock) {
     this.store = store;
     this.writer = writer;
     this.passwords = users.passwords;
     this.clock = clock;
     this.lastUse = new LastUseRecorder(store);
-    this.byUser = new SignInThrottle(AccessLimits.UNTHROTTLED_FAILURES_PER_USER, clock);
-    this.byAddress = new SignInThrottle(AccessLimits.UNTHROTTLED_FAILURES_PER_ADDRESS, clock);
+    this.byUser =
+        new SignInThrottle(AccessLimits.UNTHROTTLED_FAILURES_PER_USER, clock::monotonicMillis);
+    this.byAddress =
+        new SignInThrottle(AccessLimits.UNTHROTTLED_FAILURES_PER_ADDRESS, clock::monotonicMillis);
   }
 
   /** A sign-in attempt from a network address, with any device secret from an earlier sign-in. */
@@ -214,7 +216,7 @@ public final class SignIns {
               || user.attributes().containsKey(User.DISABLED)) {
             throw wrongPassword();
           }
-          long now = clock.getAsLong();
+          long now = clock.millis();
           BearerSecret knownDevice = knownDevice(attempt, user);
           BearerSecret device = knownDevice == null ? newDevice : knownDevice;
           PSortedMap<String, String> attributes =
@@ -293,7 +295,7 @@ public final class SignIns {
     Node user = secret == null ? null : Users.node(state, secret.name());
     String digest = secret == null ? "" : secret.digest();
     Node signIn = user == null ? null : user.child(digest);
-    long now = clock.getAsLong();
+    long now = clock.millis();
     if (secret == null || user == null || signIn == null || isExpired(signIn, now)) {
       throw new MusterException(ErrorCode.INVALID_TOKEN, "Your session has ended. Sign in again.");
     }

@@ -33,7 +33,7 @@ public final class NotificationMetrics {
     Gauge.builder("muster.webhook.dropped", () -> sum(store.local(), Outbox::droppedCount))
         .description("Events that found a queue full, summed over the existing webhooks")
         .register(registry);
-    Gauge.builder("muster.webhook.oldest.pending", () -> oldestPendingSeconds(store.local()))
+    Gauge.builder("muster.webhook.oldest.pending", () -> oldestPendingSeconds(store))
         .description("The age of the oldest event in any webhook's queue")
         .baseUnit("seconds")
         .register(registry);
@@ -55,12 +55,11 @@ public final class NotificationMetrics {
         .count();
   }
 
-  private static long oldestPendingSeconds(State state) {
-    long now = System.currentTimeMillis();
-    return outboxes(state)
+  private static long oldestPendingSeconds(ReplicatedStore store) {
+    return outboxes(store.local())
         .map(Outbox::next)
         .filter(Objects::nonNull)
-        .mapToLong(delivery -> (now - delivery.eventMillis()) / 1_000)
+        .mapToLong(delivery -> store.clock().ageMillis(delivery.eventMillis()) / 1_000)
         .reduce(0, Math::max);
   }
 

@@ -55,6 +55,10 @@ public class StoreMetrics {
         "muster.clock.behind.seconds",
         "Lag of this node's clock behind the latest timestamp in the log",
         source -> Math.max(0, source.local().timeMillis() - System.currentTimeMillis()) / 1_000.0);
+    gauge(
+        "muster.clock.skew.seconds",
+        "How far this node's clock is ahead of the cluster's time; negative if it is behind",
+        source -> (System.currentTimeMillis() - source.clock().millis()) / 1_000.0);
     gauge("muster.sessions", "Open sessions", source -> source.local().sessions().size());
     gauge(
         "muster.ready",

@@ -92,7 +92,7 @@ final class BridgeCleanup {
     }
     try {
       RemoteRegistry remote = context.connector().registry(state, bridge, retired.target());
-      boolean listsAllCopies = context.nowMillis() - lastExportMillis >= remote.staleMillis();
+      boolean listsAllCopies = context.monotonicMillis() - lastExportMillis >= remote.staleMillis();
       SyncResult result =
           new ExportWriter(context, remote, cancelled)
               .write(planRemovals(remote, retired), List.of());
@@ -128,7 +128,7 @@ final class BridgeCleanup {
 
   /** Stores the first error in the record, or gives up after {@link #ABANDON_MILLIS}. */
   private void handleFailure(Retired retired, String error) {
-    if (context.nowMillis() - retired.sinceMillis() >= ABANDON_MILLIS) {
+    if (context.clock().ageMillis(retired.sinceMillis()) >= ABANDON_MILLIS) {
       LOG.warnf(
           "Namespace '%s': the bridge %s abandons its copies at %s: %s",
           bridge.namespace(), bridge.name(), retired.target().settings().url(), error);

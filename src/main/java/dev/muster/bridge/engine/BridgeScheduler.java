@@ -10,6 +10,7 @@ import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.memory.FetchMemory;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
@@ -45,16 +45,16 @@ public final class BridgeScheduler implements LeaderTask {
   private List<Bridge> bridges = List.of();
 
   public BridgeScheduler(ReplicatedStore store, Connector connector, InstanceLimits limits) {
-    this(store, connector, limits, System::currentTimeMillis, Threads.cachedPool("muster-bridge"));
+    this(store, connector, limits, store.clock(), Threads.cachedPool("muster-bridge"));
   }
 
   BridgeScheduler(
       ReplicatedStore store,
       Connector connector,
       InstanceLimits limits,
-      LongSupplier clockMillis,
+      ClusterClock clock,
       Executor threads) {
-    context = new SyncContext(store, new LeaderTerm(0), connector, limits, clockMillis, threads);
+    context = new SyncContext(store, new LeaderTerm(0), connector, limits, clock, threads);
   }
 
   @Override
@@ -87,7 +87,7 @@ public final class BridgeScheduler implements LeaderTask {
       Schedule schedule = schedules.get(bridge.path());
       if (schedule == null) {
         // The previous leader may have exported a copy just now.
-        schedule = new Schedule(bridge, context.nowMillis());
+        schedule = new Schedule(bridge, context.monotonicMillis());
       } else if (schedule.revision != bridge.revision()) {
         // The pass for the old definition must end before the first pass for the new one starts.
         // Otherwise one of its late requests could undo a newer write.
@@ -129,7 +129,7 @@ public final class BridgeScheduler implements LeaderTask {
       this.earlierExportMillis = earlierExportMillis;
       lastExportMillis = earlierExportMillis;
       cleanup = new BridgeCleanup(context, bridge, () -> cancelled);
-      Runnable afterExport = () -> lastExportMillis = context.nowMillis();
+      Runnable afterExport = () -> lastExportMillis = context.monotonicMillis();
       bridgeSync = new BridgeSync(context, bridge, () -> cancelled, afterExport);
       pass = bridge.definition().deleted() ? cleanup::removeImports : bridgeSync::pass;
       sync = new Job(bridge, "the sync of ");

@@ -161,13 +161,15 @@ final class BridgeSync {
     }
     BridgeStatus before = status.stored();
     Failure failure = before.failure();
-    long now = context.nowMillis();
+    long now = context.clock().millis();
     long since =
         failure == null || failure.retainedSinceMillis() == null
             ? now
             : failure.retainedSinceMillis();
     boolean isRetaining =
-        settings.imports() && now - since < TimeUnit.SECONDS.toMillis(settings.retainSeconds());
+        settings.imports()
+            && context.clock().ageMillis(since)
+                < TimeUnit.SECONDS.toMillis(settings.retainSeconds());
     SyncResult imports = reuseOrReplan(isRetaining, () -> pruneImports(isRetaining)).imports;
     boolean sameRemote = before.exportGeneration() == bridge.definition().target().generation();
     status.record(imports.copies, sameRemote ? before.exported() : 0, List.of(), error, since);
@@ -190,7 +192,8 @@ final class BridgeSync {
                   return CopyPlan.retaining(
                       local, copy -> covered && copy.generation() == generation);
                 });
-    return new Planned(isRetaining, revision, context.nowMillis(), imports, Map.of(), List.of());
+    return new Planned(
+        isRetaining, revision, context.monotonicMillis(), imports, Map.of(), List.of());
   }
 
   /**
@@ -204,7 +207,7 @@ final class BridgeSync {
         || planned.imports.hasBacklog
         || repeatsLookups
         || planned.servicesRevision != servicesRevision()
-        || context.nowMillis() - planned.atMillis >= REPLAN_MILLIS
+        || context.monotonicMillis() - planned.atMillis >= REPLAN_MILLIS
         || !planned.remoteInput.equals(remoteInput)) {
       listedOnBothSides = 0;
       planned = plan.get();
@@ -246,7 +249,7 @@ final class BridgeSync {
     return new Planned(
         inputs,
         revision,
-        context.nowMillis(),
+        context.monotonicMillis(),
         imports,
         planExports(open.remote, remoteEntries),
         ownCopies);

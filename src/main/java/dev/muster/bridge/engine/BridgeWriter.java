@@ -214,7 +214,9 @@ public class BridgeWriter {
    * Returns no change if the bridge has exported nothing there, or was restored from a backup.
    */
   private static List<Change> retire(State state, Bridge bridge) {
-    Retired retired = new Retired(bridge.definition().target(), System.currentTimeMillis(), "");
+    Retired retired =
+        new Retired(
+            bridge.definition().target(), state.plausibleMillis(System.currentTimeMillis()), "");
     return mayHaveExports(bridge) && !bridge.isRestored(state)
         ? List.of(bridge.putRetired(retired))
         : List.of();

@@ -93,7 +93,7 @@ final class ExportWriter {
     this.context = context;
     this.remote = remote;
     this.cancelled = cancelled;
-    this.distrustUntilMillis = context.nowMillis() + remote.staleMillis();
+    this.distrustUntilMillis = context.monotonicMillis() + remote.staleMillis();
   }
 
   /**
@@ -112,7 +112,7 @@ final class ExportWriter {
   boolean isOutdated(RemoteInstance listed) {
     Sent last = sent.get(new CopyId(listed.service(), listed.id()));
     return last == null
-        ? remote.staleMillis() > 0 && context.nowMillis() < distrustUntilMillis
+        ? remote.staleMillis() > 0 && context.monotonicMillis() < distrustUntilMillis
         : !Objects.equals(last.mark, OriginMark.of(listed.instance()));
   }
 
@@ -155,7 +155,7 @@ final class ExportWriter {
     }
     plans.forEach((service, plan) -> plan.additions().forEach(put -> addPut.accept(service, put)));
     outcomes.keySet().retainAll(writes.keySet());
-    sent.values().removeIf(last -> last.listedByMillis <= context.nowMillis());
+    sent.values().removeIf(last -> last.listedByMillis <= context.monotonicMillis());
     int unsent = sendDue(writes);
     result.hasBacklog = unsent > 0;
     writes.keySet().forEach(write -> report(write, result));
@@ -167,14 +167,14 @@ final class ExportWriter {
    * number of due requests that it did not send.
    */
   private int sendDue(Map<Write, Supplier<Outcome>> writes) {
-    long now = context.nowMillis();
+    long now = context.monotonicMillis();
     Queue<Map.Entry<Write, Supplier<Outcome>>> due =
         writes.entrySet().stream()
             .filter(write -> isDue(write.getKey(), now))
             .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
     Runnable sender =
         () -> {
-          while (!cancelled.getAsBoolean() && context.nowMillis() - now < PASS_MILLIS_MAX) {
+          while (!cancelled.getAsBoolean() && context.monotonicMillis() - now < PASS_MILLIS_MAX) {
             var write = due.poll();
             if (write == null) {
               return;
@@ -236,12 +236,12 @@ final class ExportWriter {
       sentVersion.incrementAndGet();
       sent.put(
           new CopyId(copy.service(), copy.id()),
-          new Sent(mark, context.nowMillis() + remote.staleMillis()));
+          new Sent(mark, context.monotonicMillis() + remote.staleMillis()));
     }
   }
 
   private Outcome outcome(long delayMillis, @Nullable Problem problem, @Nullable String error) {
-    return new Outcome(context.nowMillis() + delayMillis, problem, error);
+    return new Outcome(context.monotonicMillis() + delayMillis, problem, error);
   }
 
   /** Adds a request's latest outcome to the result, even if an earlier pass sent the request. */

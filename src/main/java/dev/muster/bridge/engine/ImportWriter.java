@@ -207,7 +207,7 @@ final class ImportWriter {
                   InstanceStatus.HEARTBEAT,
                   copy.health(),
                   copy.health().text() + " in " + bridge.settings().type().text(),
-                  context.nowMillis())
+                  context.clock().millis())
               .withMaintenance(HostMaintenance.maintenanceReason(state, address));
       count(key.path(), data.length() + (before == null ? 0 : before.subtreeBytes()));
       return List.of(

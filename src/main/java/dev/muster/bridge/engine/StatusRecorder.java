@@ -76,7 +76,7 @@ final class StatusRecorder {
       List<Problem> problems,
       @Nullable String error,
       @Nullable Long retainedSinceMillis) {
-    long now = context.nowMillis();
+    long now = context.clock().millis();
     BridgeStatus before = stored();
     Failure failure = error == null ? null : failure(before, error, retainedSinceMillis);
     if (error == null) {
@@ -115,7 +115,7 @@ final class StatusRecorder {
    * Returns a new failure, or the stored one brought up to date if the bridge was already failing.
    */
   private Failure failure(BridgeStatus status, String error, @Nullable Long retainedSinceMillis) {
-    long now = context.nowMillis();
+    long now = context.monotonicMillis();
     Failure before = status.failure();
     if (before == null) {
       errorStoredMillis = now;
@@ -130,7 +130,7 @@ final class StatusRecorder {
         refresh ? error : before.error(),
         before.lastSuccessMillis(),
         retainedSinceMillis,
-        before.notified() || now - status.sinceMillis() >= NOTIFY_MILLIS);
+        before.notified() || context.clock().ageMillis(status.sinceMillis()) >= NOTIFY_MILLIS);
   }
 
   private static boolean isNotified(BridgeStatus status) {

@@ -12,10 +12,10 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /** The dependencies that the passes of all bridges share during one leader term. */
@@ -24,17 +24,17 @@ record SyncContext(
     LeaderTerm term,
     BridgeScheduler.Connector connector,
     InstanceLimits limits,
-    LongSupplier clockMillis,
+    ClusterClock clock,
     Executor threads) {
   private static final int MESSAGE_BYTES_MAX = 400;
   private static final Logger LOG = Logger.getLogger(SyncContext.class);
 
   SyncContext withTerm(LeaderTerm newTerm) {
-    return new SyncContext(store, newTerm, connector, limits, clockMillis, threads);
+    return new SyncContext(store, newTerm, connector, limits, clock, threads);
   }
 
-  long nowMillis() {
-    return clockMillis.getAsLong();
+  long monotonicMillis() {
+    return clock.monotonicMillis();
   }
 
   /**

@@ -135,7 +135,7 @@ public final class FollowScheduler implements LeaderTask {
               secrets,
               target,
               () -> connector.keys(store.local(), bridge),
-              System::currentTimeMillis);
+              store.clock()::millis);
     }
 
     void tick(State state, long termMillis) {

@@ -258,7 +258,7 @@ public final class Follower {
     SyncResult last = record.result();
     if (last.status().state() == FollowState.FAILED
         && last.handledRevision() == revision
-        && clockMillis.getAsLong() - record.resultMillis() < FULL_READ_MILLIS) {
+        && Math.abs(clockMillis.getAsLong() - record.resultMillis()) < FULL_READ_MILLIS) {
       return;
     }
     // An unexpected exception is named only by its class. Its message could contain a secret.

@@ -147,7 +147,7 @@ public final class Plan {
   /** Returns the required approvals and the freeze that block any change to the namespace. */
   public List<Blocker> ruleBlockers() {
     return ChangeRule.of(state, namespace())
-        .rejections(namespace(), changeSet.reviewStatus())
+        .rejections(state, namespace(), changeSet.reviewStatus())
         .stream()
         .map(rejection -> Blocker.of(null, rejection))
         .toList();

@@ -20,6 +20,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ final class DeliveryPages {
       String item,
       String node,
       List<DeliveryRecord> records,
-      long nowMillis) {
+      ClusterClock clock) {
     Node namespaceNode = NamespaceNodes.find(state, namespace);
     if (namespaceNode == null) {
       throw Rejected.unknownNamespace(namespace).toException();
@@ -80,9 +81,9 @@ final class DeliveryPages {
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(path, NodeLifetime.container()));
     if (pages != null && pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX) {
-      changes.addAll(shrinkPages(path, pages, nowMillis));
+      changes.addAll(shrinkPages(path, pages, clock));
     } else if (pages != null && pages.children().size() >= ConfigLimits.DELIVERY_PAGES_MAX) {
-      changes.addAll(mergePages(path, pages, nowMillis));
+      changes.addAll(mergePages(path, pages, clock));
     }
     changes.add(page(path, accepted, ConfigLimits.DELIVERY_RETENTION_MILLIS));
     return PlannedWrite.put(guards, changes, WriteResult.Effect.CREATED);
@@ -121,15 +122,24 @@ final class DeliveryPages {
 
   /** Replaces pages with one that expires when the last of them would have. */
   private static List<Change> replacePages(
-      Path path, Node pages, List<String> names, List<DeliveryRecord> records, long nowMillis) {
+      Path path, Node pages, List<String> names, List<DeliveryRecord> records, ClusterClock clock) {
     List<Change> changes = new ArrayList<>();
     names.forEach(name -> changes.add(new Change.Delete(path.child(name))));
     if (!records.isEmpty()) {
-      long endMillis =
-          names.stream().map(pages::child).mapToLong(DeliveryPages::expiryMillis).max().orElse(0);
-      changes.add(page(path, records, endMillis - nowMillis));
+      long ttlMillis =
+          names.stream()
+              .mapToLong(name -> remainingMillis(pages.child(name), clock))
+              .max()
+              .orElse(0);
+      changes.add(page(path, records, ttlMillis));
     }
     return changes;
+  }
+
+  private static long remainingMillis(@Nullable Node page, ClusterClock clock) {
+    return page != null && page.stat().lifetime() instanceof NodeLifetime.Ttl ttl
+        ? ttl.ttlMillis() - clock.ageMillis(page.stat().createdMillis())
+        : 0;
   }
 
   private static long expiryMillis(@Nullable Node page) {
@@ -139,7 +149,7 @@ final class DeliveryPages {
   }
 
   /** Merges small pages. Their expiry times must be close, because they will expire together. */
-  private static List<Change> mergePages(Path path, Node pages, long nowMillis) {
+  private static List<Change> mergePages(Path path, Node pages, ClusterClock clock) {
     Map<Long, List<String>> byExpiry =
         pages.children().entrySet().stream()
             .filter(page -> page.getValue().data().length() <= ConfigLimits.DELIVERY_PAGE_BYTES)
@@ -168,7 +178,7 @@ final class DeliveryPages {
         Deliveries.groupByClient(records).stream()
             .flatMap(each -> each.records().stream())
             .toList(),
-        nowMillis);
+        clock);
   }
 
   private static List<DeliveryRecord> records(Node pages, String name) {
@@ -180,7 +190,7 @@ final class DeliveryPages {
    * Compacts the pages with the most obsolete records, retaining only failures and each client's
    * last revision. If no record is obsolete, deletes the oldest pages.
    */
-  private static List<Change> shrinkPages(Path path, Node pages, long nowMillis) {
+  private static List<Change> shrinkPages(Path path, Node pages, ClusterClock clock) {
     Map<String, List<DeliveryRecord>> byPage = new HashMap<>();
     pages.children().keySet().forEach(name -> byPage.put(name, records(pages, name)));
     Map<String, Long> last = new HashMap<>();
@@ -198,7 +208,7 @@ final class DeliveryPages {
     long rewritten = 0;
     for (Compaction each : compactions) {
       if (freed < SHRINK_BYTES && rewritten < REWRITTEN_BYTES_MAX) {
-        changes.addAll(replacePages(path, pages, List.of(each.name), each.retained, nowMillis));
+        changes.addAll(replacePages(path, pages, List.of(each.name), each.retained, clock));
         freed += bytes(each.all) - bytes(each.retained);
         rewritten += bytes(each.retained);
       }

@@ -11,6 +11,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import java.util.ArrayDeque;
@@ -26,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +61,7 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   private final ReplicatedStore store;
   private final String node;
-  private final LongSupplier clockMillis;
+  private final ClusterClock clock;
   private final Timer timer;
   private final Runnable stopTimer;
 
@@ -96,28 +96,22 @@ public final class DeliveryRecorder implements AutoCloseable {
    * Creates a recorder with its own thread.
    *
    * @param node this node's name, which must be unique because it determines the write path
-   * @param clockMillis the clock that entries are stamped with
    */
-  public static DeliveryRecorder open(
-      ReplicatedStore store, String node, LongSupplier clockMillis) {
+  public static DeliveryRecorder open(ReplicatedStore store, String node, ClusterClock clock) {
     Scheduler thread = new Scheduler("muster-deliveries");
     thread.setRejectedExecutionHandler(new DiscardPolicy());
     Timer timer =
         (task, delayMillis) -> {
           var unused = thread.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
         };
-    return new DeliveryRecorder(store, node, clockMillis, timer, thread::shutdownNow);
+    return new DeliveryRecorder(store, node, clock, timer, thread::shutdownNow);
   }
 
   public DeliveryRecorder(
-      ReplicatedStore store,
-      String node,
-      LongSupplier clockMillis,
-      Timer timer,
-      Runnable stopTimer) {
+      ReplicatedStore store, String node, ClusterClock clock, Timer timer, Runnable stopTimer) {
     this.store = store;
     this.node = node;
-    this.clockMillis = clockMillis;
+    this.clock = clock;
     this.timer = timer;
     this.stopTimer = stopTimer;
   }
@@ -141,9 +135,7 @@ public final class DeliveryRecorder implements AutoCloseable {
       String namespace, String item, String client, long previous, long revision) {
     Recipient recipient = new Recipient(new Item(namespace, item), client);
     if (previous != 0 || !isRecorded(recipient, revision)) {
-      enqueue(
-          recipient,
-          new DeliveryRecord(client, revision, Result.RECEIVED, "", clockMillis.getAsLong()));
+      enqueue(recipient, new DeliveryRecord(client, revision, Result.RECEIVED, "", clock.millis()));
     }
   }
 
@@ -151,7 +143,7 @@ public final class DeliveryRecorder implements AutoCloseable {
     DeliveryRecord before = lastRecorded.get(recipient);
     return before != null
         && before.revision() == revision
-        && clockMillis.getAsLong() - before.millis() < ConfigLimits.DELIVERY_RETENTION_MILLIS / 2;
+        && clock.ageMillis(before.millis()) < ConfigLimits.DELIVERY_RETENTION_MILLIS / 2;
   }
 
   private void enqueue(Recipient recipient, DeliveryRecord record) {
@@ -197,7 +189,7 @@ public final class DeliveryRecorder implements AutoCloseable {
         || Deliveries.checkRevision(state, item.namespace, item.name, revision) != null) {
       return;
     }
-    long now = clockMillis.getAsLong();
+    long now = clock.millis();
     DeliveryRecord received =
         new DeliveryRecord(recipient.client, revision, Result.RECEIVED, "", now);
     enqueue(
@@ -213,7 +205,7 @@ public final class DeliveryRecorder implements AutoCloseable {
    * never misses it.
    */
   public boolean isRenewalDue(String client) {
-    return isRenewalDue(client, clockMillis.getAsLong());
+    return isRenewalDue(client, clock.millis());
   }
 
   public static boolean isRenewalDue(String client, long nowMillis) {
@@ -231,8 +223,7 @@ public final class DeliveryRecorder implements AutoCloseable {
   public CompletableFuture<WriteResult> recordReport(
       String namespace, String item, String client, long revision, @Nullable String failure) {
     return record(
-        new Item(namespace, item),
-        DeliveryRecord.of(client, revision, failure, clockMillis.getAsLong()));
+        new Item(namespace, item), DeliveryRecord.of(client, revision, failure, clock.millis()));
   }
 
   /**
@@ -250,7 +241,7 @@ public final class DeliveryRecorder implements AutoCloseable {
     }
     return record(
         new Item(namespace, item),
-        new DeliveryRecord(client, revision, Result.NEEDS_RESTART, "", clockMillis.getAsLong()));
+        new DeliveryRecord(client, revision, Result.NEEDS_RESTART, "", clock.millis()));
   }
 
   private CompletableFuture<WriteResult> record(Item item, DeliveryRecord report) {
@@ -282,7 +273,7 @@ public final class DeliveryRecorder implements AutoCloseable {
             report.revision(),
             report.result(),
             mustRedact ? REDACTED_REASON : report.failure(),
-            clockMillis.getAsLong());
+            clock.millis());
     if (offer(
         item, new PendingRecord(record, reply), Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX))) {
       writeWithin(item, REPORT_DELAY_MILLIS);
@@ -349,7 +340,7 @@ public final class DeliveryRecorder implements AutoCloseable {
   private void writeWithin(Item item, long delayMillis) {
     synchronized (this) {
       Batch batch = batches.get(item);
-      long due = clockMillis.getAsLong() + delayMillis;
+      long due = clock.monotonicMillis() + delayMillis;
       if (batch == null || batch.isWriting || batch.dueMillis <= due) {
         return;
       }
@@ -387,13 +378,7 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   private PlannedWrite planWrite(State state, Item item, List<DeliveryRecord> records) {
     return DeliveryPages.add(
-        state,
-        store.capacityBytes(),
-        item.namespace,
-        item.name,
-        node,
-        records,
-        clockMillis.getAsLong());
+        state, store.capacityBytes(), item.namespace, item.name, node, records, clock);
   }
 
   private void onWritten(

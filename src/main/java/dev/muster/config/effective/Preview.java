@@ -104,7 +104,7 @@ public final class Preview {
     ApplyResult step =
         state.apply(
             state.applied() + 1,
-            new Entry(state.timeMillis(), NO_PROPOSER, incarnation, 1, List.of(command)));
+            new Entry(state.steadyMillis(), NO_PROPOSER, incarnation, 1, List.of(command)));
     return step.replies().get(0) instanceof Reply.Rejected rejected
         ? new PreviewResult(state, rejected, null)
         : new PreviewResult(step.state(), null, null);

@@ -124,8 +124,8 @@ final class HistoryEviction {
     synchronized (this) {
       lastScan =
           new Scan(lastHistoryRevision(state), historyMinusItemBytes(state), plan.evictableBytes());
-      if (!commands.isEmpty() && state.timeMillis() >= nextLogMillis) {
-        nextLogMillis = state.timeMillis() + LOG_INTERVAL_MILLIS;
+      if (!commands.isEmpty() && store.clock().monotonicMillis() >= nextLogMillis) {
+        nextLogMillis = store.clock().monotonicMillis() + LOG_INTERVAL_MILLIS;
         LOG.warnf(
             "Evicting history before its retention ends, because the data uses %d of %d bytes."
                 + " Retain less history, or raise the data budget and the heap",

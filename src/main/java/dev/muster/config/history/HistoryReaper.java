@@ -10,20 +10,19 @@ import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A leader task that applies {@link Retention} to idle and deleted items. It scans all histories
  * once a minute, spread over ticks. A deleted namespace's histories are removed right away, in
- * batches because they may be too large for one revision. Ages compare the writing node's clock
- * with the leader's.
+ * batches because they may be too large for one revision.
  */
 public final class HistoryReaper implements LeaderTask {
   static final long PASS_INTERVAL_MILLIS = 60_000;
@@ -40,7 +39,7 @@ public final class HistoryReaper implements LeaderTask {
   static final int ORPHAN_BATCH_MAX = 2_000;
 
   private final ReplicatedStore store;
-  private final LongSupplier clockMillis;
+  private final ClusterClock clock;
 
   /** Guarded by this, because replies arrive on other threads. */
   private final Set<Path> inFlight = new HashSet<>();
@@ -57,10 +56,9 @@ public final class HistoryReaper implements LeaderTask {
   /** The revision of the namespace list at the last check that found no orphaned histories. */
   private long orphanFreeRevision;
 
-  /** Creates the task with the clock that log entries are stamped with. */
-  public HistoryReaper(ReplicatedStore store, LongSupplier clockMillis) {
+  public HistoryReaper(ReplicatedStore store, ClusterClock clock) {
     this.store = store;
-    this.clockMillis = clockMillis;
+    this.clock = clock;
   }
 
   @Override
@@ -155,7 +153,6 @@ public final class HistoryReaper implements LeaderTask {
     Guard retentionUnchanged =
         new Guard.Modified(NamespaceNodes.path(name), namespaceNode.stat().modifiedRevision());
     Path path = Releases.path(name);
-    long now = clockMillis.getAsLong();
     for (Map.Entry<String, Node> entry : histories.children().tailMap(from, true).entrySet()) {
       if (scanned++ >= SCANNED_MAX || inFlight.size() >= IN_FLIGHT_MAX) {
         resumeAt(name, entry.getKey());
@@ -163,7 +160,7 @@ public final class HistoryReaper implements LeaderTask {
       }
       Command command =
           pruningCommand(
-              path.child(entry.getKey()), entry.getValue(), retention, retentionUnchanged, now);
+              path.child(entry.getKey()), entry.getValue(), retention, retentionUnchanged);
       if (command != null) {
         propose(path.child(entry.getKey()), command);
       }
@@ -172,17 +169,17 @@ public final class HistoryReaper implements LeaderTask {
   }
 
   private @Nullable Command pruningCommand(
-      Path path, Node releases, Retention retention, Guard retentionUnchanged, long now) {
+      Path path, Node releases, Retention retention, Guard retentionUnchanged) {
     if (releases.children().isEmpty() || inFlight.contains(path)) {
       return null;
     }
     List<Guard> guards = new ArrayList<>(List.of(leaderTerm.fence(), retentionUnchanged));
-    if (retention.isExpired(releases, now)) {
+    if (retention.isExpired(releases, clock::ageMillis)) {
       // A concurrent restore adds a release, which fails this guard.
       guards.add(new Guard.Unchanged(path, releases.stat().subtreeRevision()));
       return new Command.Transact(guards, List.of(new Change.DeleteSubtree(path)));
     }
-    List<String> pruned = retention.selectPrunable(releases, now, RELEASE_BATCH_MAX);
+    List<String> pruned = retention.selectPrunable(releases, clock::ageMillis, RELEASE_BATCH_MAX);
     if (pruned.isEmpty()) {
       return null;
     }

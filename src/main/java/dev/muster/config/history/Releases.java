@@ -238,7 +238,7 @@ public final class Releases {
         history == null
             ? List.of()
             : Retention.of(state, namespace)
-                .prunedByWrite(action, contentBytes, history, state.timeMillis());
+                .prunedByWrite(action, contentBytes, history, state::ageMillis);
     if (pruned.isEmpty()) {
       return;
     }

@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -83,7 +84,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
 
   /** Returns the names of the releases to prune when a new one is added. */
   List<String> prunedByWrite(
-      Releases.Action action, int contentBytes, Node history, long nowMillis) {
+      Releases.Action action, int contentBytes, Node history, LongUnaryOperator ageMillis) {
     int retained = history.children().size() + 1;
     boolean withinTolerance = retained <= releasesMax + EXCESS_MAX;
     // A deletion needs the previous content for a restore. Other releases have their own.
@@ -93,26 +94,27 @@ public record Retention(int releasesMax, int days, int deletedDays) {
         new Surplus(
             withinTolerance ? 0 : retained - releasesMax, surplusBytes(history, contentBytes)),
         keepsNewest ? history.children().lastKey() : null,
-        nowMillis,
+        ageMillis,
         Limits.SUBTREE_DELETE_NODES_MAX);
   }
 
   /** Returns the names of up to {@code atMost} releases to prune. */
-  List<String> selectPrunable(Node history, long nowMillis, int atMost) {
+  List<String> selectPrunable(Node history, LongUnaryOperator ageMillis, int atMost) {
     return selectPrunable(
         history,
         new Surplus(history.children().size() - releasesMax, surplusBytes(history, 0)),
         Releases.newestContent(history),
-        nowMillis,
+        ageMillis,
         atMost);
   }
 
   /** Returns whether the item was deleted more than {@code deletedDays} ago. */
-  boolean isExpired(Node history, long nowMillis) {
+  boolean isExpired(Node history, LongUnaryOperator ageMillis) {
     Node newest = history.child(history.children().lastKey());
     return newest != null
         && Releases.action(newest) == Releases.Action.DELETED
-        && newest.stat().createdMillis() < nowMillis - TimeUnit.DAYS.toMillis(deletedDays);
+        && ageMillis.applyAsLong(newest.stat().createdMillis())
+            > TimeUnit.DAYS.toMillis(deletedDays);
   }
 
   private record Surplus(int releases, long bytes) {}
@@ -130,11 +132,15 @@ public record Retention(int releasesMax, int days, int deletedDays) {
 
   /** Returns the releases to prune, oldest first, stopping at {@code firstRetained} if given. */
   private List<String> selectPrunable(
-      Node history, Surplus surplus, @Nullable String firstRetained, long nowMillis, int atMost) {
+      Node history,
+      Surplus surplus,
+      @Nullable String firstRetained,
+      LongUnaryOperator ageMillis,
+      int atMost) {
     if (days == 0 && surplus.releases <= 0 && surplus.bytes <= 0) {
       return List.of();
     }
-    long cutoffMillis = days == 0 ? Long.MIN_VALUE : nowMillis - TimeUnit.DAYS.toMillis(days);
+    long retainedMillis = days == 0 ? Long.MAX_VALUE : TimeUnit.DAYS.toMillis(days);
     List<String> pruned = new ArrayList<>();
     int releases = surplus.releases;
     long bytes = surplus.bytes;
@@ -142,7 +148,9 @@ public record Retention(int releasesMax, int days, int deletedDays) {
     Map.@Nullable Entry<String, Node> release = oldest.hasNext() ? oldest.next() : null;
     while (release != null && pruned.size() < atMost && !release.getKey().equals(firstRetained)) {
       Map.@Nullable Entry<String, Node> next = oldest.hasNext() ? oldest.next() : null;
-      boolean old = next != null && next.getValue().stat().createdMillis() <= cutoffMillis;
+      boolean old =
+          next != null
+              && ageMillis.applyAsLong(next.getValue().stat().createdMillis()) >= retainedMillis;
       if (releases <= 0 && bytes <= 0 && !old) {
         break;
       }

@@ -163,7 +163,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   public static List<Guard> enforce(State state, List<Change> changes, ReviewStatus reviewStatus) {
     List<Guard> guards = new ArrayList<>();
     for (String namespace : affectedNamespaces(state, changes)) {
-      Rejected.throwIfPresent(of(state, namespace).rejection(namespace, reviewStatus));
+      Rejected.throwIfPresent(of(state, namespace).rejection(state, namespace, reviewStatus));
       guards.add(unchanged(state, namespace));
     }
     return guards;
@@ -171,12 +171,12 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
 
   /** Returns the error that a direct write would get now, or null if it is allowed. */
   public static @Nullable Rejected rejection(State state, String namespace) {
-    return of(state, namespace).rejection(namespace, ReviewStatus.NONE);
+    return of(state, namespace).rejection(state, namespace, ReviewStatus.NONE);
   }
 
   /** Returns the error that the next step of a rollout would get, or null if it is allowed. */
   public static @Nullable Rejected rejection(State state, String namespace, RolloutPlan plan) {
-    return of(state, namespace).rejection(namespace, reviewStatus(state, namespace, plan));
+    return of(state, namespace).rejection(state, namespace, reviewStatus(state, namespace, plan));
   }
 
   /** Treats a rollout's steps as approved while it has as many approvals as the rule requires. */
@@ -187,13 +187,13 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
         : ReviewStatus.NONE;
   }
 
-  private @Nullable Rejected rejection(String namespace, ReviewStatus reviewStatus) {
-    List<Rejected> all = rejections(namespace, reviewStatus);
+  private @Nullable Rejected rejection(State state, String namespace, ReviewStatus reviewStatus) {
+    List<Rejected> all = rejections(state, namespace, reviewStatus);
     return all.isEmpty() ? null : all.get(0);
   }
 
   /** Returns every error that a write would get now: missing approvals, then a freeze. */
-  public List<Rejected> rejections(String namespace, ReviewStatus reviewStatus) {
+  public List<Rejected> rejections(State state, String namespace, ReviewStatus reviewStatus) {
     List<Rejected> all = new ArrayList<>();
     if (approvals > 0 && reviewStatus == ReviewStatus.NONE) {
       all.add(
@@ -204,7 +204,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
                   .formatted(namespace, approvals, approvals == 1 ? "" : "s"),
               Map.of("approvals", approvals)));
     }
-    Rejected frozen = freezeRejection(namespace, System.currentTimeMillis());
+    Rejected frozen = freezeRejection(namespace, state.plausibleMillis(System.currentTimeMillis()));
     if (frozen != null && reviewStatus != ReviewStatus.FORCED) {
       all.add(frozen);
     }

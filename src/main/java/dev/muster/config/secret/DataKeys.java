@@ -191,7 +191,7 @@ public final class DataKeys {
     }
     Path path = of(namespace, newest);
     Node node = Objects.requireNonNull(state.tree().find(path));
-    if (state.timeMillis() - node.stat().createdMillis() > AGE_MILLIS_MAX
+    if (state.ageMillis(node.stat().createdMillis()) > AGE_MILLIS_MAX
         || state.revision() - node.stat().createdRevision() > AGE_REVISIONS_MAX) {
       try {
         return createKey(namespace, newest + 1, parent);

@@ -11,13 +11,13 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,16 +36,16 @@ public final class CriticalReaper implements LeaderTask {
   private static final int CRITICAL_COST = 50;
 
   private final ReplicatedStore store;
-  private final LongSupplier clockMillis;
+  private final ClusterClock clock;
   private final Deque<ScanFrame> scan = new ArrayDeque<>();
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nextScanMillis;
 
   private record ScanFrame(Path path, Iterator<Map.Entry<String, Node>> children) {}
 
-  public CriticalReaper(ReplicatedStore store, LongSupplier clockMillis) {
+  public CriticalReaper(ReplicatedStore store, ClusterClock clock) {
     this.store = store;
-    this.clockMillis = clockMillis;
+    this.clock = clock;
   }
 
   @Override
@@ -94,7 +94,6 @@ public final class CriticalReaper implements LeaderTask {
 
   private boolean isOverdue(Node node) {
     var components = InstanceStatus.of(node).components();
-    long now = clockMillis.getAsLong();
     return !InstanceStatus.isProtected(node)
         && AgentOptions.removeAfterMillisOf(node).entrySet().stream()
             .anyMatch(
@@ -102,7 +101,7 @@ public final class CriticalReaper implements LeaderTask {
                   var component = components.get(delay.getKey());
                   return component != null
                       && component.health() == Health.CRITICAL
-                      && now - component.sinceMillis() >= delay.getValue();
+                      && clock.ageMillis(component.sinceMillis()) >= delay.getValue();
                 });
   }
 

@@ -6,13 +6,13 @@ import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.leader.SessionExpiryPolicy;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,11 +44,11 @@ public final class LeaseMonitor implements LeaderTask, SessionExpiryPolicy {
   private long reviewedMillis;
 
   public LeaseMonitor(
-      ReplicatedStore store, InstanceStatusWriter statusWriter, LongSupplier clockMillis) {
+      ReplicatedStore store, InstanceStatusWriter statusWriter, ClusterClock clock) {
     this.store = store;
-    this.protector = new MassFailureProtector(store, clockMillis);
+    this.protector = new MassFailureProtector(store, clock);
     this.statusWriter =
-        new LeaseStatusWriter(store, statusWriter, protector, clockMillis, this::withLock);
+        new LeaseStatusWriter(store, statusWriter, protector, clock::millis, this::withLock);
   }
 
   private synchronized void withLock(Runnable action) {

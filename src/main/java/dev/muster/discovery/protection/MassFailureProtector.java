@@ -10,6 +10,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -36,14 +36,14 @@ final class MassFailureProtector {
   private static final Logger LOG = Logger.getLogger(LeaseMonitor.class);
 
   private final ReplicatedStore store;
-  private final LongSupplier clockMillis;
+  private final ClusterClock clock;
   private final ZoneCounter zoneCounter = new ZoneCounter();
   private final Map<FailureDomain, DomainFailures> domains = new HashMap<>();
   private LeaderTerm leaderTerm = new LeaderTerm(0);
 
-  MassFailureProtector(ReplicatedStore store, LongSupplier clockMillis) {
+  MassFailureProtector(ReplicatedStore store, ClusterClock clock) {
     this.store = store;
-    this.clockMillis = clockMillis;
+    this.clock = clock;
   }
 
   void begin(LeaderTerm term) {
@@ -64,9 +64,9 @@ final class MassFailureProtector {
   private void begin(FailureDomain domain, State state) {
     Protection stored = storedProtection(domain, state);
     if (stored != null) {
-      long remainingMillis = stored.untilMillis() - clockMillis.getAsLong();
-      long max = stored.untilMillis() - stored.sinceMillis();
-      failuresOf(domain).resume(stored, Math.min(remainingMillis, max), 0);
+      long durationMillis = stored.untilMillis() - stored.sinceMillis();
+      long ageMillis = Math.max(0, clock.ageMillis(stored.sinceMillis()));
+      failuresOf(domain).resume(stored, durationMillis - ageMillis, 0);
     }
   }
 
@@ -192,7 +192,7 @@ final class MassFailureProtector {
         "%s is protected: %d of %d serving instances missed their heartbeats "
             + "(threshold %s). Serving the last known healthy instances",
         domain, expired, total, policy.threshold());
-    long now = clockMillis.getAsLong();
+    long now = clock.millis();
     return new Protection(
         now, expired, total, policy.threshold(), now + policy.durationMillisMax());
   }

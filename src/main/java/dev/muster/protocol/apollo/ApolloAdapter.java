@@ -19,6 +19,7 @@ import dev.muster.service.config.fallback.FallbackService;
 import dev.muster.service.config.fallback.FallbackService.Watch;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.replicated.ClusterClock;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
@@ -41,15 +42,18 @@ public class ApolloAdapter extends HttpAdapter {
   private final FallbackService items;
   private final SigningKeyService keys;
   private final AuthenticationMode authenticationMode;
+  private final ClusterClock clock;
 
   ApolloAdapter(
       ApolloConfig config,
       Support support,
       FallbackService items,
       SigningKeyService keys,
-      AuthenticationMode authenticationMode) {
+      AuthenticationMode authenticationMode,
+      ClusterClock clock) {
     super("apollo", "/apollo/", config, support);
     this.config = config;
+    this.clock = clock;
     this.items = items;
     this.keys = keys;
     this.authenticationMode = authenticationMode;
@@ -81,7 +85,7 @@ public class ApolloAdapter extends HttpAdapter {
         || !exchange.header("Authorization").startsWith(RequestSignature.SCHEME)) {
       return super.credentials(exchange);
     }
-    RequestSignature signature = RequestSignature.parse(exchange, System.currentTimeMillis());
+    RequestSignature signature = RequestSignature.parse(exchange, clock.millis());
     return keys.authenticate(
         new ItemKey(exchange.namespace(), ApolloNames.accessKeysItem(signature.app())),
         signature::isSignedWith);

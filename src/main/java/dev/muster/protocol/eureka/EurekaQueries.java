@@ -20,6 +20,7 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.replicated.ClusterClock;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -40,6 +41,7 @@ class EurekaQueries {
   private final CatalogService catalog;
   private final ResponseCache responses;
   private final ReaderTracker readers;
+  private final ClusterClock clock;
   private final long bytesMax = Math.min(Heap.EUREKA_REGISTRY_BYTES, 1 << 30);
   private final Cache<String, EurekaRegistry> registries =
       Caffeine.newBuilder()
@@ -49,10 +51,12 @@ class EurekaQueries {
           .weigher((String namespace, EurekaRegistry registry) -> (int) registry.bytes())
           .build();
 
-  EurekaQueries(CatalogService catalog, ResponseCache responses, ReaderTracker readers) {
+  EurekaQueries(
+      CatalogService catalog, ResponseCache responses, ReaderTracker readers, ClusterClock clock) {
     this.catalog = catalog;
     this.responses = responses;
     this.readers = readers;
+    this.clock = clock;
   }
 
   Uni<HttpResult> applications(Exchange exchange) {
@@ -175,8 +179,7 @@ class EurekaQueries {
         services -> {
           EurekaRegistry registry =
               registries.get(
-                  exchange.namespace(),
-                  namespace -> new EurekaRegistry(System::currentTimeMillis, bytesMax));
+                  exchange.namespace(), namespace -> new EurekaRegistry(clock::millis, bytesMax));
           registry.refresh(services);
           registries.put(exchange.namespace(), registry); // Updates its weight.
           return body.apply(registry, EurekaEncoding.accepted(exchange));

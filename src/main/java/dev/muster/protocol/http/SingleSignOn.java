@@ -4,6 +4,7 @@ import dev.muster.access.identity.Principal;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.access.AuthenticationService;
+import dev.muster.store.replicated.ClusterClock;
 import io.quarkus.oidc.runtime.OidcAuthenticationMechanism;
 import io.quarkus.security.AuthenticationException;
 import io.quarkus.security.AuthenticationFailedException;
@@ -14,7 +15,6 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.Cookie;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,16 +43,19 @@ public class SingleSignOn {
   private final OidcAuthenticationMechanism oidc;
   private final IdentityProviderManager identities;
   private final SsoTokenStore store;
+  private final ClusterClock clock;
 
   SingleSignOn(
       @ConfigProperty(name = "quarkus.oidc.tenant-enabled") boolean enabled,
       OidcAuthenticationMechanism oidc,
       IdentityProviderManager identities,
-      SsoTokenStore store) {
+      SsoTokenStore store,
+      ClusterClock clock) {
     this.enabled = enabled;
     this.oidc = oidc;
     this.identities = identities;
     this.store = store;
+    this.clock = clock;
   }
 
   /**
@@ -90,7 +93,7 @@ public class SingleSignOn {
                       ? token.getExpirationTime()
                       : 0;
               return () -> {
-                if (expiresSeconds <= Instant.now().getEpochSecond()) {
+                if (expiresSeconds <= clock.millis() / 1_000) {
                   throw expired();
                 }
                 return names;

@@ -7,6 +7,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.replicated.ClusterClock;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -15,14 +16,21 @@ import java.time.Instant;
 @Singleton
 public class BackupService {
   private final BlockingQueries queries;
+  private final ClusterClock clock;
 
-  BackupService(BlockingQueries queries) {
+  BackupService(BlockingQueries queries, ClusterClock clock) {
     this.queries = queries;
+    this.clock = clock;
   }
 
   /** Returns a backup to encode. The state is immutable, so nothing is copied or locked. */
   public Uni<Versioned<Backup>> take(Call call, ReadOptions options) {
     return call.perform(Action.BACKUP_SAVE, Address.ALL)
-        .run(() -> queries.read(call, options, state -> Backup.of(state, Instant.now())));
+        .run(
+            () ->
+                queries.read(
+                    call,
+                    options,
+                    state -> Backup.of(state, Instant.ofEpochMilli(clock.millis()))));
   }
 }

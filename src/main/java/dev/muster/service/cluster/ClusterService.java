@@ -105,6 +105,7 @@ public class ClusterService {
       boolean ready,
       long appliedPosition,
       @Nullable Long lag,
+      @Nullable Long clockSkewMillis,
       long logBytes,
       long snapshotBytes,
       @Nullable Long diskBytes,
@@ -205,7 +206,7 @@ public class ClusterService {
             store.status().node(), state.applied(), state.revision(), chain, digest.sha256()));
   }
 
-  private static ClusterNode describe(String name, NodeReport node, @Nullable Long lag) {
+  private ClusterNode describe(String name, NodeReport node, @Nullable Long lag) {
     DiskUsage disk = node.disk();
     NodeReport.Digest digest = node.digest();
     return new ClusterNode(
@@ -215,6 +216,7 @@ public class ClusterService {
         node.ready(),
         node.appliedPosition(),
         lag,
+        store.clock().skewMillis(name),
         node.logBytes(),
         node.snapshotBytes(),
         disk == null ? null : disk.bytes(),

@@ -268,5 +268,12 @@ final class CommandWire {
               record(
                   Command.UseReserve::new,
                   TRANSACT.from(Command.UseReserve::transaction),
-                  LONG.from(Command.UseReserve::limitBytes))));
+                  LONG.from(Command.UseReserve::limitBytes))),
+          row(
+              9,
+              Command.SetClock.class,
+              record(
+                  Command.SetClock::new,
+                  LONG.from(Command.SetClock::steadyMillis),
+                  LONG.from(Command.SetClock::timeMillis))));
 }

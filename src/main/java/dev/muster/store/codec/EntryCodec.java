@@ -6,6 +6,7 @@ import static dev.muster.store.codec.Wire.list;
 
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Entry;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -29,6 +30,20 @@ public final class EntryCodec {
     entry.commands().forEach(encoder::add);
     return encoder.finish(
         entry.timeMillis(), entry.proposer(), entry.incarnation(), entry.sequence());
+  }
+
+  /** Returns a copy of an encoded entry with another time. It does not decode the commands. */
+  public static byte[] withTime(byte[] entry, long timeMillis) {
+    Input in = new Input("a proposed entry", "", entry, 0, entry.length);
+    Output header = new Output(EntryEncoder.HEADER_BYTES);
+    header.octet(in.octet());
+    header.text(in.text());
+    in.zigzag();
+    header.zigzag(timeMillis);
+    int rest = in.remaining();
+    byte[] copy = Arrays.copyOf(header.buffer(), header.size() + rest);
+    System.arraycopy(entry, entry.length - rest, copy, header.size(), rest);
+    return copy;
   }
 
   /**

@@ -10,7 +10,7 @@ public final class EntryEncoder {
   private static final int INITIAL_CAPACITY = 16 << 10;
 
   /** The initial buffer size for the header, which is enough unless the proposer's name is long. */
-  private static final int HEADER_BYTES = 128;
+  static final int HEADER_BYTES = 128;
 
   /** A larger buffer is released once its entry is finished. */
   private static final int RETAINED_CAPACITY_MAX = 4 << 20;

@@ -20,6 +20,8 @@ import dev.muster.store.core.Session;
 import dev.muster.store.core.Settings;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
+import dev.muster.store.core.Timeline;
+import dev.muster.store.core.Timeline.Step;
 import java.util.Comparator;
 import java.util.List;
 import org.pcollections.PSortedMap;
@@ -56,11 +58,34 @@ final class SnapshotWire {
     }
   }
 
-  static final Wire<Settings> SETTINGS =
+  private static final Wire<Settings> SETTINGS_WITHOUT_TIMELINE =
       record(
           (features, budget) -> new Settings(TreePSet.from(features), budget),
           list(FEATURE).from(SnapshotWire::featuresByNumber),
           LONG.from(Settings::dataBudgetBytes));
+
+  private static final Wire<Timeline> TIMELINE =
+      record(
+          Timeline::new,
+          LONG.from(Timeline::offsetMillis),
+          list(record(Step::new, LONG.from(Step::fromMillis), LONG.from(Step::toMillis)))
+              .from(Timeline::steps));
+
+  /** The timeline follows only if its feature is on, so older members can read all others. */
+  static final Wire<Settings> SETTINGS =
+      Wire.of(
+          (out, settings) -> {
+            SETTINGS_WITHOUT_TIMELINE.write(out, settings);
+            if (settings.has(Feature.CLUSTER_CLOCK)) {
+              TIMELINE.write(out, settings.timeline());
+            }
+          },
+          in -> {
+            Settings read = SETTINGS_WITHOUT_TIMELINE.read(in);
+            return read.has(Feature.CLUSTER_CLOCK)
+                ? new Settings(read.features(), read.dataBudgetBytes(), TIMELINE.read(in))
+                : read;
+          });
 
   static final Wire<Head> HEAD =
       record(

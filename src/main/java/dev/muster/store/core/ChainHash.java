@@ -71,6 +71,8 @@ final class ChainHash {
       return mix(chain, budget.bytes());
     } else if (command instanceof Command.EnableFeature enable) {
       return mix(chain, enable.feature().number());
+    } else if (command instanceof Command.SetClock set) {
+      return mix(mix(chain, set.steadyMillis()), set.timeMillis());
     } else if (command instanceof Command.UseReserve reserved) {
       return mixCommand(chain, reserved.transaction());
     } else if (command instanceof Command.Transact transact) {

@@ -130,6 +130,17 @@ public sealed interface Command {
     }
   }
 
+  /**
+   * Steps the cluster's time, so that the steady clock's {@code steadyMillis} stands for {@code
+   * timeMillis}. Needs {@link Feature#CLUSTER_CLOCK}.
+   */
+  record SetClock(long steadyMillis, long timeMillis) implements Command {
+    @Override
+    public Reply applyTo(Draft draft) {
+      return draft.setClock(steadyMillis, timeMillis);
+    }
+  }
+
   /** Sets the data budget unconditionally. {@link Change.SetDataBudget} can have guards. */
   record SetDataBudget(long bytes) implements Command {
     @Override

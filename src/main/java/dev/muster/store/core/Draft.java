@@ -23,7 +23,8 @@ import org.pcollections.TreePMap;
 public final class Draft {
   private final State base;
   private final long revision;
-  private final long timeMillis;
+  private final long steadyMillis;
+  private long timeMillis;
   private Tree tree;
   private PSortedMap<Long, Session> sessions;
   private Settings settings;
@@ -37,8 +38,14 @@ public final class Draft {
   private long prunedNodes;
 
   Draft(State base) {
+    this(base, base.steadyMillis());
+  }
+
+  /** Starts a command whose entry is stamped with {@code steadyMillis}. */
+  Draft(State base, long steadyMillis) {
     this.base = base;
     this.revision = base.revision() + 1;
+    this.steadyMillis = steadyMillis;
     this.timeMillis = base.timeMillis();
     this.tree = base.tree();
     this.sessions = base.sessions();
@@ -416,7 +423,20 @@ public final class Draft {
   void enable(Feature feature) {
     if (!settings.has(feature)) {
       settings = settings.with(feature);
+      if (feature == Feature.CLUSTER_CLOCK) {
+        // Until now, any member's wall clock could have moved the time ahead of the leader's.
+        setClock(steadyMillis, steadyMillis);
+      }
     }
+  }
+
+  Reply setClock(long atSteadyMillis, long newTimeMillis) {
+    if (!settings.has(Feature.CLUSTER_CLOCK)) {
+      return Reply.Rejected.of(RejectionReason.NOT_PERMITTED, "the cluster clock is not enabled");
+    }
+    settings = settings.with(settings.timeline().set(atSteadyMillis, newTimeMillis, timeMillis));
+    timeMillis = newTimeMillis;
+    return toReply();
   }
 
   void setDataBudget(long bytes) {
@@ -442,7 +462,7 @@ public final class Draft {
   }
 
   State toState() {
-    return isChanged() ? base.withChanges(revision, tree, sessions, settings) : base;
+    return isChanged() ? base.withChanges(revision, timeMillis, tree, sessions, settings) : base;
   }
 
   List<Event> events() {

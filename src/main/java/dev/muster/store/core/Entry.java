@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A log entry: a batch of commands from one node.
  *
- * @param timeMillis the proposer's clock; the state's time never moves backwards
+ * @param timeMillis the leader's steady clock; see {@link Timeline}
  * @param proposer the name of the proposing node
  * @param incarnation increases each time the proposer restarts
  * @param sequence numbers the incarnation's entries from 1, so that duplicates are applied once

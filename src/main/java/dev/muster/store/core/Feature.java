@@ -30,7 +30,9 @@ public enum Feature {
    * Allows rollouts of whole changes, sources with several repositories, exclusions, a pinned
    * commit or labels, and reports of values that need a restart.
    */
-  WHOLE_CHANGES(7);
+  WHOLE_CHANGES(7),
+  /** Entries carry the steady clock of a {@link Timeline}. Allows {@link Command.SetClock}. */
+  CLUSTER_CLOCK(8);
 
   private final int number;
 

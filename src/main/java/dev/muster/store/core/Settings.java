@@ -4,18 +4,26 @@ import org.pcollections.PSortedSet;
 import org.pcollections.TreePSet;
 
 /** The replicated, cluster-wide settings that affect how commands are applied. */
-public record Settings(PSortedSet<Feature> features, long dataBudgetBytes) {
+public record Settings(PSortedSet<Feature> features, long dataBudgetBytes, Timeline timeline) {
   static final Settings DEFAULT = new Settings(TreePSet.empty(), Limits.DATA_BUDGET_BYTES_DEFAULT);
+
+  public Settings(PSortedSet<Feature> features, long dataBudgetBytes) {
+    this(features, dataBudgetBytes, Timeline.EMPTY);
+  }
 
   public boolean has(Feature feature) {
     return features.contains(feature);
   }
 
   Settings with(Feature feature) {
-    return new Settings(features.plus(feature), dataBudgetBytes);
+    return new Settings(features.plus(feature), dataBudgetBytes, timeline);
   }
 
   Settings withDataBudget(long bytes) {
-    return new Settings(features, bytes);
+    return new Settings(features, bytes, timeline);
+  }
+
+  Settings with(Timeline newTimeline) {
+    return new Settings(features, dataBudgetBytes, newTimeline);
   }
 }

@@ -11,7 +11,8 @@ import org.pcollections.TreePMap;
  *
  * @param applied the position of the last applied log entry
  * @param revision increases with each command that changes something
- * @param timeMillis the latest time in any applied entry
+ * @param timeMillis the cluster's time at the last applied entry. Only a step of the {@link
+ *     Timeline} moves it backwards
  * @param chain a running hash of all applied entries and their effects; nodes with the same {@code
  *     applied} and different hashes have diverged
  */
@@ -54,7 +55,7 @@ public record State(
         new State(
             position,
             revision,
-            Math.max(timeMillis, entry.timeMillis()),
+            Math.max(timeMillis, entry.timeMillis() + settings.timeline().offsetMillis()),
             tree,
             sessions,
             proposers,
@@ -64,7 +65,7 @@ public record State(
     List<State> states = new ArrayList<>(entry.commands().size());
     List<Event> events = new ArrayList<>();
     for (Command command : entry.commands()) {
-      Draft draft = new Draft(next);
+      Draft draft = new Draft(next, entry.timeMillis());
       Reply reply = command.applyTo(draft);
       if (reply instanceof Reply.Done) {
         next = draft.toState();
@@ -94,7 +95,7 @@ public record State(
    * @param firstRevision higher than any revision issued so far
    */
   public State restoredAt(long position, long firstRevision) {
-    Draft draft = new Draft(withChanges(firstRevision - 1, tree, sessions, settings));
+    Draft draft = new Draft(withChanges(firstRevision - 1, timeMillis, tree, sessions, settings));
     sessions.keySet().forEach(draft::closeSession);
     Node root = draft.tree().root();
     Node marked =
@@ -120,13 +121,40 @@ public record State(
    * entry may be applied to it.
    */
   public State withView(Path path, Node node) {
-    return withChanges(revision, tree.with(path, node, revision, timeMillis), sessions, settings);
+    return withChanges(revision, timeMillis, tree.with(path, node, revision, timeMillis), sessions, settings);
+  }
+
+  /** Returns the stamp of an entry that leaves the time unchanged. */
+  public long steadyMillis() {
+    return timeMillis - settings.timeline().offsetMillis();
+  }
+
+  /** Returns how long the cluster had run since a stored time when it reached this state. */
+  public long ageMillis(long thenMillis) {
+    return settings.timeline().ageMillis(thenMillis, timeMillis);
+  }
+
+  /**
+   * Returns the current time for code that has only a state: the caller's clock, limited to the
+   * period in which this can be the newest state.
+   */
+  public long plausibleMillis(long clockMillis) {
+    return settings.has(Feature.CLUSTER_CLOCK)
+        ? Math.max(
+            timeMillis,
+            Math.min(
+                clockMillis, timeMillis + Timeline.IDLE_MILLIS_MAX + Timeline.TOLERANCE_MILLIS))
+        : clockMillis;
   }
 
   State withChanges(
-      long newRevision, Tree newTree, PSortedMap<Long, Session> newSessions, Settings newSettings) {
+      long newRevision,
+      long newTimeMillis,
+      Tree newTree,
+      PSortedMap<Long, Session> newSessions,
+      Settings newSettings) {
     return new State(
-        applied, newRevision, timeMillis, newTree, newSessions, proposers, newSettings, chain);
+        applied, newRevision, newTimeMillis, newTree, newSessions, proposers, newSettings, chain);
   }
 
   private State withProposers(PSortedMap<String, Proposer> newProposers, long newChain) {

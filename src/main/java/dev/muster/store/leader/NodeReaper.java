@@ -8,19 +8,16 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Deletes expired TTL nodes, and containers whose last child was deleted. A node's age compares the
- * writer's wall clock with the leader's.
- */
+/** Deletes expired TTL nodes, and containers whose last child was deleted. */
 public final class NodeReaper implements LeaderTask {
   /** Limits the nodes scanned per tick, so that other tasks can run. The next tick continues. */
   static final int SCANNED_PER_TICK_MAX = 10_000;
@@ -30,7 +27,7 @@ public final class NodeReaper implements LeaderTask {
   private final ReplicatedStore store;
   private final Predicate<Path> isShortLived;
   private final long graceMillis;
-  private final LongSupplier clockMillis;
+  private final ClusterClock clock;
 
   /** Guarded by this, because replies arrive on other threads. */
   private final Set<Path> inFlight = new HashSet<>();
@@ -47,17 +44,13 @@ public final class NodeReaper implements LeaderTask {
    *     their writers recreate them in the same transaction as a new child
    * @param graceMillis how long other empty containers are kept, in case a client is about to add a
    *     child; also how long a short-lived container waits for its first child
-   * @param clockMillis the clock that timestamps log entries
    */
   public NodeReaper(
-      ReplicatedStore store,
-      Predicate<Path> isShortLived,
-      long graceMillis,
-      LongSupplier clockMillis) {
+      ReplicatedStore store, Predicate<Path> isShortLived, long graceMillis, ClusterClock clock) {
     this.store = store;
     this.isShortLived = isShortLived;
     this.graceMillis = graceMillis;
-    this.clockMillis = clockMillis;
+    this.clock = clock;
   }
 
   @Override
@@ -75,7 +68,6 @@ public final class NodeReaper implements LeaderTask {
   @Override
   public synchronized void tick(long termMillis) {
     State state = store.local();
-    long now = clockMillis.getAsLong();
     SortedSet<Path> all = state.tree().expirable();
     int scanned = 0;
     for (Path path : resumeAt == null ? all : all.tailSet(resumeAt)) {
@@ -84,23 +76,25 @@ public final class NodeReaper implements LeaderTask {
         return;
       }
       Node node = state.tree().find(path);
-      if (node != null && isExpired(path, node, now) && !inFlight.contains(path)) {
+      if (node != null && isExpired(path, node) && !inFlight.contains(path)) {
         proposeDelete(path, node);
       }
     }
     resumeAt = null;
   }
 
-  private boolean isExpired(Path path, Node node, long nowMillis) {
+  private boolean isExpired(Path path, Node node) {
     Stat stat = node.stat();
     if (!node.children().isEmpty()) {
       return false;
     }
     if (stat.lifetime() instanceof NodeLifetime.Ttl ttl) {
-      return nowMillis - Math.max(stat.modifiedMillis(), stat.childrenMillis()) > ttl.ttlMillis();
+      return Math.min(
+              clock.ageMillis(stat.modifiedMillis()), clock.ageMillis(stat.childrenMillis()))
+          > ttl.ttlMillis();
     }
     boolean hadChildren = stat.childrenCreated() != 0;
-    boolean gracePassed = nowMillis - stat.childrenMillis() > graceMillis;
+    boolean gracePassed = clock.ageMillis(stat.childrenMillis()) > graceMillis;
     return isShortLived.test(path) ? hadChildren || gracePassed : hadChildren && gracePassed;
   }
 

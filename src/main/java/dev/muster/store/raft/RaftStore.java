@@ -2,6 +2,7 @@ package dev.muster.store.raft;
 
 import dev.muster.concurrent.Scheduler;
 import dev.muster.concurrent.Threads;
+import dev.muster.store.codec.EntryCodec;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Path;
@@ -23,6 +24,7 @@ import dev.muster.store.raft.proposals.Proposals;
 import dev.muster.store.raft.spi.Halt;
 import dev.muster.store.raft.spi.RaftListener;
 import dev.muster.store.raft.spi.RaftStatus;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ClusterMembership;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.DiskUsage;
@@ -31,6 +33,7 @@ import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.StoreListener;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.store.replicated.WhenFull;
+import dev.muster.store.replicated.clock.MemberClock;
 import dev.muster.store.replicated.peer.Peers;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.EventLog;
@@ -79,7 +82,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   private final ChannelPeers peers;
   private final HashExchange hashExchange;
   private final RaftWatchdog watchdog;
-  private final ClockCheck clockCheck;
+  private final MemberClock clock;
   private final RaftChannel raftChannel;
   private final MemberCapabilities capabilities;
   private final HeapAdmission admission;
@@ -153,12 +156,13 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     this.events = new EventLog(completions);
     this.live = new LiveState(events, completions);
     this.peers = new ChannelPeers(completions, config.raftId(), Utils::extractRaftId);
+    this.clock = new MemberClock(config.raftId(), this);
     this.proposals =
         new Proposals(
             config.raftId(),
             Incarnation.next(config.directory(), System.currentTimeMillis()),
             new LeaderForwarder(),
-            System::currentTimeMillis,
+            clock::millis, // Only a leader of an older version keeps this time.
             completions,
             timeout,
             listener,
@@ -187,13 +191,13 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
         new ReadIndex(
             this, peers, raftChannel::status, raftChannel.raft()::leading, completions, timeout);
     this.watchdog = new RaftWatchdog(raftChannel.raft()::progress, markingHalt);
-    this.clockCheck = new ClockCheck(config.raftId(), () -> live.local().timeMillis());
   }
 
   private void connect() throws Exception {
     peers.register(ChannelPeers.PROPOSE, this::onForwardedEntry);
     peers.register(ChannelPeers.REJECTED, (sender, content) -> proposals.onRejected());
     peers.register(ChannelPeers.CAPABILITIES, this::onAnnouncement);
+    peers.register(ChannelPeers.CLOCK, this::onClockReport);
     hashExchange.listen();
     peers.setChannel(raftChannel.channel());
     raftChannel.connect();
@@ -203,7 +207,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     repeat(RESOLVE_INTERVAL, "muster-member-lookup", raftChannel::resolveMembers);
     repeat(CHECK_INTERVAL, "muster-watchdog", watchdog::check);
     repeat(ANNOUNCE_INTERVAL, "muster-capabilities", this::announce);
-    repeat(CHECK_INTERVAL, "muster-clocks", clockCheck::check);
+    repeat(ANNOUNCE_INTERVAL, "muster-clocks", clock::tick);
     repeat(CHECK_INTERVAL, "muster-checkpoints", hashExchange::exchange);
   }
 
@@ -279,6 +283,11 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     return events.waitingCount();
   }
 
+  @Override
+  public ClusterClock clock() {
+    return clock;
+  }
+
   public Peers peers() {
     return peers;
   }
@@ -310,6 +319,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     RaftStatus raft = raftChannel.status();
     Leadership current = leadership;
     long lag = Math.max(0, raft.leaderCommitIndex() - raft.commitIndex());
+    List<ClusterStatus.Member> members = members(raft);
     return new ClusterStatus(
         config.raftId(),
         current.leader() == null ? null : current.leader().raftId(),
@@ -318,8 +328,8 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
         raft.commitIndex(),
         raft.logBytes(),
         raft.snapshotBytes(),
-        current.leader() != null && lag <= READY_LAG_MAX,
-        members(raft));
+        current.leader() != null && lag <= READY_LAG_MAX && clock.isSet(members),
+        members);
   }
 
   @Override
@@ -357,10 +367,16 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   }
 
   private void announce() {
-    peers.sendToOthers(
-        raftChannel.status().reachable().values(),
-        ChannelPeers.CAPABILITIES,
-        capabilities.announcement());
+    var reachable = raftChannel.status().reachable().values();
+    peers.sendToOthers(reachable, ChannelPeers.CLOCK, clock.report());
+    peers.sendToOthers(reachable, ChannelPeers.CAPABILITIES, capabilities.announcement());
+  }
+
+  private void onClockReport(Address sender, byte[] report) {
+    String member = Utils.extractRaftId(sender);
+    if (member != null) {
+      clock.onReport(member, member.equals(leaderName()), report);
+    }
   }
 
   private void onAnnouncement(Address sender, byte[] announcement) {
@@ -400,13 +416,20 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
         return false;
       }
       return leader.raftId().equals(config.raftId())
-          ? raftChannel.propose(entry, current.term())
+          ? append(entry, current.term())
           : peers.send(leader.address(), ChannelPeers.PROPOSE, entry);
     }
   }
 
+  /** Appends an entry with the leader's time. Returns false if the proposer must retry. */
+  private boolean append(byte[] entry, long term) {
+    return config.raftId().equals(leaderName())
+        && clock.start()
+        && raftChannel.propose(EntryCodec.withTime(entry, clock.stampMillis()), term);
+  }
+
   private void onForwardedEntry(Address sender, byte[] entry) {
-    if (!raftChannel.propose(entry, leadership.term())) {
+    if (!append(entry, leadership.term())) {
       peers.send(sender, ChannelPeers.REJECTED, new byte[0]);
     }
   }

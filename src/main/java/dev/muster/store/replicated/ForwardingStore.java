@@ -64,6 +64,11 @@ public abstract class ForwardingStore implements ReplicatedStore {
   }
 
   @Override
+  public ClusterClock clock() {
+    return delegate.clock();
+  }
+
+  @Override
   public long capacityBytes() {
     return delegate.capacityBytes();
   }

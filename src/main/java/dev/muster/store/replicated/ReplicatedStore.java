@@ -80,6 +80,10 @@ public interface ReplicatedStore {
 
   ClusterStatus status();
 
+  default ClusterClock clock() {
+    return System::currentTimeMillis;
+  }
+
   /** Returns how large the tree may grow: the data budget, or less if a member has a small heap. */
   default long capacityBytes() {
     return local().settings().dataBudgetBytes();

@@ -1,5 +1,6 @@
 package dev.muster.access.ratelimit;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -47,6 +48,11 @@ class RateLimiterTest {
       }
     }
     return 10_000;
+  }
+
+  @Test
+  void settingTheWallClockBackCannotStopTheRefill() {
+    assertFalse(RateLimiter.newBucket(1).getTimeMeter().isWallClockBased());
   }
 
   @Test

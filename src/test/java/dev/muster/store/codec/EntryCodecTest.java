@@ -183,9 +183,9 @@ class EntryCodecTest {
     out.zigzag(1);
     out.zigzag(1);
     out.varint(1);
-    out.varint(9); // An unknown command number.
+    out.varint(99); // An unknown command number.
     assertEquals(
-        "entry 4711 contains command number 9, written by Muster 0.3.0; this is Muster "
+        "entry 4711 contains command number 99, written by Muster 0.3.0; this is Muster "
             + Version.CURRENT
             + ": upgrade this node",
         messageOf(4711, out.toByteArray()));
@@ -208,7 +208,7 @@ class EntryCodecTest {
   void unknownNumberFromSameVersionIsCorruption() {
     Output out = head();
     out.varint(1);
-    out.varint(9);
+    out.varint(99);
     assertTrue(messageOf(1, out.toByteArray()).endsWith("the data is damaged"));
   }
 

@@ -23,6 +23,7 @@ import dev.muster.store.core.Session;
 import dev.muster.store.core.Settings;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
+import dev.muster.store.core.Timeline;
 import dev.muster.store.core.Tree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -149,6 +150,7 @@ class GoldenFilesTest {
       List.of(
           new Command.HoldSession(7, Long.MIN_VALUE),
           new Command.SetTimeToLive(7, 40_000),
+          new Command.SetClock(1_700_000_000_000L, 1_699_992_800_000L),
           new Command.UseReserve(
               new Command.Transact(
                   List.of(new Guard.Exists(PATH)), List.of(new Change.Delete(PATH))),
@@ -233,6 +235,28 @@ class GoldenFilesTest {
   }
 
   @Test
+  void timelineMatchesGoldenFile() {
+    var timeline = new Timeline(-7_200_000, List.of(new Timeline.Step(9_000_000, 1_800_000)));
+    var settings = new Settings(TreePSet.singleton(Feature.CLUSTER_CLOCK), 1L << 30, timeline);
+    Output out = new Output(64);
+    SnapshotWire.SETTINGS.write(out, settings);
+    byte[] golden = golden("settings-timeline", out.toByteArray());
+    assertEquals(
+        settings,
+        SnapshotWire.SETTINGS.read(new Input("settings", WRITER, golden, 0, golden.length)));
+    assertArrayEquals(golden, out.toByteArray());
+  }
+
+  @Test
+  void restampingAnEntryChangesOnlyItsTime() {
+    var restamped =
+        new Entry(5, ENTRY.proposer(), ENTRY.incarnation(), ENTRY.sequence(), ENTRY.commands());
+    assertArrayEquals(
+        EntryCodec.encode(restamped, WRITER),
+        EntryCodec.withTime(EntryCodec.encode(ENTRY, WRITER), 5));
+  }
+
+  @Test
   void entryMatchesGoldenFile() {
     byte[] written = EntryCodec.encode(ENTRY, WRITER);
     byte[] golden = golden("entry-format-1", written);
@@ -305,6 +329,7 @@ class GoldenFilesTest {
                 .typesByNumber()
                 .forEach((number, type) -> expected.add(name(kind, number, type))));
     expected.add("reply-001-Done-sum");
+    expected.add("settings-timeline");
     expected.add("entry-format-1");
     expected.add("snapshot-format-1");
     expected.add("snapshot-format-1-digest"); // Format 1 is no longer written.

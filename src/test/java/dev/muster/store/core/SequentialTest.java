@@ -108,6 +108,6 @@ class SequentialTest {
     Tree tree = new Tree(root, TreePSet.empty());
     State empty = State.EMPTY;
     assertEquals(count, tree.find(path("/q")).stat().childrenCreated());
-    return empty.withChanges(1, tree, empty.sessions(), empty.settings());
+    return empty.withChanges(1, 0, tree, empty.sessions(), empty.settings());
   }
 }

@@ -178,7 +178,7 @@ class SessionTest {
     }
     PSortedMap<Long, Session> sessions = TreePMap.from(many);
     State empty = State.EMPTY;
-    State full = empty.withChanges(1, empty.tree(), sessions, empty.settings());
+    State full = empty.withChanges(1, 0, empty.tree(), sessions, empty.settings());
     Draft draft = new Draft(full);
     Command oneMore = new Command.OpenSession(1L << 40, 2_000, "", Bytes.EMPTY);
     Reply reply = oneMore.applyTo(draft);

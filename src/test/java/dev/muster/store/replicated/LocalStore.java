@@ -92,6 +92,11 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   }
 
   @Override
+  public ClusterClock clock() {
+    return clockMillis::getAsLong;
+  }
+
+  @Override
   public CompletableFuture<Applied> propose(Command command, WhenFull whenFull) {
     Limits.check(command);
     CompletableFuture<Applied> future = new CompletableFuture<>();

@@ -31,6 +31,7 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.WhenFull;
 import jakarta.inject.Inject;
@@ -79,6 +80,11 @@ public class ChangeRequests {
 
   ReplicatedStore store() {
     return store;
+  }
+
+  /** Returns the clock that schedules are compared with. */
+  public ClusterClock clock() {
+    return store.clock();
   }
 
   Planner planner() {

@@ -155,9 +155,9 @@ public class ChangeReviews {
         namespace, request, attributes, all, reported.by(comment.by(), comment.message()));
   }
 
-  private static ReviewComment newComment(
+  private ReviewComment newComment(
       ChangeRequest request, Actor actor, String action, String message) {
     return new ReviewComment(
-        actor.name(), System.currentTimeMillis(), request.version(), action, message);
+        actor.name(), requests.clock().millis(), request.version(), action, message);
   }
 }

@@ -181,8 +181,7 @@ final class RequestContents {
 
   /** Evicts expired and surplus closed requests, and enforces the limit on open ones. */
   static void evictClosed(State state, Path requestsPath, Node requestsNode, List<Change> changes) {
-    long cutoffMillis =
-        state.timeMillis() - TimeUnit.DAYS.toMillis(ConfigLimits.REQUEST_RETENTION_DAYS);
+    long retainedMillis = TimeUnit.DAYS.toMillis(ConfigLimits.REQUEST_RETENTION_DAYS);
     int surplus = requestsNode.children().size() + 1 - ConfigLimits.RETAINED_REQUESTS_MAX;
     List<Map.Entry<String, Node>> closed =
         requestsNode.children().entrySet().stream()
@@ -201,7 +200,7 @@ final class RequestContents {
           && evictedItems < Limits.SUBTREE_DELETE_NODES_MAX / 2
           && (evicted < surplus
               || (itemsIfLarge(node) > 0 && evictedItems < surplusItems)
-              || node.stat().modifiedMillis() < cutoffMillis)) {
+              || state.ageMillis(node.stat().modifiedMillis()) > retainedMillis)) {
         changes.add(new Change.DeleteSubtree(requestsPath.child(entry.getKey())));
         evicted++;
         evictedItems += itemsIfLarge(node);

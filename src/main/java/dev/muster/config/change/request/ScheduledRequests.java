@@ -18,6 +18,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import java.time.Instant;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ public final class ScheduledRequests implements LeaderTask {
 
   private final ReplicatedStore store;
   private final ChangeRequests requests;
-  private final StableClock clock;
+  private final ClusterClock clock;
 
   /** The earliest retry time of each attempted request. Guarded by this. */
   private final Map<Scheduled, Long> retryAtMillis = new HashMap<>();
@@ -62,20 +62,10 @@ public final class ScheduledRequests implements LeaderTask {
 
   private List<Scheduled> schedule = List.of();
 
-  /**
-   * Creates the task.
-   *
-   * @param clockMillis the wall clock, which schedules are compared with
-   * @param monotonicMillis detects jumps of the wall clock
-   */
-  public ScheduledRequests(
-      ReplicatedStore store,
-      Secrets secrets,
-      LongSupplier clockMillis,
-      LongSupplier monotonicMillis) {
+  public ScheduledRequests(ReplicatedStore store, Secrets secrets, ClusterClock clock) {
     this.store = store;
     this.requests = new ChangeRequests(store, secrets);
-    this.clock = new StableClock(clockMillis, monotonicMillis);
+    this.clock = clock;
   }
 
   private record Scheduled(String namespace, long number, long atMillis) {}
@@ -85,7 +75,6 @@ public final class ScheduledRequests implements LeaderTask {
     leaderTerm = newTerm;
     scannedRevision = -1;
     retryAtMillis.clear();
-    clock.reset();
   }
 
   @Override

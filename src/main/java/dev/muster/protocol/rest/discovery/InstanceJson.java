@@ -27,11 +27,11 @@ final class InstanceJson {
 
   private InstanceJson() {}
 
-  static byte[] detail(RegisteredInstance instance) {
+  static byte[] detail(RegisteredInstance instance, long nowMillis) {
     var json = new InstanceJson();
     json.writeServerFields(instance.view());
     InstanceStatus status = instance.view().status();
-    if (FlapDamping.isFlapping(status.history(), System.currentTimeMillis())) {
+    if (FlapDamping.isFlapping(status.history(), nowMillis)) {
       json.field("flapping", true);
     }
     json.field("components", status.components());

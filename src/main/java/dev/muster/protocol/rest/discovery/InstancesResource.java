@@ -39,6 +39,7 @@ import dev.muster.service.discovery.RegistrationService.LeaseRenewed;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
@@ -67,16 +68,19 @@ public class InstancesResource {
   private final RegistrationService registrations;
   private final DrainService drains;
   private final ResponseCache cache;
+  private final ClusterClock clock;
 
   InstancesResource(
       CatalogService catalog,
       RegistrationService registrations,
       DrainService drains,
-      ResponseCache cache) {
+      ResponseCache cache,
+      ClusterClock clock) {
     this.catalog = catalog;
     this.registrations = registrations;
     this.drains = drains;
     this.cache = cache;
+    this.clock = clock;
   }
 
   public record InstancePath(
@@ -185,7 +189,7 @@ public class InstancesResource {
   public Uni<HttpResult> get(@BeanParam InstancePath path, @BeanParam PollParams poll) {
     return catalog
         .instance(call(), path.key(), poll.options())
-        .map(result -> HttpResult.from(result, InstancesResource::detail));
+        .map(result -> HttpResult.from(result, this::detail));
   }
 
   @PUT
@@ -281,8 +285,8 @@ public class InstancesResource {
     return drains.cancel(call(), path.key());
   }
 
-  private static HttpResult detail(HttpResult head, RegisteredInstance instance) {
-    HttpResult json = head.withJson(InstanceJson.detail(instance));
+  private HttpResult detail(HttpResult head, RegisteredInstance instance) {
+    HttpResult json = head.withJson(InstanceJson.detail(instance, clock.millis()));
     return instance.callerSpecific() ? json.withHeader("Cache-Control", "no-store") : json;
   }
 

@@ -167,7 +167,7 @@ public class ChangeRequestService {
         Action.CHANGE_REQUEST_SCHEDULE,
         ref,
         () -> {
-          Instant now = Instant.now();
+          Instant now = Instant.ofEpochMilli(requests.clock().millis());
           if (!at.isAfter(now) || !at.isBefore(now.plus(SCHEDULE_AHEAD_MAX))) {
             throw MusterException.invalidParameter(
                 "at", "must be in the future, at most one year ahead");

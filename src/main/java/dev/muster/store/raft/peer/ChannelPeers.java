@@ -50,6 +50,9 @@ public final class ChannelPeers implements Peers, Receiver {
   /** The sender's heap capacity and supported features. */
   public static final int CAPABILITIES = 7;
 
+  /** The sender's wall clock and its copy of the cluster's steady clock. */
+  public static final int CLOCK = 8;
+
   private final Map<Integer, BiConsumer<Address, byte[]>> handlers = new ConcurrentHashMap<>();
   private final Executor executor;
   private final String self;

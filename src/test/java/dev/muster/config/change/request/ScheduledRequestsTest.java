@@ -45,7 +45,6 @@ class ScheduledRequestsTest {
 
   private final long start = System.currentTimeMillis();
   private long elapsedMillis;
-  private long clockJumpMillis;
   private final LocalStore store = new LocalStore(this::clock, Runnable::run);
   private final ChangeRequests requests = new ChangeRequests(store);
   private final ItemWriter configs = new ItemWriter(store);
@@ -60,13 +59,12 @@ class ScheduledRequestsTest {
           });
 
   private long clock() {
-    return start + elapsedMillis + clockJumpMillis;
+    return start + elapsedMillis;
   }
 
   private ScheduledRequests startLeader() {
     ScheduledRequests leader =
-        new ScheduledRequests(
-            store, new Secrets(MasterKeys.NONE), this::clock, () -> elapsedMillis);
+        new ScheduledRequests(store, new Secrets(MasterKeys.NONE), this::clock);
     LeaderTerm leaderTerm = new LeaderTerm(claimLeadership());
     leader.begin(leaderTerm);
     outbox.begin(leaderTerm);
@@ -190,25 +188,5 @@ class ScheduledRequestsTest {
     store.resume(); // Both attempts reach the log.
     tickUntil(leader, () -> find(number).state().equals("published"));
     assertEquals(1, releases("x"));
-  }
-
-  @Test
-  void ignoresForwardClockJumpUntilItPersists() {
-    ScheduledRequests leader = startLeader();
-    long number = schedule("x", start + HOUR);
-    clockJumpMillis = 2 * HOUR;
-    for (int i = 0; i < 50; i++) {
-      elapsedMillis += 1_000;
-      leader.tick(elapsedMillis);
-    }
-    assertEquals("scheduled", find(number).state());
-    clockJumpMillis = 0;
-    elapsedMillis += 1_000;
-    leader.tick(elapsedMillis);
-    clockJumpMillis = 2 * HOUR;
-    leader.tick(elapsedMillis);
-    assertEquals("scheduled", find(number).state());
-    elapsedMillis += StableClock.JUMP_DELAY_MILLIS;
-    tickUntil(leader, () -> find(number).state().equals("published"));
   }
 }

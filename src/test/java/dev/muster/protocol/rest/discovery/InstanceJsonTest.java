@@ -107,7 +107,7 @@ class InstanceJsonTest {
         Node node = store.local().tree().find(SERVICE.child(view.id()));
         var registered = new RegisteredInstance(view, StoredInstance.of(node).json(), false);
         lines.add(node.data().utf8());
-        lines.add(new String(InstanceJson.detail(registered), UTF_8));
+        lines.add(new String(InstanceJson.detail(registered, store.clock().millis()), UTF_8));
         lines.add(new String(InstanceJson.event(view), UTF_8));
       }
       lines.addAll(lists(store));

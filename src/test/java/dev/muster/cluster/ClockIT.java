@@ -1,0 +1,255 @@
+package dev.muster.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.backup.BackupFiles;
+import dev.muster.backup.ClusterRestore;
+import dev.muster.cluster.Nemesis.Fault;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs real nodes with wrong wall clocks. */
+class ClockIT {
+  private static final Duration DAYS_40 = Duration.ofDays(40);
+  private static final Duration WITHIN = Duration.ofSeconds(30);
+  private static final String SHOP = "/api/v1/namespaces/shop";
+  private static final String TREE = "/api/v1/tree/";
+  private static final Path LOGS = Path.of("target", "cluster-logs", "ClockIT");
+
+  private final MusterClient client = new MusterClient(WITHIN);
+  private final Map<MusterProcess, FakeClock> clocks = new HashMap<>();
+  private int releases;
+
+  @TempDir Path data;
+
+  @Test
+  @Tag("extended")
+  void noMembersClockMovesTheClustersTime() throws Exception {
+    try (MusterCluster cluster = cluster(3, "members")) {
+      cluster.start();
+      MusterProcess leader = cluster.leader();
+      MusterProcess follower = cluster.nodes().get(leader == cluster.nodes().get(0) ? 1 : 0);
+      createData(leader);
+      for (MusterProcess ahead : List.of(follower, leader)) {
+        MusterProcess behind = ahead == leader ? follower : leader;
+        clocks.get(ahead).set(DAYS_40);
+        clocks.get(behind).set(DAYS_40.negated());
+        awaitClock(ahead, DAYS_40);
+        awaitClock(behind, DAYS_40.negated());
+        for (MusterProcess node : List.of(ahead, behind)) {
+          assertNothingWasDeleted(node);
+          assertTimersRun(node, Duration.ZERO);
+        }
+      }
+      Await.until(
+          WITHIN,
+          () -> "the skew is reported",
+          () -> Math.abs(skewSeconds(follower, leader) - DAYS_40.toSeconds()) < 5);
+      assertEquals((double) -DAYS_40.toSeconds(), gauge(follower, "muster_clock_skew_seconds"), 5);
+      assertEquals(1, cluster.digests().size(), "the replicas differ");
+    }
+  }
+
+  @Test
+  @Tag("extended")
+  void singleNodeRecoversFromAStartWithAWrongClock() throws Exception {
+    try (MusterCluster cluster = cluster(1, "single")) {
+      MusterProcess node = cluster.start().nodes().get(0);
+      createData(node);
+      for (Duration error : List.of(DAYS_40, Duration.ZERO)) {
+        node.stop();
+        clocks.get(node).set(error);
+        node.start().awaitReady();
+        assertNothingWasDeleted(node);
+        assertTimersRun(node, error);
+      }
+    }
+  }
+
+  @Test
+  @Tag("upgrade")
+  void recoversTheReleasesDirectoryAndBackupWhoseTimeIsAhead() throws Exception {
+    String release = System.getProperty("muster.release.jar");
+    assertNotNull(release, "muster.release.jar is not set. Run: .ci/extended upgrade");
+    try (MusterCluster cluster = cluster(1, "release")) {
+      MusterProcess node = cluster.nodes().get(0).build(Path.of(release)).start().awaitReady();
+      Path backup = data.resolve("ahead.backup");
+      createHistory(node);
+      moveTimeAhead(node);
+      createLongLivedNode(node);
+      client.put(node.uri(), TREE + "stuck?ttlSeconds=2", "").expect(201);
+      download(node, backup);
+      node.stop();
+
+      node.build(MusterProcess.jar());
+      assertRecovers(node);
+      node.emptyData();
+      ClusterRestore.restore(BackupFiles.read(backup), node.data());
+      releases = 5;
+      assertRecovers(node);
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void guaranteesHoldUnderWrongClocksAndFaults() throws Exception {
+    Random random = new Random(Soak.SEED);
+    try (MusterCluster cluster = cluster(3, "soak")) {
+      cluster.start();
+      createData(cluster.leader());
+      Workload workload = new Workload(cluster.uris(), Soak.SEED);
+      workload.start();
+      Nemesis nemesis = new Nemesis(cluster, workload, Soak.SEED);
+      List<Fault> faults = Soak.shuffled(List.of(Fault.values()));
+      for (int i = 0; i < faults.size(); i++) {
+        MusterProcess node = i % 2 == 0 ? cluster.leader() : cluster.nodes().get(random.nextInt(3));
+        Duration error = DAYS_40.multipliedBy(i % 4 < 2 ? 1 : -1);
+        clocks.get(node).set(error);
+        awaitClock(node, error);
+        nemesis.inject(faults.get(i));
+        assertNothingWasDeleted(node);
+        assertTimersRun(node, Duration.ZERO);
+        clocks.get(node).set(Duration.ZERO);
+        awaitClock(node, Duration.ZERO);
+      }
+      long lastRevision = workload.finish();
+      assertEquals(
+          List.of(), new WorkloadChecker(workload).violations(cluster.uris(), lastRevision));
+      assertEquals(1, cluster.digests().size(), "the replicas differ");
+    }
+  }
+
+  /** Lets the release stamp one write with a fast clock, between two passes of its reaper. */
+  private void moveTimeAhead(MusterProcess node) throws IOException {
+    clocks.get(node).set(DAYS_40);
+    awaitClock(node, DAYS_40);
+    client.put(node.uri(), TREE + "ahead", "").expect(201);
+    clocks.get(node).set(Duration.ZERO);
+    awaitClock(node, Duration.ZERO);
+  }
+
+  private static void download(MusterProcess node, Path file) throws IOException {
+    try (InputStream backup = node.uri().resolve("/api/v1/cluster/backup").toURL().openStream()) {
+      Files.copy(backup, file);
+    }
+  }
+
+  private void assertRecovers(MusterProcess node) throws IOException {
+    node.start().awaitReady();
+    assertNothingWasDeleted(node);
+    awaitExpiry(node, "stuck");
+    assertTimersRun(node, Duration.ZERO);
+    node.stop();
+  }
+
+  private MusterCluster cluster(int size, String name) throws IOException {
+    MusterCluster cluster = new MusterCluster(size, data, LOGS.resolve(name));
+    for (MusterProcess node : cluster.nodes()) {
+      clocks.put(node, new FakeClock(node));
+    }
+    return cluster;
+  }
+
+  private void createData(MusterProcess node) throws IOException {
+    createHistory(node);
+    createLongLivedNode(node);
+  }
+
+  /** Creates five releases that are retained for a week. */
+  private void createHistory(MusterProcess node) throws IOException {
+    client.putJson(node.uri(), SHOP, Map.of("history", Map.of("days", 7))).expect(201);
+    while (releases < 5) {
+      publish(node);
+    }
+  }
+
+  private void createLongLivedNode(MusterProcess node) throws IOException {
+    client.put(node.uri(), TREE + "long?ttlSeconds=86400", "").expect(201);
+  }
+
+  private void publish(MusterProcess node) throws IOException {
+    client.put(node.uri(), SHOP + "/configs/a.txt", "v" + ++releases).expect(200, 201);
+  }
+
+  /** Publishes first, because a write prunes the item's history. */
+  private void assertNothingWasDeleted(MusterProcess node) throws IOException {
+    publish(node);
+    publish(node);
+    assertEquals(
+        releases,
+        client.get(node.uri(), SHOP + "/history/a.txt").expect(200).json().path("releases").size());
+    client.get(node.uri(), TREE + "long").expect(200);
+  }
+
+  /**
+   * Checks that a TTL node ends neither early nor never, and how far its date is from the truth.
+   */
+  private void assertTimersRun(MusterProcess node, Duration dateError) throws IOException {
+    long startNanos = System.nanoTime();
+    long createdMillis =
+        client
+            .put(node.uri(), TREE + "short?ttlSeconds=1", "")
+            .expect(201)
+            .json()
+            .findValue("createdMillis")
+            .asLong();
+    long offMillis = createdMillis - System.currentTimeMillis() - dateError.toMillis();
+ assertTrue(Math.abs(offMillis) < WITHIN.toMillis(), "the date is off by " + offMillis + " ms");
+    awaitExpiry(node, "short");
+    assertTrue(System.nanoTime() - startNanos >= 1_000_000_000, "the TTL ended early");
+  }
+
+  private void awaitExpiry(MusterProcess node, String name) {
+    Await.until(
+        WITHIN, () -> name + " expires", () -> client.get(node.uri(), TREE + name).status() == 404);
+  }
+
+  /** Waits until the node's own clock, which dates its error responses to Spring, has an error. */
+  private void awaitClock(MusterProcess node, Duration error) {
+    Await.until(
+        WITHIN,
+        () -> node.name() + "'s clock is off by " + error,
+        () -> {
+          String time =
+              client.get(node.uri(), "/spring/a/b/missing").json().path("timestamp").asText();
+          return Duration.between(Instant.now().plus(error), Instant.parse(time)).abs().toHours()
+              == 0;
+        });
+  }
+
+  private long skewSeconds(MusterProcess asked, MusterProcess member) throws IOException {
+    return client
+        .get(asked.uri(), "/api/v1/cluster/nodes")
+        .json()
+        .path("nodes")
+        .valueStream()
+        .filter(node -> node.path("name").asText().equals(member.name()))
+        .mapToLong(node -> node.path("clockSkewMillis").asLong() / 1_000)
+        .sum();
+  }
+
+  private double gauge(MusterProcess node, String name) throws IOException {
+    return client
+        .get(node.uri(), "/q/metrics")
+        .expect(200)
+        .text()
+        .lines()
+        .filter(line -> line.startsWith(name))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .findFirst()
+        .orElseThrow();
+  }
+}
