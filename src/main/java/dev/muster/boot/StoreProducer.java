@@ -158,6 +158,7 @@ class StoreProducer {
       BridgeConnector bridgeConnector,
       InstanceLimits instanceLimits,
       Instance<AuditLog> auditLog) { // Lazy: it depends on this bean.
+    UnknownVariables.check(ConfigProvider.getConfig(), DataDirectory.raft(config.data().dir()));
     RaftConfig raft;
     try {
       raft = ClusterMembers.raftConfig(config);

@@ -207,7 +207,7 @@ class ClockIT {
             .findValue("createdMillis")
             .asLong();
     long offMillis = createdMillis - System.currentTimeMillis() - dateError.toMillis();
- assertTrue(Math.abs(offMillis) < WITHIN.toMillis(), "the date is off by " + offMillis + " ms");
+    assertTrue(Math.abs(offMillis) < WITHIN.toMillis(), "the date is off by " + offMillis + " ms");
     awaitExpiry(node, "short");
     assertTrue(System.nanoTime() - startNanos >= 1_000_000_000, "the TTL ended early");
   }

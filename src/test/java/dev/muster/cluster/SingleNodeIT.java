@@ -231,6 +231,18 @@ class SingleNodeIT {
     }
   }
 
+  @Test
+  void mistypedClusterVariableStopsAnEmptyNode() {
+    try (MusterProcess empty =
+        new MusterProcess("n1", data.resolve("empty"), data.resolve("typo"))) {
+      empty.environment("MUSTER_CLUSTER_MEMBER", "n1@127.0.0.1:7800,n2@127.0.0.1:7801").start();
+      Await.until("the node exits or serves", () -> !empty.isAlive() || empty.isReady());
+      assertFalse(empty.isAlive(), empty::output);
+      assertEquals(78, empty.awaitExit(), empty::output);
+      assertTrue(empty.output().contains("The nearest is MUSTER_CLUSTER_MEMBERS"), empty::output);
+    }
+  }
+
   private void assertStartFails(String expectedMessage, Consumer<MusterProcess> change) {
     try (MusterProcess second =
         new MusterProcess("n1", data.resolve("n1"), data.resolve("second"))) {

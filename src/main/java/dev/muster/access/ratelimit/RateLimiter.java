@@ -1,6 +1,5 @@
 package dev.muster.access.ratelimit;
 
-import io.github.bucket4j.local.LocalBucket;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.AccessLimits;
@@ -9,6 +8,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
+import io.github.bucket4j.local.LocalBucket;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -35,13 +35,16 @@ public final class RateLimiter {
     Bucket of(Key key) {
       return byKey.get(key, each -> newBucket(each.rate.perSecond(settings)));
     }
-
-    }
+  }
 
   static LocalBucket newBucket(long perSecond) {
     return Bucket.builder()
         .withNanosecondPrecision() // The default is the wall clock.
-        .addLimit(limit -> limit.capacity(perSecond * AccessLimits.BURST_SECONDS).refillGreedy(perSecond, Duration.ofSeconds(1)))
+        .addLimit(
+            limit ->
+                limit
+                    .capacity(perSecond * AccessLimits.BURST_SECONDS)
+                    .refillGreedy(perSecond, Duration.ofSeconds(1)))
         .build();
   }
 

@@ -121,7 +121,8 @@ public record State(
    * entry may be applied to it.
    */
   public State withView(Path path, Node node) {
-    return withChanges(revision, timeMillis, tree.with(path, node, revision, timeMillis), sessions, settings);
+    return withChanges(
+        revision, timeMillis, tree.with(path, node, revision, timeMillis), sessions, settings);
   }
 
   /** Returns the stamp of an entry that leaves the time unchanged. */
