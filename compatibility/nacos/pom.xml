@@ -14,7 +14,7 @@
   <name>Muster compatibility: Nacos 3</name>
 
   <properties>
-    <nacos.version>3.1.1</nacos.version>
+    <nacos.version>3.2.1</nacos.version>
     <spring-cloud-alibaba.version>2025.0.0.0</spring-cloud-alibaba.version>
   </properties>
 

@@ -11,8 +11,10 @@ import dev.muster.format.json.Json;
 import dev.muster.store.core.Limits;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The fields of a gRPC request or the parameters of an HTTP request. As in Nacos, an absent, null
@@ -26,8 +28,16 @@ public record NacosFields(JsonNode json, String defaultNamespace) {
     return text("tenant", text("namespaceId", text("namespace")));
   }
 
+  /** Returns the namespace as responses name it. */
+  public String tenantOrPublic() {
+    return tenant().isEmpty() ? "public" : tenant();
+  }
+
   public String namespace() {
-    String tenant = tenant();
+    return namespaceOf(tenant());
+  }
+
+  public String namespaceOf(String tenant) {
     return tenant.isEmpty() || tenant.equals("public") ? defaultNamespace : tenant;
   }
 
@@ -96,6 +106,13 @@ public record NacosFields(JsonNode json, String defaultNamespace) {
       }
     }
     return new NacosFields(object, defaultNamespace);
+  }
+
+  /** Returns the strings of an array, which may be absent. */
+  public Set<String> strings(String name, int sizeMax) {
+    return json.hasNonNull(name)
+        ? list(name, sizeMax).stream().map(entry -> entry.json.asText()).collect(Collectors.toSet())
+        : Set.of();
   }
 
   public List<NacosFields> list(String name, int sizeMax) {

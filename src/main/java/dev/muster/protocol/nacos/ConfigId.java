@@ -19,6 +19,15 @@ record ConfigId(String tenant, String group, String dataId, ItemKey key) {
         new ItemKey(fields.namespace(), NacosItems.name(fields.group(), dataId)));
   }
 
+  static String dataId(String itemName) {
+    return itemName.substring(itemName.indexOf('/') + 1);
+  }
+
+  static String group(String itemName) {
+    int slash = itemName.indexOf('/');
+    return slash < 0 ? NacosItems.DEFAULT_GROUP : itemName.substring(0, slash);
+  }
+
   Map<String, Object> toJson() {
     return Map.of("tenant", tenant, "group", group, "dataId", dataId);
   }

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -87,6 +88,19 @@ class ConfigOperations {
               boolean large = result.get().content().data().length() > Workers.INLINE_BYTES_MAX;
               return Workers.run(large, () -> result.map(view -> text(key, view)).largeIf(large));
             });
+  }
+
+  Uni<Versioned<ConfigService.Metadata>> metadata(Call call, ConfigId id) {
+    return configs
+        .metadata(call, id.key(), ReadOptions.LOCAL)
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_NAMESPACE))
+        .transform(unknown -> id.key().notFound());
+  }
+
+  /** Reads or awaits the keys of the configurations that match a pattern. */
+  Uni<Versioned<Set<String>>> keys(Call call, FuzzyPattern pattern, ReadOptions options) {
+    return configs.names(
+        call, pattern.namespace(), pattern.itemFolder(), options, pattern::configKeys);
   }
 
   /**

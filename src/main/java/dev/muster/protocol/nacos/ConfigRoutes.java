@@ -14,6 +14,7 @@ import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.protocol.nacos.ConfigOperations.ConfigText;
 import dev.muster.service.Action;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
@@ -76,23 +77,27 @@ class ConfigRoutes {
   }
 
   private Uni<HttpResult> detail(Exchange exchange) {
-    ConfigId id = ConfigId.of(NacosHttp.fields(exchange));
-    return get(
-        exchange,
-        text -> {
-          Map<String, Object> json = new HashMap<>(id.toJson());
-          json.putAll(
-              Map.of(
-                  "groupName",
-                  id.group(),
-                  "content",
-                  text.content(),
-                  "md5",
-                  text.md5(),
-                  "type",
-                  text.type()));
-          return json;
-        });
+    NacosFields fields = NacosHttp.fields(exchange);
+    ConfigId id = ConfigId.of(fields);
+    return configs
+        .metadata(exchange.call(), id)
+        .map(Versioned::get)
+        .chain(
+            metadata ->
+                get(
+                    exchange,
+                    text -> {
+                      Map<String, Object> json = new HashMap<>(id.toJson());
+                      json.put("id", Long.toString(metadata.revision()));
+                      json.put("namespaceId", fields.tenantOrPublic());
+                      json.put("groupName", id.group());
+                      json.put("appName", metadata.owner());
+                      json.put("desc", metadata.description());
+                      json.put("content", text.content());
+                      json.put("md5", text.md5());
+                      json.put("type", text.type());
+                      return json;
+                    }));
   }
 
   private Uni<HttpResult> get(Exchange exchange, Function<ConfigText, Object> body) {

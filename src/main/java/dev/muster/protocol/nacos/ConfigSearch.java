@@ -23,6 +23,7 @@ import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,13 +45,13 @@ class ConfigSearch {
   }
 
   /**
-   * Returns a page of the configurations that match {@code dataId}, {@code group} and {@code
-   * appName}.
+   * Returns a page of the configurations that match {@code dataId}, {@code group}, {@code appName}
+   * and {@code type}.
    *
    * @param wildcards whether {@code *} in a data ID or group matches any text
    */
   Uni<Versioned<Map<String, Object>>> search(Call call, NacosFields request, boolean wildcards) {
-    for (String filter : List.of("config_tags", "configTags", "types", "configDetail")) {
+    for (String filter : List.of("config_tags", "configTags", "configDetail")) {
       if (!request.text(filter).isEmpty()) {
         throw MusterException.invalidParameter(filter, "is not supported");
       }
@@ -60,8 +61,13 @@ class ConfigSearch {
     Predicate<String> dataId = matcher(request.text("dataId"), wildcards);
     Predicate<String> group = matcher(request.text("group", request.text("groupName")), wildcards);
     Predicate<String> app = matcher(request.text("appName"), false);
+    List<String> types = List.of(request.text("type", request.text("types")).split(","));
     Predicate<Item> matches =
-        item -> dataId.test(dataId(item)) && group.test(group(item)) && app.test(item.owner());
+        item ->
+            dataId.test(ConfigId.dataId(item.name()))
+                && group.test(ConfigId.group(item.name()))
+                && app.test(item.owner())
+                && (types.contains("") || types.contains(type(item)));
     return items(call, namespace, false)
         .filter(matches)
         .collect()
@@ -71,19 +77,14 @@ class ConfigSearch {
                 withContent(call, namespace, page.slice(found))
                     .chain(
                         items ->
-                            Workers.run(
-                                true, () -> encode(page, found.size(), items, request.tenant()))));
+                            Workers.run(true, () -> encode(page, found.size(), items, request))));
   }
 
   private static Versioned<Map<String, Object>> encode(
-      NacosPage page, int total, List<Item> items, String tenant) {
-    Map<String, Object> json =
-        Map.of(
-            "totalCount", total,
-            "pageNumber", page.number(),
-            "pagesAvailable", page.pagesFor(total),
-            "pageItems", items.stream().map(item -> encode(item, tenant)).toList());
-    return Versioned.of(json).largeIf(true);
+      NacosPage page, int total, List<Item> items, NacosFields request) {
+    return Versioned.of(
+            page.encode(total, items.stream().map(item -> encode(item, request)).toList()))
+        .largeIf(true);
   }
 
   private Uni<List<Item>> withContent(Call call, String namespace, List<Item> page) {
@@ -126,28 +127,27 @@ class ConfigSearch {
         .recoverWithCompletion();
   }
 
-  private static ObjectNode encode(Item item, String tenant) {
+  private static ObjectNode encode(Item item, NacosFields request) {
     String content = item.content();
     return JsonNodeFactory.instance
         .objectNode()
         .put("id", Long.toString(item.revision()))
-        .put("dataId", dataId(item))
-        .put("group", group(item))
-        .put("groupName", group(item))
+        .put("dataId", ConfigId.dataId(item.name()))
+        .put("group", ConfigId.group(item.name()))
+        .put("groupName", ConfigId.group(item.name()))
         .put("content", content)
         .put("md5", content == null ? null : ContentHashService.md5(content))
-        .put("tenant", tenant)
+        .put("tenant", request.tenant())
+        .put("namespaceId", request.tenantOrPublic())
+        .put("desc", item.description())
+        .put("createTime", Instant.parse(item.created()).toEpochMilli())
+        .put("modifyTime", Instant.parse(item.modified()).toEpochMilli())
         .put("appName", item.owner())
-        .put("type", NacosItems.type(item.name(), new Content(item.contentType(), Bytes.EMPTY)));
+        .put("type", type(item));
   }
 
-  private static String dataId(Item item) {
-    return item.name().substring(item.name().indexOf('/') + 1);
-  }
-
-  private static String group(Item item) {
-    int slash = item.name().indexOf('/');
-    return slash < 0 ? NacosItems.DEFAULT_GROUP : item.name().substring(0, slash);
+  private static String type(Item item) {
+    return NacosItems.type(item.name(), new Content(item.contentType(), Bytes.EMPTY));
   }
 
   /** An empty pattern matches everything. */

@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -85,6 +86,13 @@ class GrpcRequests {
     route("SubscribeService", "SubscribeService", Action.READ, this::subscribe);
     route("ServiceQuery", "QueryService", Action.READ, this::queryService);
     route("ServiceList", "ServiceList", Action.READ, this::listServices);
+    for (FuzzyPattern.Kind kind : FuzzyPattern.Kind.values()) {
+      route(
+          kind.messagePrefix,
+          kind.messagePrefix,
+          Action.READ,
+          request -> fuzzyWatch(kind, request));
+    }
   }
 
   private void route(String request, String response, Action action, Handler handler) {
@@ -195,6 +203,30 @@ class GrpcRequests {
             changed ->
                 Versioned.of(
                     Map.of("changedConfigs", changed.stream().map(ConfigId::toJson).toList())));
+  }
+
+  private Uni<Versioned<Map<String, Object>>> fuzzyWatch(FuzzyPattern.Kind kind, Request request) {
+    NacosFields fields = request.fields;
+    FuzzyPattern pattern = FuzzyPattern.of(kind, fields);
+    NacosWatches watches = request.connection.watches();
+    return switch (fields.text("watchType")) {
+      case "WATCH" -> {
+        Set<String> received = fields.strings("receivedGroupKeys", FuzzyPattern.KEYS_MAX);
+        yield namespaces
+            .ensureIfPermitted(request.call, pattern.namespace())
+            .chain(
+                () ->
+                    watches.watch(
+                        request.call, pattern, received, fields.flag("initializing", false)))
+            .replaceWith(EMPTY);
+      }
+      case "CANCEL_WATCH" -> {
+        watches.unwatch(pattern);
+        yield Uni.createFrom().item(EMPTY);
+      }
+      default ->
+          throw MusterException.invalidParameter("watchType", "must be WATCH or CANCEL_WATCH");
+    };
   }
 
   /** As in Nacos, a registration replaces the connection's previous instances of that service. */

@@ -177,7 +177,9 @@ final class NacosConnection {
       write(
           NacosPayload.encode(
               "SetupAckRequest",
-              Map.of("abilityTable", Map.of("supportPersistentInstanceByGrpc", true))));
+              Map.of(
+                  "abilityTable",
+                  Map.of("supportPersistentInstanceByGrpc", true, "fuzzyWatch", true))));
     }
   }
 

@@ -8,6 +8,8 @@ import java.util.function.Predicate;
 final class NacosErrors {
   static final int FORBIDDEN = 403;
   private static final int CONFIG_NOT_FOUND = 300;
+  private static final int TOO_MANY_PATTERNS = 50_310;
+  private static final int TOO_MANY_MATCHES = 50_311;
 
   private NacosErrors() {}
 
@@ -26,7 +28,11 @@ final class NacosErrors {
   }
 
   static int grpcCode(MusterException error) {
-    return error.code() == ErrorCode.UNKNOWN_ITEM ? CONFIG_NOT_FOUND : status(error);
+    return switch (String.valueOf(error.member("limit"))) {
+      case FuzzyPattern.PATTERNS_LIMIT -> TOO_MANY_PATTERNS;
+      case FuzzyPattern.KEYS_LIMIT -> TOO_MANY_MATCHES;
+      default -> error.code() == ErrorCode.UNKNOWN_ITEM ? CONFIG_NOT_FOUND : status(error);
+    };
   }
 
   /** Returns the {@code code} of a response of the v2 and v3 HTTP APIs. */

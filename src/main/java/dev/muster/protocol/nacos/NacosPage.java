@@ -2,6 +2,7 @@ package dev.muster.protocol.nacos;
 
 import dev.muster.compat.nacos.NacosFields;
 import java.util.List;
+import java.util.Map;
 
 /** A page of a list, numbered from 1. */
 record NacosPage(int number, int size) {
@@ -17,7 +18,16 @@ record NacosPage(int number, int size) {
     return all.stream().skip((number - 1L) * size).limit(size).toList();
   }
 
-  long pagesFor(int total) {
-    return size == 0 ? 0 : (total + (long) size - 1) / size;
+  /** Encodes this page of a list that has {@code total} entries. */
+  Map<String, Object> encode(int total, List<?> items) {
+    return Map.of(
+        "totalCount",
+        total,
+        "pageNumber",
+        number,
+        "pagesAvailable",
+        size == 0 ? 0 : (total + (long) size - 1) / size,
+        "pageItems",
+        items);
   }
 }

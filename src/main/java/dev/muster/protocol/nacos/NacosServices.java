@@ -10,7 +10,6 @@ import dev.muster.compat.nacos.ServiceId;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.error.MusterException;
-import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceView;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +23,16 @@ final class NacosServices {
   private NacosServices() {}
 
   /** Returns the threshold of a service that was defined through the Nacos API. */
-  static Optional<Float> protectThreshold(ServiceSettings settings) {
+  private static Optional<Float> protectThreshold(ServiceSettings settings) {
     return Optional.ofNullable(settings.metadata().get(THRESHOLD_KEY))
         .flatMap(NacosServices::parseThreshold);
+  }
+
+  /** Returns whether so few instances are healthy that consumers should get all of them. */
+  static boolean isProtected(ServiceView service, long healthy, long total) {
+    return protectThreshold(service.settings())
+        .filter(threshold -> (float) healthy / total <= threshold)
+        .isPresent();
   }
 
   /** Replaces the metadata and the threshold, and keeps the settings that Nacos lacks. */
@@ -64,17 +70,33 @@ final class NacosServices {
     }
   }
 
-  /** Encodes a definition for the v1 or the v2 API. */
-  static ObjectNode detail(ServiceView service, String tenant, boolean v1) {
+  /** Encodes the instances in a comma-separated list of clusters, or in all if it is empty. */
+  static List<ObjectNode> hosts(ServiceView service, String clusters) {
     ServiceId id = ServiceId.of(service);
-    String namespace = tenant.isEmpty() ? "public" : tenant;
+    List<String> selected = List.of(clusters.split(","));
+    return service
+        .select(Selection.ALL)
+        .filter(
+            view ->
+                clusters.isEmpty() || selected.contains(NacosInstances.cluster(view.instance())))
+        .map(view -> NacosInstances.encode(id, view))
+        .toList();
+  }
+
+  /** Encodes a definition for a version of the API. */
+  static ObjectNode detail(ServiceView service, String namespace, int version) {
+    ServiceId id = ServiceId.of(service);
+    boolean v1 = version == 1;
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
-            .put(v1 ? "namespaceId" : "namespace", namespace)
+            .put(version == 2 ? "namespace" : "namespaceId", namespace)
             .put(v1 ? "name" : "serviceName", id.name())
             .put("groupName", id.group())
             .put("protectThreshold", protectThreshold(service.settings()).orElse(0f));
+    if (!v1) {
+      json.put("ephemeral", service.select(Selection.ALL).anyMatch(view -> view.session() != null));
+    }
     json.set("metadata", metadata(service));
     json.putObject("selector").put("type", "none").put("contextType", "NONE");
     ContainerNode<?> clusters = v1 ? json.putArray("clusters") : json.putObject("clusterMap");
@@ -89,21 +111,30 @@ final class NacosServices {
     return json;
   }
 
-  /** Encodes a service for {@code /v1/ns/catalog/services}. */
+  /** Encodes a definition for the v3 API, with the instances of each cluster. */
+  static ObjectNode detailWithHosts(ServiceView service, String namespace) {
+    ObjectNode json = detail(service, namespace, 3);
+    for (ObjectNode host : hosts(service, "")) {
+      json.withObjectProperty("clusterMap")
+          .withObjectProperty(host.path("clusterName").asText())
+          .withArrayProperty("hosts")
+          .add(host);
+    }
+    return json;
+  }
+
+  /** Encodes a service for a list without instances. */
   static Map<String, Object> summary(ServiceView service) {
     ServiceId id = ServiceId.of(service);
     long healthy =
-        service
-            .select(Selection.ALL)
-            .filter(view -> NacosInstances.encode(id, view).path("healthy").asBoolean())
-            .count();
+        hosts(service, "").stream().filter(host -> host.path("healthy").asBoolean()).count();
     return Map.of(
         "name", id.name(),
         "groupName", id.group(),
         "clusterCount", clusters(service).size(),
         "ipCount", service.size(),
         "healthyInstanceCount", healthy,
-        "triggerFlag", "false");
+        "triggerFlag", Boolean.toString(isProtected(service, healthy, service.size())));
   }
 
   /** Encodes a service for {@code /v1/ns/catalog/services?withInstances=true}. */
@@ -116,8 +147,7 @@ final class NacosServices {
             .put("groupName", id.group());
     json.set("metadata", metadata(service));
     ObjectNode clusters = json.putObject("clusterMap");
-    for (InstanceView view : service.select(Selection.ALL).toList()) {
-      ObjectNode host = NacosInstances.encode(id, view);
+    for (ObjectNode host : hosts(service, "")) {
       clusters
           .withObjectProperty(host.path("clusterName").asText())
           .withArrayProperty("hosts")

@@ -7,10 +7,8 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.nacos.NamingOperations.InstanceQuery;
 import dev.muster.service.Call;
-import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Limits;
 import dev.muster.store.memory.ClientMemory;
@@ -18,9 +16,7 @@ import dev.muster.store.memory.Heap;
 import dev.muster.store.memory.MemoryAccount;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.subscription.Cancellable;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +30,7 @@ import java.util.stream.Collectors;
  */
 final class NacosWatches {
   private static final int SUBSCRIPTIONS_MAX = 3_000;
-  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(RequestLimits.WAIT_SECONDS_MAX);
+  private static final int PATTERNS_MAX = 100;
 
   /** Combines a burst of changes into few pushes. */
   private static final long PAUSE_MILLIS = 50;
@@ -45,10 +41,8 @@ final class NacosWatches {
    */
   private static final long FIRST_PUSH_DELAY_MILLIS = 500;
 
-  private static final long RETRY_MILLIS = 1_000;
-
   /** The memory of a subscription and its poll, or of the poll for all configurations. */
-  private static final long POLL_BYTES = 4 << 10;
+  static final long POLL_BYTES = 4 << 10;
 
   /** The memory overhead of a watched configuration, excluding the copies of its name. */
   private static final long LISTENER_BYTES = 384;
@@ -67,7 +61,8 @@ final class NacosWatches {
   private final NamingOperations naming;
   private final Map<InstanceQuery, ServiceWatch> services = new HashMap<>();
   private final Map<ConfigId, Long> revisions = new HashMap<>();
-  private final Watch configWatch = new ConfigWatch();
+  private final Map<FuzzyPattern, FuzzyWatch> patterns = new HashMap<>();
+  private final PushLoop configWatch;
 
   NacosWatches(
       NacosConnection connection, Vertx vertx, ConfigOperations configs, NamingOperations naming) {
@@ -75,6 +70,7 @@ final class NacosWatches {
     this.vertx = vertx;
     this.configs = configs;
     this.naming = naming;
+    this.configWatch = new ConfigWatch();
   }
 
   /** Watches configurations, and returns those that already differ from the client's copy. */
@@ -107,7 +103,8 @@ final class NacosWatches {
         + ids.stream().mapToLong(id -> LISTENER_BYTES + 3L * id.key().name().length()).sum();
   }
 
-  private void reserve(long bytes) {
+  /** Changes the reserved memory by this amount. Fails if the node cannot spare it. */
+  void reserve(long bytes) {
     if (!memory.tryAdd(bytes)) {
       throw new MusterException(
           ErrorCode.TOO_MANY_WATCHERS,
@@ -122,7 +119,7 @@ final class NacosWatches {
         .hosts(call, query, ReadOptions.LOCAL, watch.name())
         .invoke(
             hosts -> {
-              Watch previous = services.get(query);
+              PushLoop previous = services.get(query);
               if (previous == null) {
                 Limits.requireAtMost(
                     "nacos.subscriptions", services.size() + 1L, SUBSCRIPTIONS_MAX, "services");
@@ -137,66 +134,63 @@ final class NacosWatches {
   }
 
   void unsubscribe(InstanceQuery query) {
-    Watch watch = services.remove(query);
+    PushLoop watch = services.remove(query);
     if (watch != null) {
       watch.stop();
       memory.release(POLL_BYTES);
     }
   }
 
+  /**
+   * Watches a pattern, and brings the client's keys up to date. Fails if the caller may not list
+   * them, or there are too many.
+   */
+  Uni<?> watch(Call call, FuzzyPattern pattern, Set<String> clientKeys, boolean initializing) {
+    FuzzyWatch.KeyReader reader =
+        switch (pattern.kind()) {
+          case CONFIG -> configs::keys;
+          case SERVICE -> naming::keys;
+        };
+    return reader
+        .read(call, pattern, ReadOptions.LOCAL)
+        .invoke(
+            () -> {
+              unwatch(pattern);
+              Limits.requireAtMost(
+                  FuzzyPattern.PATTERNS_LIMIT, patterns.size() + 1L, PATTERNS_MAX, "patterns");
+              var watch =
+                  new FuzzyWatch(connection, vertx, pattern, reader, clientKeys, initializing);
+              watch.start();
+              patterns.put(pattern, watch);
+            });
+  }
+
+  void unwatch(FuzzyPattern pattern) {
+    FuzzyWatch watch = patterns.remove(pattern);
+    if (watch != null) {
+      watch.close();
+    }
+  }
+
   void close() {
+    patterns.values().forEach(PushLoop::stop);
     configWatch.stop();
-    services.values().forEach(Watch::stop);
+    services.values().forEach(PushLoop::stop);
     memory.close();
   }
 
-  private abstract class Watch {
-    private long timer = -1;
-    private Cancellable running = () -> {};
-
-    /** Waits for a change and pushes it. Returns false if the client did not accept the push. */
-    abstract Uni<Boolean> deliverNext();
-
-    final void restart(long delayMillis) {
-      stop();
-      if (connection.isEstablished()) {
-        timer = vertx.setTimer(delayMillis, fired -> run());
-      }
+  private final class ConfigWatch extends PushLoop {
+    ConfigWatch() {
+      super(connection, vertx, PAUSE_MILLIS);
     }
 
-    final void stop() {
-      vertx.cancelTimer(timer);
-      running.cancel();
-    }
-
-    private void run() {
-      if (connection.isCongested()) {
-        restart(RETRY_MILLIS);
-        return;
-      }
-      running =
-          Workers.resumeOnEventLoop(Uni.createFrom().<Boolean>deferred(this::deliverNext))
-              .subscribe()
-              .with(accepted -> restart(accepted ? PAUSE_MILLIS : RETRY_MILLIS), this::onFailure);
-    }
-
-    private void onFailure(Throwable failure) {
-      if (NacosErrors.status(Errors.of(failure)) == NacosErrors.FORBIDDEN) {
-        connection.reset();
-      } else {
-        restart(RETRY_MILLIS);
-      }
-    }
-  }
-
-  private final class ConfigWatch extends Watch {
     @Override
     Uni<Boolean> deliverNext() {
       if (revisions.isEmpty()) {
         return Uni.createFrom().nothing();
       }
       return configs
-          .awaitChange(connection.authenticatedCall(), revisions, POLL_TIMEOUT)
+          .awaitChange(connection.authenticatedCall(), revisions, PushLoop.POLL_TIMEOUT)
           .onItem()
           .transformToMulti(changed -> Multi.createFrom().iterable(changed.entrySet()))
           .onItem()
@@ -217,11 +211,12 @@ final class NacosWatches {
     }
   }
 
-  private final class ServiceWatch extends Watch {
+  private final class ServiceWatch extends PushLoop {
     private final InstanceQuery query;
     private long version;
 
     ServiceWatch(InstanceQuery query) {
+      super(connection, vertx, PAUSE_MILLIS);
       this.query = query;
     }
 
@@ -239,7 +234,7 @@ final class NacosWatches {
           .hosts(
               connection.authenticatedCall(),
               query,
-              ReadOptions.LOCAL.waitingFor(List.of(version), POLL_TIMEOUT),
+              ReadOptions.LOCAL.waitingFor(List.of(version), PushLoop.POLL_TIMEOUT),
               name())
           .flatMap(hosts -> hosts.isUnchanged() ? Uni.createFrom().item(true) : push(hosts));
     }

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.compat.nacos.NacosFields;
 import dev.muster.compat.nacos.NacosInstances;
 import dev.muster.compat.nacos.ServiceId;
-import dev.muster.discovery.catalog.Selection;
 import dev.muster.error.ErrorCode;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.service.Call;
@@ -22,6 +21,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -73,12 +73,6 @@ class NamingOperations {
           "valid",
           true);
     }
-
-    private boolean matches(JsonNode host) {
-      return host.path("enabled").asBoolean()
-          && (clusters.isEmpty()
-              || List.of(clusters.split(",")).contains(host.path("clusterName").asText()));
-    }
   }
 
   /**
@@ -129,6 +123,18 @@ class NamingOperations {
         .recoverWithItem(() -> Versioned.of(render.apply(List.of())));
   }
 
+  /** Reads or awaits the keys of the services that match a pattern. */
+  Uni<Versioned<Set<String>>> keys(Call call, FuzzyPattern pattern, ReadOptions options) {
+    return catalog.services(
+        call,
+        pattern.namespace(),
+        null,
+        options,
+        all ->
+            Observation.of(all.version(), () -> pattern.serviceKeys(all.services()))
+                .slowIf(all.isLarge()));
+  }
+
   Uni<Versioned<JsonNode>> instance(Call call, NacosFields request) {
     ServiceId service = ServiceId.of(request);
     return catalog
@@ -171,15 +177,12 @@ class NamingOperations {
    */
   private static List<ObjectNode> select(InstanceQuery query, ServiceView view) {
     List<ObjectNode> hosts =
-        view.select(Selection.ALL)
-            .map(instance -> NacosInstances.encode(query.service, instance))
-            .filter(query::matches)
+        NacosServices.hosts(view, query.clusters).stream()
+            .filter(host -> host.path("enabled").asBoolean())
             .toList();
     List<ObjectNode> healthy =
         hosts.stream().filter(host -> host.path("healthy").asBoolean()).toList();
-    if (NacosServices.protectThreshold(view.settings())
-        .filter(threshold -> (float) healthy.size() / hosts.size() <= threshold)
-        .isPresent()) {
+    if (NacosServices.isProtected(view, healthy.size(), hosts.size())) {
       hosts.forEach(host -> host.put("healthy", true));
       return hosts;
     }

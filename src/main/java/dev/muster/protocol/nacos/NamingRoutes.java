@@ -14,6 +14,7 @@ import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.protocol.nacos.NamingOperations.InstanceQuery;
 import dev.muster.service.Action;
 import dev.muster.service.Errors;
+import dev.muster.service.Versioned;
 import dev.muster.service.discovery.InstanceView;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -69,7 +70,11 @@ class NamingRoutes {
               NacosHttp.respond(
                   exchange, naming.instance(exchange.call(), NacosHttp.fields(exchange))));
       routes.get(
-          path + "/list", Action.READ, exchange -> instances(exchange, api.startsWith("v3")));
+          path + "/list",
+          Action.READ,
+          api.equals("v3/admin")
+              ? this::allInstances
+              : exchange -> instances(exchange, api.equals("v3/client")));
     }
     routes.put(
         "v1/ns/instance/beat",
@@ -173,6 +178,23 @@ class NamingRoutes {
                             hostsOnly
                                 ? hosts
                                 : query.serviceInfo(query.service().groupedName(), hosts))));
+  }
+
+  /** Lists instances for an operator: with disabled ones, and with their real health. */
+  private Uni<HttpResult> allInstances(Exchange exchange) {
+    InstanceQuery query = InstanceQuery.of(NacosHttp.fields(exchange));
+    return NacosHttp.respond(
+        exchange,
+        naming
+            .service(
+                exchange.call(),
+                query.service(),
+                view ->
+                    NacosServices.hosts(view, query.clusters()).stream()
+                        .filter(host -> !query.healthyOnly() || host.path("healthy").asBoolean())
+                        .toList())
+            .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_NAMESPACE))
+            .recoverWithItem(Versioned.of(List.of())));
   }
 
   private static Presence presence(NacosFields instance) {

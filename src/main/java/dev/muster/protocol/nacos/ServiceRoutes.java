@@ -1,9 +1,7 @@
 package dev.muster.protocol.nacos;
 
 import dev.muster.compat.nacos.NacosFields;
-import dev.muster.compat.nacos.NacosInstances;
 import dev.muster.compat.nacos.ServiceId;
-import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -12,7 +10,6 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
-import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceKey;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.discovery.SettingsService;
@@ -22,6 +19,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The HTTP endpoints that list and define services. */
@@ -38,17 +36,18 @@ class ServiceRoutes {
   }
 
   void addTo(Routes routes) {
-    for (String api : List.of("v1", "v2")) {
-      boolean v1 = api.equals("v1");
-      String path = api + "/ns/service";
+    for (int version : List.of(1, 2, 3)) {
+      String path = (version == 3 ? "v3/admin" : "v" + version) + "/ns/service";
       routes
-          .get(path + "/list", Action.READ, exchange -> names(exchange, v1 ? "doms" : "services"))
-          .get(path, Action.READ, exchange -> detail(exchange, v1))
+          .get(path, Action.READ, exchange -> detail(exchange, version))
           .post(path, Action.SERVICE_PUT, NacosHttp.form(this::create))
           .put(path, Action.SERVICE_PUT, NacosHttp.form(this::update))
           .delete(path, Action.SERVICE_DELETE, NacosHttp.form(this::delete));
     }
     routes
+        .get("v1/ns/service/list", Action.READ, exchange -> names(exchange, "doms"))
+        .get("v2/ns/service/list", Action.READ, exchange -> names(exchange, "services"))
+        .get("v3/admin/ns/service/list", Action.READ, this::list)
         .get("v1/ns/catalog/services", Action.READ, this::catalog)
         .get("v1/ns/catalog/instances", Action.READ, this::catalogInstances);
   }
@@ -58,14 +57,16 @@ class ServiceRoutes {
         exchange, naming.services(exchange.call(), NacosHttp.fields(exchange), listField));
   }
 
-  private Uni<HttpResult> detail(Exchange exchange, boolean v1) {
+  private Uni<HttpResult> detail(Exchange exchange, int version) {
     NacosFields fields = NacosHttp.fields(exchange);
     return NacosHttp.respond(
         exchange,
         naming.service(
             exchange.call(),
             ServiceId.of(fields),
-            view -> NacosServices.detail(NacosServices.requireExists(view), fields.tenant(), v1)));
+            view ->
+                NacosServices.detail(
+                    NacosServices.requireExists(view), fields.tenantOrPublic(), version)));
   }
 
   private Uni<HttpResult> create(Exchange exchange, NacosFields fields) {
@@ -110,13 +111,46 @@ class ServiceRoutes {
         .replaceWith(NacosHttp.ok(exchange, "ok"));
   }
 
+  private Uni<HttpResult> list(Exchange exchange) {
+    NacosFields fields = NacosHttp.fields(exchange);
+    NacosPage page = NacosPage.of(fields);
+    Function<ServiceView, Object> encode =
+        fields.flag("withInstances", false)
+            ? view -> NacosServices.detailWithHosts(view, fields.tenantOrPublic())
+            : NacosServices::summary;
+    return search(
+        exchange,
+        fields,
+        fields.flag("ignoreEmptyService", false),
+        found -> page.encode(found.size(), page.slice(found).stream().map(encode).toList()));
+  }
+
   private Uni<HttpResult> catalog(Exchange exchange) {
     NacosFields fields = NacosHttp.fields(exchange);
     boolean withInstances = fields.flag("withInstances", false);
     NacosPage page = NacosPage.of(fields);
+    return search(
+        exchange,
+        fields,
+        fields.flag("hasIpCount", false),
+        found ->
+            withInstances
+                ? page.slice(found).stream().map(NacosServices::withInstances).toList()
+                : Map.of(
+                    "count",
+                    found.size(),
+                    "serviceList",
+                    page.slice(found).stream().map(NacosServices::summary).toList()));
+  }
+
+  /** Responds with the services whose group and name contain the request's search terms. */
+  private Uni<HttpResult> search(
+      Exchange exchange,
+      NacosFields fields,
+      boolean nonEmpty,
+      Function<List<ServiceView>, Object> render) {
     String name = fields.text("serviceNameParam");
     String group = fields.text("groupNameParam");
-    boolean nonEmpty = fields.flag("hasIpCount", false);
     Predicate<ServiceView> matches =
         view -> {
           ServiceId id = ServiceId.of(view);
@@ -129,15 +163,7 @@ class ServiceRoutes {
         naming.allServices(
             exchange.call(),
             fields.namespace(),
-            all -> {
-              List<ServiceView> found = all.stream().filter(matches).toList();
-              if (withInstances) {
-                return page.slice(found).stream().map(NacosServices::withInstances).toList();
-              }
-              return Map.of(
-                  "count", found.size(),
-                  "serviceList", page.slice(found).stream().map(NacosServices::summary).toList());
-            }));
+            all -> render.apply(all.stream().filter(matches).toList())));
   }
 
   /**
@@ -154,20 +180,8 @@ class ServiceRoutes {
             exchange.call(),
             service,
             view -> {
-              List<InstanceView> found =
-                  NacosServices.requireExists(view)
-                      .select(Selection.ALL)
-                      .filter(
-                          each ->
-                              cluster.isEmpty()
-                                  || cluster.equals(NacosInstances.cluster(each.instance())))
-                      .toList();
-              return Map.of(
-                  "count", found.size(),
-                  "list",
-                      page.slice(found).stream()
-                          .map(each -> NacosInstances.encode(service, each))
-                          .toList());
+              var found = NacosServices.hosts(NacosServices.requireExists(view), cluster);
+              return Map.of("count", found.size(), "list", page.slice(found));
             }));
   }
 }

@@ -239,6 +239,30 @@ public class ConfigService {
             });
   }
 
+  /** Reads or awaits the names of all items with a prefix. A missing namespace has none. */
+  public <R> Uni<Versioned<R>> names(
+      Call call,
+      String namespace,
+      String prefix,
+      ReadOptions options,
+      Function<List<String>, R> render) {
+    Path folder = ConfigPages.folder(NamespaceChecks.requireName(namespace), prefix);
+    StateQuery<R> query =
+        state ->
+            Observation.of(
+                    state.tree().subtreeRevision(folder),
+                    () ->
+                        render.apply(
+                            ConfigPages.page(state, namespace, prefix, "", Integer.MAX_VALUE)
+                                .items()
+                                .stream()
+                                .map(ConfigPages.Item::name)
+                                .toList()))
+                .slowIf(true);
+    return call.perform(Action.READ, Addresses.itemPrefix(namespace, prefix))
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(folder), query));
+  }
+
   public Uni<Versioned<Metadata>> metadata(Call call, ItemKey key, ReadOptions options) {
     StateQuery<Metadata> query =
         state -> {

@@ -214,6 +214,32 @@ class NacosGrpcTest {
   }
 
   @Test
+  void aFuzzyWatchRepairsTheKeysOfAClientThatReconnects() {
+    register(client, 80);
+    String key = namespace + "@@DEFAULT_GROUP@@";
+    assertEquals(0, code(fuzzyWatch("*>>*ar*", "WATCH", key + "car")));
+    for (String change : List.of("DELETE_SERVICE " + key + "car", "ADD_SERVICE " + key + "cart")) {
+      JsonNode push = client.nextPush().orElseThrow();
+      assertEquals(
+          change, push.get("changedType").asText() + " " + push.get("serviceKey").asText());
+      client.acknowledge(push);
+    }
+  }
+
+  @Test
+  void fuzzyWatchesAreValidatedAndLimited() {
+    assertEquals(400, code(fuzzyWatch("*", "WATCH")));
+    assertEquals(400, code(fuzzyWatch("*>>*", "LISTEN")));
+    for (int i = 0; i < 100; i++) {
+      assertEquals(0, code(fuzzyWatch("*>>a" + i, "WATCH")));
+    }
+    assertEquals(50_310, code(fuzzyWatch("*>>b", "WATCH")));
+    assertEquals(0, code(fuzzyWatch("*>>a0", "WATCH")));
+    assertEquals(0, code(fuzzyWatch("*>>a0", "CANCEL_WATCH")));
+    assertEquals(0, code(fuzzyWatch("*>>b", "WATCH")));
+  }
+
+  @Test
   void pushStreamsDoNotCountAsSlowHttpRequests() {
     client.request("HealthCheck", Map.of());
     disconnect();
@@ -235,6 +261,18 @@ class NacosGrpcTest {
             connection.tick(nodeReady);
           }
         });
+  }
+
+  private JsonNode fuzzyWatch(String pattern, String type, String... received) {
+    return client.request(
+        "NamingFuzzyWatch",
+        Map.of(
+            "groupKeyPattern",
+            namespace + ">>" + pattern,
+            "watchType",
+            type,
+            "receivedGroupKeys",
+            received));
   }
 
   private JsonNode listen(String content) {

@@ -68,7 +68,9 @@ class NacosIT {
   static void start() {
     System.setProperty("JM.LOG.PATH", "target/nacos-logs");
     System.setProperty("JM.SNAPSHOT.PATH", "target/nacos-cache/" + data.getFileName());
-    Tuning.setSystemProperties("nacos.remote.client.grpc.timeout=20000", "nacos.remote.client.grpc.server.check.timeout=20000");
+    Tuning.setSystemProperties(
+        "nacos.remote.client.grpc.timeout=20000",
+        "nacos.remote.client.grpc.server.check.timeout=20000");
     cluster =
         new MusterCluster(Integer.getInteger("muster.nodes", 3), data, Path.of("target", "muster"));
     cluster.nodes().forEach(node -> node.set("muster.access.tokens-on-loopback", "true"));
@@ -208,7 +210,11 @@ class NacosIT {
     MusterProcess node = leader();
     assertTrue(config(List.of(node), token).publishConfig("shop.yaml", GROUP, "pool: 8"));
     try (var app =
-        new SpringApplicationBuilder(Shop.class).properties(Tuning.of("spring.cloud.nacos.config.timeout=20000", "spring.cloud.nacos.discovery.graceful-shutdown-wait-time=0"))
+        new SpringApplicationBuilder(Shop.class)
+            .properties(
+                Tuning.of(
+                    "spring.cloud.nacos.config.timeout=20000",
+                    "spring.cloud.nacos.discovery.graceful-shutdown-wait-time=0"))
             .run(
                 "--spring.application.name=shop",
                 "--server.address=127.0.0.1",
@@ -217,7 +223,6 @@ class NacosIT {
                 "--spring.cloud.nacos.server-addr=" + node.uri().getAuthority(),
                 "--spring.cloud.nacos.username=shop",
                 "--spring.cloud.nacos.password=" + token,
-                
                 "--spring.cloud.nacos.discovery.ip=127.0.0.1")) {
       assertEquals("8", app.getEnvironment().getProperty("pool"));
       publish("shop.yaml", "pool: 16");

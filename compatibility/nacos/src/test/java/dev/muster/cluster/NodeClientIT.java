@@ -47,8 +47,10 @@ class NodeClientIT {
       scenarios.environment().keySet().retainAll(List.of("PATH"));
       scenarios.environment().put("MUSTER_ADDRESS", node.uri().getAuthority());
       scenarios.environment().put("MUSTER_TOKEN", Files.readString(tokenFile).strip());
-      scenarios.environment().put("MUSTER_TUNING", String.join("", Tuning.of("\"requestTimeout\": 30000")));
-run(scenarios);
+      scenarios
+          .environment()
+          .put("MUSTER_TUNING", String.join("", Tuning.of("\"requestTimeout\": 30000")));
+      run(scenarios);
     }
   }
 
