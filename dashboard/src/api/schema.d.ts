@@ -11233,8 +11233,8 @@ export interface operations {
     getEffective: {
         parameters: {
             query?: {
-                /** @description The output format. Only `json` includes the origin of each value. `spring` returns the property sources that Spring Cloud Config Server would */
-                as?: "json" | "properties" | "yaml" | "flat" | "spring";
+                /** @description The output format. Only `json` includes the origin of each value. `typed` is nested JSON with numbers and booleans, and `env` a `.env` file. `spring` returns the property sources that Spring Cloud Config Server would */
+                as?: "json" | "properties" | "yaml" | "flat" | "typed" | "env" | "spring";
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
                 /** @description File extensions of the application's layers, lowest first, or `none` */
@@ -11328,6 +11328,7 @@ export interface operations {
                      */
                     "application/json": components["schemas"]["Configuration"] | components["schemas"]["FlatConfiguration"] | components["schemas"]["SpringConfiguration"];
                     "application/yaml": string;
+                    "text/plain": string;
                     /** @example db.host=prod-db */
                     "text/x-java-properties": string;
                 };
@@ -11346,8 +11347,8 @@ export interface operations {
     previewEffective: {
         parameters: {
             query?: {
-                /** @description The output format. Only `json` includes the origin of each value. `spring` returns the property sources that Spring Cloud Config Server would */
-                as?: "json" | "properties" | "yaml" | "flat" | "spring";
+                /** @description The output format. Only `json` includes the origin of each value. `typed` is nested JSON with numbers and booleans, and `env` a `.env` file. `spring` returns the property sources that Spring Cloud Config Server would */
+                as?: "json" | "properties" | "yaml" | "flat" | "typed" | "env" | "spring";
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
                 /** @description Lists the changed keys with their old and new values. Requires `as=json` */

@@ -116,7 +116,7 @@ class ArchitectureTest {
       service subscription webhook store.core store.memory store.namespace \
       store.replicated store.session store.watch
       migration backup compat store.core
-      cli backup migration store.core
+      cli backup config.effective format migration store.core
       boot access audit backup bridge cli compat config coordination discovery gitsource outbound \
       outbox protocol service store subscription webhook
       """

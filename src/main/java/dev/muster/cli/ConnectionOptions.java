@@ -90,10 +90,15 @@ final class ConnectionOptions {
     return request(method, collection).appendPath(item.split("/", -1));
   }
 
+  /** Returns an environment variable, even if it is empty. */
+  Optional<String> variable(String name) {
+    return Optional.ofNullable(environment.get(name));
+  }
+
   Optional<String> setting(@Nullable String option, String variable) {
     return option != null
         ? Optional.of(option)
-        : Optional.ofNullable(environment.get(variable)).filter(value -> !value.isEmpty());
+        : variable(variable).filter(value -> !value.isEmpty());
   }
 
   private static URI server(String url) {

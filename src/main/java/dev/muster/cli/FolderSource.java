@@ -59,7 +59,7 @@ final class FolderSource implements SyncSource {
       readChangedItems();
     } while (api.isModified(listing().param("limit", 1).linearizable(), etag));
 
-    Snapshot snapshot = new Snapshot(new TreeMap<>(), new TreeMap<>());
+    Snapshot snapshot = new Snapshot(new TreeMap<>(), new TreeMap<>(), null);
     items.forEach(
         (name, item) -> {
           snapshot.files().put(name.substring(prefix.length()), item.content.array());

@@ -1,14 +1,19 @@
 package dev.muster.cli;
 
+import dev.muster.format.edit.EnvText;
+import dev.muster.format.edit.PropertyForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -52,15 +57,21 @@ final class SyncCommand implements Callable<Integer> {
 
   @Option(
       names = "--as",
-      paramLabel = "properties|yaml|flat",
+      paramLabel = "properties|yaml|flat|typed|env",
       description = "The application's file format. Default: properties.")
   @Nullable String form;
 
   @Option(
       names = "--file",
       paramLabel = "NAME",
-      description = "The application's file. Default: application.EXT.")
+      description = "The application's file. Default: application.EXT or .env.")
   @Nullable String file;
+
+  @Option(
+      names = "--keep-references",
+      description =
+          "Leave references for the application to resolve, instead of resolving them with this environment.")
+  boolean keepsReferences;
 
   @Option(
       names = "--label",
@@ -92,6 +103,14 @@ final class SyncCommand implements Callable<Integer> {
   /** Each item's last reported revision, or 0 after a failure. */
   private final Map<String, Long> applied = new HashMap<>();
 
+  /** The items whose last report was that the application needs a restart. */
+  private final Set<String> awaitingRestart = new HashSet<>();
+
+  /** The files that the application is assumed to have started with. */
+  private Map<String, byte[]> initialFiles = Map.of();
+
+  private final Set<String> unsetVariables = new HashSet<>();
+
   SyncCommand(ConnectionOptions connection, Terminal terminal) {
     this.connection = connection;
     this.terminal = terminal;
@@ -115,9 +134,16 @@ final class SyncCommand implements Callable<Integer> {
                   + connection.namespace()
                   + "'.");
         }
+        String problem = snapshot.problem();
+        if (problem != null) {
+          // The reason may name the keys of a secret item, so it is not part of the report.
+          report(
+              api, snapshot.revisions(), "The configuration cannot be written to the file.", false);
+          throw new CliException(problem, 422);
+        }
         do {
           String failure = install(files, snapshot.files());
-          report(api, snapshot.revisions(), failure);
+          report(api, snapshot.revisions(), failure, needsRestart(snapshot.files()));
           if (once) {
             return failure == null ? 0 : Cli.EXIT_CHECK_FAILED;
           }
@@ -139,8 +165,8 @@ final class SyncCommand implements Callable<Integer> {
   private SyncSource source(ApiClient api) {
     String name = app;
     if (name == null) {
-      if (profile != null || form != null || file != null) {
-        throw new CliException("--profile, --as and --file require --app.");
+      if (profile != null || form != null || file != null || keepsReferences) {
+        throw new CliException("--profile, --as, --file and --keep-references require --app.");
       }
       String folder = prefix == null || prefix.isEmpty() ? "" : prefix.replaceFirst("/?$", "/");
       return new FolderSource(api, connection, this::identify, folder);
@@ -148,7 +174,10 @@ final class SyncCommand implements Callable<Integer> {
     if (prefix != null) {
       throw new CliException("Use either --app or --prefix.");
     }
-    String as = Objects.requireNonNullElse(form, "properties");
+    PropertyForm as =
+        PropertyForm.named(Objects.requireNonNullElse(form, "properties"))
+            .orElseThrow(
+                () -> new CliException("--as must be properties, yaml, flat, typed or env."));
     return new EffectiveSource(
         api,
         () ->
@@ -156,7 +185,26 @@ final class SyncCommand implements Callable<Integer> {
                 .param("profile", profile)
                 .param("labels", joinedLabels()),
         as,
-        Objects.requireNonNullElse(file, "application." + (as.equals("flat") ? "json" : as)));
+        Objects.requireNonNullElse(file, as.fileName()),
+        keepsReferences ? null : this::environment);
+  }
+
+  /**
+   * Looks up a referenced key in the environment, as written and then in upper case. Muster's own
+   * variables are left out, because they hold credentials.
+   */
+  private Optional<String> environment(String key) {
+    String variable = EnvText.variable(key);
+    if (variable.startsWith("MUSTER_")) {
+      return Optional.empty();
+    }
+    Optional<String> value = connection.variable(key).or(() -> connection.variable(variable));
+    if (value.isEmpty() && key.equals(variable) && unsetVariables.add(key)) {
+      terminal.note(
+          key
+              + " is not set here, so its default applies if it has one. If the application's environment sets it, use --keep-references.");
+    }
+    return value;
   }
 
   private ApiRequest identify(ApiRequest request) {
@@ -185,6 +233,9 @@ final class SyncCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     Map<String, byte[]> previous = files.read(contents.keySet());
     Set<String> changed = files.write(contents);
+    if (initialFiles.isEmpty()) {
+      initialFiles = previous.isEmpty() ? contents : previous;
+    }
     if (!changed.isEmpty()) {
       terminal.result(
           ApiClient.JSON.valueToTree(Map.of("changed", changed)),
@@ -203,6 +254,14 @@ final class SyncCommand implements Callable<Integer> {
       terminal.note(failure + " Restored the previous files.");
     }
     return failure;
+  }
+
+  /** Returns whether the files have changed without a command that tells the application. */
+  private boolean needsRestart(Map<String, byte[]> contents) {
+    return command.isEmpty()
+        && !(contents.keySet().equals(initialFiles.keySet())
+            && contents.keySet().stream()
+                .allMatch(name -> Arrays.equals(contents.get(name), initialFiles.get(name))));
   }
 
   private @Nullable String reload() throws InterruptedException {
@@ -226,9 +285,14 @@ final class SyncCommand implements Callable<Integer> {
    * Reports the result for each new revision, so that a failure halts its rollout. A failure before
    * the first success is not reported: the application may not have started yet.
    */
-  private void report(ApiClient api, Map<String, Long> revisions, @Nullable String failure) {
+  private void report(
+      ApiClient api, Map<String, Long> revisions, @Nullable String failure, boolean needsRestart) {
     if (failure != null && applied.isEmpty()) {
       return;
+    }
+    if (!needsRestart) {
+      applied.keySet().removeAll(awaitingRestart);
+      awaitingRestart.clear();
     }
     try {
       revisions.forEach(
@@ -237,8 +301,12 @@ final class SyncCommand implements Callable<Integer> {
               api.json(
                   identify(connection.itemRequest("PUT", "reports", item))
                       .param("revision", revision)
-                      .param("failed", failure));
+                      .param("failed", failure)
+                      .param("restart", needsRestart ? "true" : null));
               applied.put(item, failure == null ? revision : 0);
+              if (needsRestart) {
+                awaitingRestart.add(item);
+              }
             }
           });
     } catch (CliException e) {

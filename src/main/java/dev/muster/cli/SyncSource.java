@@ -2,11 +2,17 @@ package dev.muster.cli;
 
 import java.io.IOException;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The configuration that {@code muster sync} keeps in files. */
 interface SyncSource {
-  /** File contents by relative path, and the revisions of the items that they come from. */
-  record Snapshot(Map<String, byte[]> files, Map<String, Long> revisions) {}
+  /**
+   * File contents by relative path, and the revisions of the items that they come from.
+   *
+   * @param problem why these revisions cannot be written as files, in which case there are none
+   */
+  record Snapshot(
+      Map<String, byte[]> files, Map<String, Long> revisions, @Nullable String problem) {}
 
   /** Reads all files from one state of the cluster. */
   Snapshot read() throws IOException;

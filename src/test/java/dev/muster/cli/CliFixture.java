@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class CliFixture {
   private static final AtomicInteger NAMESPACES = new AtomicInteger();
 
+  final Map<String, String> environment = new HashMap<>();
   String namespace;
   Path directory;
 
@@ -34,6 +36,7 @@ abstract class CliFixture {
   void createNamespace(@TempDir Path temporary) {
     directory = temporary;
     namespace = "cli-" + NAMESPACES.incrementAndGet();
+    environment.putAll(Map.of("MUSTER_URL", url(), "MUSTER_NAMESPACE", namespace));
     ok("namespace", "create", namespace);
   }
 
@@ -49,7 +52,7 @@ abstract class CliFixture {
     var err = new ByteArrayOutputStream();
     int exit =
         new Cli(
-                Map.of("MUSTER_URL", url(), "MUSTER_NAMESPACE", namespace),
+                environment,
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 true,

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -138,6 +140,69 @@ class SyncCommandTest extends CliFixture {
     JsonNode values = ApiClient.JSON.readTree(read("out/application.json"));
     assertEquals("8", values.path("pool").asText());
     assertEquals("db", values.path("host").asText());
+  }
+
+  @Test
+  void referencesSeeTheEnvironmentOrAreLeftToTheApplication() throws IOException {
+    put(
+        "pay.yaml",
+        """
+        url: jdbc:postgresql://${DB_HOST:localhost}/${name}
+        name: x
+        user: ${db.user:nobody}
+        own: ${MUSTER_URL:hidden}
+        """);
+    assertContains("DB_HOST is not set", ok("sync", out(), "--app", "pay", "--once").err());
+    assertContains("//localhost/x\n", read("out/application.properties"));
+
+    environment.putAll(Map.of("DB_HOST", "prod-db", "DB_USER", "${name}", "NAME", "other"));
+    ok("sync", out(), "--app", "pay", "--once");
+    assertEquals(
+        "name=x\nown=hidden\nurl=jdbc:postgresql://prod-db/x\nuser=${name}\n",
+        read("out/application.properties"));
+
+    ok("sync", out(), "--app", "pay", "--once", "--keep-references");
+    assertContains("//${DB_HOST:localhost}/${name}\n", read("out/application.properties"));
+  }
+
+  @Test
+  void aShellReadsBackEveryValueOfAnEnvFile() throws IOException {
+    put(
+        "web.json",
+        """
+        {"a": "it's $HOME `id` \\\\ \\"x\\"", "b-c": ["two\\nlines; $(id) # ~"], "1": ""}""");
+    String print = ". $0/.env && printf %s \"$A|$B_C_0|$_1\" > $0/../seen";
+    ok("sync", out(), "--app", "web", "--as", "env", "--once", "--", "sh", "-c", print, out());
+    assertEquals("it's $HOME `id` \\ \"x\"|two\nlines; $(id) # ~|", read("seen"));
+  }
+
+  @Test
+  void withoutACommandAChangedFileNeedsARestart() throws IOException {
+    put("web.properties", "pool=1\n");
+    start("sync", out(), "--app", "web");
+    awaitResult("applied");
+    put("web.properties", "pool=2\n");
+    awaitResult("needs-restart");
+    put("web.properties", "pool=1\n");
+    awaitResult("applied");
+  }
+
+  @Test
+  void aChangeThatTheFormCannotHoldKeepsTheFileAndIsReported() throws IOException {
+    put("web.properties", "db.host=a\n");
+    start("sync", out(), "--app", "web", "--as", "env");
+    awaitResult("applied");
+    put("web.properties", "db.host=b\ndb-host=c\n");
+    awaitResult("failed");
+    assertEquals("DB_HOST=a\n", read("out/.env"));
+  }
+
+  private void awaitResult(String expected) {
+    Await.until(
+        expected,
+        () ->
+            expected.equals(
+                RestAssured.get(api("/reports/web.properties")).path("reports[0].result")));
   }
 
   @Test

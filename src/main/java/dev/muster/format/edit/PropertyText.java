@@ -12,9 +12,12 @@ import dev.muster.format.parse.YamlScalars;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,10 @@ public final class PropertyText {
    */
   private static final Pattern CANONICAL =
       Pattern.compile("true|false|0|-?[1-9]\\d*|-?\\d*\\.\\d+|-?\\d+(?:\\.\\d*)?[eE][+-]?\\d+");
+
+  private static final Pattern DECIMAL =
+      Pattern.compile(
+          "[+-]?0*(?<whole>[1-9]\\d*)?(?:\\.(?<fraction>\\d+)?)?(?<exponent>[eE][+-]?\\d+)?");
 
   private PropertyText() {}
 
@@ -85,6 +92,41 @@ public final class PropertyText {
   /** Writes JSON that is nested like {@link #yaml}. Numbers must be in JSON's syntax. */
   public static byte[] nestedJson(SortedMap<String, Property> properties) {
     return Emitter.json(nest(properties)).getBytes(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Writes nested JSON in which numbers and booleans keep their type, even in a notation that JSON
+   * lacks, such as {@code True} or {@code .5}. Integers with leading zeros stay strings.
+   */
+  static byte[] typedJson(SortedMap<String, Property> properties) {
+    SortedMap<String, Property> literals = new TreeMap<>(properties);
+    literals.replaceAll(
+        (key, property) -> new Property(key, jsonLiteral(property), property.kind(), 0, 0));
+    return (Emitter.json(nest(literals), "", "  ", "\n") + "\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static String jsonLiteral(Property property) {
+    String text = property.value();
+    return switch (property.kind()) {
+      case BOOLEAN -> text.toLowerCase(Locale.ROOT);
+      case INTEGER -> text.replaceFirst("^\\+", "");
+      case DECIMAL -> jsonDecimal(text);
+      default -> text;
+    };
+  }
+
+  /** Drops a plus sign and leading zeros, and puts a digit on both sides of the point. */
+  private static String jsonDecimal(String text) {
+    Matcher parts = DECIMAL.matcher(text);
+    if (!parts.matches()) {
+      return text; // An infinity or NaN, which becomes a string.
+    }
+    return "%s%s.%s%s"
+        .formatted(
+            text.startsWith("-") ? "-" : "",
+            Objects.requireNonNullElse(parts.group("whole"), "0"),
+            Objects.requireNonNullElse(parts.group("fraction"), "0"),
+            Objects.requireNonNullElse(parts.group("exponent"), ""));
   }
 
   private static Mapping nest(SortedMap<String, Property> properties) {

@@ -5,6 +5,7 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.PublishCheck;
+import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollout;
@@ -27,6 +28,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
@@ -131,6 +133,7 @@ public class PublishWarnings {
     List<String> warnings = new ArrayList<>();
     contents.forEach(
         (item, content) -> {
+          Optional.ofNullable(LayerName.misspelling(item)).ifPresent(warnings::add);
           if (!cipher.hasKey() && hasEncryptedValue(item, content)) {
             warnings.add(
                 item

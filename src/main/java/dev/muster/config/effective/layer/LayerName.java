@@ -1,6 +1,7 @@
 package dev.muster.config.effective.layer;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,19 @@ public record LayerName(String folder, String base) {
             item.substring(0, Math.max(0, slash)),
             item.substring(slash + 1, plus < 0 ? dot : Math.min(plus, dot)));
     return name.extensions(ClientSpec.EXTENSIONS).contains(item.substring(dot + 1)) ? name : null;
+  }
+
+  /**
+   * Returns why an item is no layer although it would be one with another spelling of its
+   * extension, as for {@code app.YAML}. Returns null for any other item.
+   */
+  public static @Nullable String misspelling(String item) {
+    int dot = item.lastIndexOf('.');
+    String extension = item.substring(dot + 1).toLowerCase(Locale.ROOT);
+    String intended = item.substring(0, dot + 1) + (extension.equals("hocon") ? "conf" : extension);
+    return intended.equals(item) || parse(intended) == null
+        ? null
+        : "%s is not a layer of any application. Rename it to %s.".formatted(item, intended);
   }
 
   /** Returns the names of the applications' layers without a profile, lowest precedence first. */

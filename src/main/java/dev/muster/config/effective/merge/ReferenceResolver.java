@@ -3,6 +3,7 @@ package dev.muster.config.effective.merge;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveException.ItemLine;
 import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.merge.Merge.Definition;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
@@ -14,7 +15,10 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +46,10 @@ public final class ReferenceResolver {
 
   private final Function<String, @Nullable Definition> merged;
   private final boolean allowsSelfReferences;
+
+  /** Looks up the keys that the configuration does not define, before a default applies. */
+  private final Function<String, Optional<String>> environment;
+
   private final Map<String, Resolved> resolved = new HashMap<>();
 
   /** The keys that are being resolved, outermost first. */
@@ -55,18 +63,38 @@ public final class ReferenceResolver {
    * that form for a value from their environment.
    */
   public ReferenceResolver(Function<String, @Nullable Definition> merged) {
-    this(merged, true);
+    this(merged, true, key -> Optional.empty());
   }
 
   private ReferenceResolver(
-      Function<String, @Nullable Definition> merged, boolean allowsSelfReferences) {
+      Function<String, @Nullable Definition> merged,
+      boolean allowsSelfReferences,
+      Function<String, Optional<String>> environment) {
+    this.environment = environment;
     this.merged = merged;
     this.allowsSelfReferences = allowsSelfReferences;
   }
 
   /** Creates a resolver that, like Config Server, reports {@code KEY=${KEY}} as a cycle. */
   static ReferenceResolver ofConfigServer(Function<String, @Nullable Definition> merged) {
-    return new ReferenceResolver(merged, false);
+    return new ReferenceResolver(merged, false, key -> Optional.empty());
+  }
+
+  /**
+   * Resolves merged properties on a client, where a reference to an undefined key may name an
+   * environment variable. The variable's value is literal text.
+   */
+  public static SortedMap<String, Property> resolveAll(
+      SortedMap<String, Property> merged, Function<String, Optional<String>> environment) {
+    List<Layer> layers = List.of(new Layer("", 0, 0, "", "", false, false, -1, merged));
+    var resolver = new ReferenceResolver(key -> Definition.find(layers, key), true, environment);
+    SortedMap<String, Property> values = new TreeMap<>(merged);
+    values.replaceAll(
+        (key, written) -> {
+          Resolved result = resolver.resolve(key, new Definition(layers.get(0), written, null));
+          return new Property(key, result.value(), result.kind(), written.line(), written.column());
+        });
+    return values;
   }
 
   /** Resolves the references in a text that is not itself a property. */
@@ -161,9 +189,12 @@ public final class ReferenceResolver {
     keys.add(key);
     Definition target =
         allowsSelfReferences && key.equals(resolving.peekLast()) ? null : merged.apply(key);
+    Optional<String> variable = target == null ? environment.apply(key) : Optional.empty();
     if (target != null) {
       Resolved found = resolve(key, target);
       append(out, found.value()); // The target reports its own unresolved references.
+    } else if (variable.isPresent()) {
+      append(out, variable.get());
     } else if (reference.defaultValue() != null) {
       expand(reference.defaultValue(), out, keys, unresolved);
     } else {

@@ -186,6 +186,13 @@ public final class LayerSearch {
         addIf(isEnabled, name.resolve(file), node, reason);
       }
     }
+    // The names that start with the base and a dot: '/' is the next character.
+    for (String file : folder.children().subMap(name.base() + ".", name.base() + "/").keySet()) {
+      String misspelling = LayerName.misspelling(name.resolve(file));
+      if (misspelling != null && file.lastIndexOf('.') == name.base().length()) {
+        loader.ignore(Ignored.because(name.resolve(file), misspelling));
+      }
+    }
     for (Variant variant : Variant.find(folder, name, extensions, this::isItem)) {
       String mismatch = variant.mismatchReason(client.labels());
       if (mismatch == null) {

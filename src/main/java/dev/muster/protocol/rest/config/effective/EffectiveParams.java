@@ -29,9 +29,9 @@ public record EffectiveParams(
         @Nullable String labels,
     @Parameter(
             description =
-                "The output format. Only `json` includes the origin of each value. `spring` returns the property sources that Spring Cloud Config Server would")
+                "The output format. Only `json` includes the origin of each value. `typed` is nested JSON with numbers and booleans, and `env` a `.env` file. `spring` returns the property sources that Spring Cloud Config Server would")
         @RestQuery
-        @Schema(enumeration = {"json", "properties", "yaml", "flat", "spring"})
+        @Schema(enumeration = {"json", "properties", "yaml", "flat", "typed", "env", "spring"})
         @DefaultValue("json")
         String as,
     @Parameter(description = "`false` leaves references unresolved")

@@ -4,8 +4,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.error.MusterException;
-import dev.muster.format.Format;
-import dev.muster.format.edit.PropertyText;
+import dev.muster.format.edit.PropertyForm;
 import dev.muster.format.json.Json;
 import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.HttpResult;
@@ -85,6 +84,7 @@ public class EffectiveResource {
                       SpringConfiguration.class
                     })),
         @Content(mediaType = "text/x-java-properties", schema = @Schema(type = SchemaType.STRING)),
+        @Content(mediaType = "text/plain", schema = @Schema(type = SchemaType.STRING)),
         @Content(mediaType = "application/yaml", schema = @Schema(type = SchemaType.STRING))
       })
   @Statuses(422)
@@ -153,20 +153,14 @@ public class EffectiveResource {
 
   private static byte[] encode(
       String format, EffectiveConfig merged, Supplier<Configuration> details) {
-    return switch (format) {
-      case "properties" -> PropertyText.properties(merged.values());
-      case "yaml" -> PropertyText.yaml(merged.values());
-      case "flat" -> PropertyText.json(merged.values());
-      default -> Json.encode(details.get());
-    };
+    return PropertyForm.named(format)
+        .map(form -> form.write(merged.values()))
+        .orElseGet(() -> Json.encode(details.get()));
   }
 
   private static HttpResult withBody(HttpResult head, String format, byte[] body) {
-    return switch (format) {
-      case "properties" -> head.withContent(Format.PROPERTIES.contentType(), Bytes.wrap(body));
-      case "yaml" -> head.withContent(Format.YAML.contentType(), Bytes.wrap(body));
-      case "flat" -> head.withContent(HttpResult.JSON, Bytes.wrap(body));
-      default -> head.withJson(body);
-    };
+    return PropertyForm.named(format)
+        .map(form -> head.withContent(form.contentType(), Bytes.wrap(body)))
+        .orElseGet(() -> head.withJson(body));
   }
 }

@@ -13,6 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -203,7 +205,43 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
     get("x", "?as=yaml").statusCode(422);
   }
 
+  @Test
+  void anItemWithAMisspelledExtensionIsReportedAsNoLayer() {
+    String warning = "cart.YAML is not a layer of any application. Rename it to cart.yaml.";
+    assertEquals(
+        List.of(warning),
+        given()
+            .contentType("application/yaml")
+            .body("a: 1".getBytes(StandardCharsets.UTF_8))
+            .put(Http.itemPath(namespace, "cart.YAML"))
+            .path("warnings"));
+    assertEquals(List.of(warning), get("cart", "").extract().path("ignored.reason"));
+  }
+
   // Output formats
+
+  @Test
+  void theTypedFormKeepsNumbersAndBooleans() {
+    put(
+        "x.yaml",
+        "{debug: false, a: True, b: [1, .5, +01.e3, -.5], pin: 007, c: '1', d: {e: '${debug}'}}");
+    assertEquals(
+        """
+        {"a":true,"b":[1,0.5,1.0e3,-0.5],"c":"1","d":{"e":false},"debug":false,"pin":"007"}""",
+        get("x", "?as=typed")
+            .contentType("application/json")
+            .extract()
+            .asString()
+            .replaceAll("\\s", ""));
+  }
+
+  @Test
+  void theEnvFormRejectsKeysWithTheSameVariable() {
+    put("x.yaml", "{db: {pool-size: 5, name: a b}}");
+    assertEquals("DB_NAME='a b'\nDB_POOL_SIZE=5\n", get("x", "?as=env").extract().asString());
+    put("application.yaml", "DB_NAME: c");
+    get("x", "?as=env").statusCode(400).body("detail", containsString("'DB_NAME' and 'db.name'"));
+  }
 
   @ParameterizedTest
   @CsvSource({
