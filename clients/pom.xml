@@ -30,6 +30,7 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
 
     <quarkus.version>3.34.1</quarkus.version>
+    <quarkus.bom-group>io.quarkus</quarkus.bom-group>
     <jspecify.version>1.0.0</jspecify.version>
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.12.10</nullaway.version>
@@ -58,7 +59,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>io.quarkus</groupId>
+        <groupId>${quarkus.bom-group}</groupId>
         <artifactId>quarkus-bom</artifactId>
         <version>${quarkus.version}</version>
         <type>pom</type>

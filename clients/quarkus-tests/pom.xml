@@ -75,4 +75,36 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- Other versions of Quarkus for the application. The extension stays compiled against the parent's. -->
+  <profiles>
+    <profile>
+      <id>oldest-quarkus</id>
+      <properties>
+        <quarkus.version>3.33.2</quarkus.version>
+      </properties>
+    </profile>
+    <profile>
+      <id>newest-quarkus</id>
+      <properties>
+        <quarkus.version>3.40.2</quarkus.version>
+        <quarkus.bom-group>io.quarkus.platform</quarkus.bom-group>
+      </properties>
+      <dependencyManagement>
+        <dependencies>
+          <!-- The newest Stork that resolves. -->
+          <dependency>
+            <groupId>io.smallrye.stork</groupId>
+            <artifactId>stork-api</artifactId>
+            <version>2.7.9</version>
+          </dependency>
+          <dependency>
+            <groupId>io.smallrye.stork</groupId>
+            <artifactId>stork-core</artifactId>
+            <version>2.7.9</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
+    </profile>
+  </profiles>
 </project>

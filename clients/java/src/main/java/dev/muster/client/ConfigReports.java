@@ -78,6 +78,14 @@ final class ConfigReports {
     sent.remove(item);
   }
 
+  /**
+   * Lets other listeners replace the needed restarts that a closed listener reported, as when an
+   * application restarts inside the JVM and keeps its client.
+   */
+  synchronized void forgetRestarts(Object reporter) {
+    latest.values().removeIf(each -> each.report.needsRestart && each.reporter.get() == reporter);
+  }
+
   /** Waits until all reports are acknowledged, at most for the close timeout. */
   void awaitSent() {
     CompletableFuture<@Nullable Void> done;

@@ -224,6 +224,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   public void close() {
     mailbox.close();
     poll.close();
+    reports.forgetRestarts(this);
     onClose.accept(this);
     ready.completeExceptionally(new MusterException(MusterException.CLOSED, "The watch is closed"));
   }

@@ -3,6 +3,7 @@ package dev.muster.quarkus;
 import dev.muster.client.Muster;
 import dev.muster.client.MusterBuilder;
 import dev.muster.quarkus.internal.DevServicesSettings;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.URI;
@@ -181,26 +182,37 @@ public record Connection(
   }
 
   /**
-   * Returns the shared client for this connection, without sending a request.
+   * Returns the shared client for this connection, without sending a request. If the cache
+   * directory cannot be used, logs a warning and returns a client without a cache.
    *
-   * @throws java.io.UncheckedIOException if the cache directory cannot be used
    * @throws IllegalArgumentException if a TLS file is unreadable or invalid
    */
   public Muster client() {
     return CLIENTS.computeIfAbsent(
         this,
         connection -> {
-          MusterBuilder builder =
-              Muster.builder().namespace(namespace).cacheDirectory(cacheDirectory);
-          servers.forEach(builder::server);
-          token.ifPresent(builder::token);
-          tokenFile.ifPresent(builder::tokenFile);
-          clientName.ifPresent(builder::clientName);
-          labels.forEach(builder::label);
-          tls.configure(builder);
           LOG.log(Level.DEBUG, () -> "Creating a client for " + connection);
-          return builder.build();
+          try {
+            return builder().cacheDirectory(cacheDirectory).build();
+          } catch (UncheckedIOException e) {
+            LOG.log(
+                Level.WARNING,
+                "Running without a cache, so this application cannot start while Muster is down. Set %s to a writable directory. Cause: %s"
+                    .formatted(CACHE_DIRECTORY, e.getCause()));
+            return builder().build();
+          }
         });
+  }
+
+  private MusterBuilder builder() {
+    MusterBuilder builder = Muster.builder().namespace(namespace);
+    servers.forEach(builder::server);
+    token.ifPresent(builder::token);
+    tokenFile.ifPresent(builder::tokenFile);
+    clientName.ifPresent(builder::clientName);
+    labels.forEach(builder::label);
+    tls.configure(builder);
+    return builder;
   }
 
   /**

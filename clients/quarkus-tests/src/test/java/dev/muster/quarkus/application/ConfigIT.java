@@ -31,6 +31,7 @@ class ConfigIT {
 
   @Inject Shop shop;
   @Inject Warehouse warehouse;
+  @Inject Warehouse.Archive archive;
   private Operator operator;
 
   @BeforeEach
@@ -107,6 +108,39 @@ class ConfigIT {
     operator.abort(ITEM);
     Await.until("the second event", () -> warehouse.events.size() == 2);
     assertEquals(3, shop.retries());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          pool.size: 200                              | needs-restart
+          pool.ports: [3]                             | needs-restart
+          pool.replicas.a: {host: h, port: 1}         | needs-restart
+          pool.tags.a.b: c                            | needs-restart
+          relay.port: 26                              | needs-restart
+          stock.floors: 3                             | needs-restart
+          stock.shelves: [1, 2]                       | needs-restart
+          quarkus.log.category."io.acme".level: DEBUG | needs-restart
+          pool.size: 4                                | applied
+          shop.retries: 9                             | applied
+          order.limit: 9                              | applied
+          """)
+  void aValueIsReportedAsAppliedOnlyIfItIsInUse(String yaml, String result) throws Exception {
+    operator.put(ITEM, yaml).awaitReport(ITEM, result);
+    assertEquals(4, warehouse.pool.size());
+    publish("{}");
+  }
+
+  @Test
+  void aPlainFieldNeedsARestartOnceItsBeanExists() throws Exception {
+    publish("archive.days: 2");
+    assertEquals(2, archive.days());
+    operator.put(ITEM, "archive.days: 3").awaitReport(ITEM, "needs-restart");
+    // The other tests start from an empty item.
+    operator.put("checkout.yaml", "archive.days: 2");
+    publish("{}");
   }
 
   @Test

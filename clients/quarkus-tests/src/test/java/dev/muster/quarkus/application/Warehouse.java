@@ -5,6 +5,8 @@ import io.quarkus.arc.Unremovable;
 import io.quarkus.arc.profile.UnlessBuildProfile;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -32,6 +34,8 @@ public class Warehouse {
 
     Map<String, Replica> replicas();
 
+    Map<String, String> tags();
+
     interface Replica {
       String host();
 
@@ -42,6 +46,24 @@ public class Warehouse {
   @ConfigProperties(prefix = "mail")
   public static class Mail {
     public int port = 25;
+  }
+
+  /** Created on first use. */
+  @ApplicationScoped
+  public static class Archive {
+    @ConfigProperty(name = "archive.days", defaultValue = "1")
+    int days;
+
+    int days() {
+      return days;
+    }
+  }
+
+  @RequestScoped
+  @Unremovable
+  public static class Order {
+    @ConfigProperty(name = "order.limit", defaultValue = "1")
+    int limit;
   }
 
   public record Label(int width) {}

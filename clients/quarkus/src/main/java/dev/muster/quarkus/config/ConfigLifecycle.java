@@ -1,6 +1,7 @@
 package dev.muster.quarkus.config;
 
 import dev.muster.quarkus.Connection;
+import dev.muster.quarkus.internal.DevServicesSettings;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.smallrye.config.SmallRyeConfig;
@@ -13,6 +14,10 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
@@ -36,13 +41,31 @@ class ConfigLifecycle {
         muster.attach(config, this::fire);
       }
     }
-    // Dev Services enable both features by default, so a first deployment may lack the settings.
-    if (sources.isEmpty() && config.getOptionalValue(Connection.URL, String.class).isPresent()) {
-      LOG.log(
-          Level.INFO,
-          "Not loading configuration from Muster. To load it, set muster.app. To register this"
-              + " application, set muster.registration.enabled=true.");
+    missingSettings(config).forEach(warning -> LOG.log(Level.WARNING, warning));
+  }
+
+  /**
+   * Names the settings that Dev Services provide and this application lacks. Without them, it would
+   * silently do less than in its tests.
+   */
+  static List<String> missingSettings(Config config) {
+    Function<String, Optional<String>> setting =
+        DevServicesSettings.over(key -> Optional.ofNullable(config.getConfigValue(key).getValue()));
+    Predicate<String> isSet = key -> setting.apply(key).isPresent();
+    List<String> warnings = new ArrayList<>();
+    if (Connection.from(config).isEmpty()) {
+      return warnings;
     }
+    if (!isSet.test(Settings.APP) && !isSet.test(Settings.ITEMS)) {
+      warnings.add(
+          "This application loads no configuration from Muster. Set muster.app=%s to load it, or muster.app= to turn off this warning."
+              .formatted(setting.apply("quarkus.application.name").orElse("NAME")));
+    }
+    if (isSet.test("quarkus.http.port") && !isSet.test("muster.registration.enabled")) {
+      warnings.add(
+          "This application does not register with Muster. Set muster.registration.enabled=true to register it, or to false to turn off this warning.");
+    }
+    return warnings;
   }
 
   void stop(@Observes ShutdownEvent shutdown) {

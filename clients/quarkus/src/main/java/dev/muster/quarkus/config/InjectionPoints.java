@@ -3,6 +3,7 @@ package dev.muster.quarkus.config;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import java.lang.reflect.Type;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,12 @@ record InjectionPoints(Set<Property> properties, Set<ConfigClass> configClasses)
    *
    * @param type without an enclosing {@code Provider}, {@code Instance} or {@code Supplier}
    * @param isLazy whether it has such a wrapper and is therefore read on demand
+   * @param holdsValue whether a bean may exist now that keeps the value that was injected into it
    */
-  record Property(String name, Type type, @Nullable String defaultValue, boolean isLazy) {}
+  record Property(
+      String name,
+      Type type,
+      @Nullable String defaultValue,
+      boolean isLazy,
+      BooleanSupplier holdsValue) {}
 }

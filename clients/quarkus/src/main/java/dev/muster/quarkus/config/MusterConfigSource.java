@@ -28,7 +28,9 @@ final class MusterConfigSource extends ValuesConfigSource {
   private static final Cleaner CLEANER = Cleaner.create();
 
   private final Settings settings;
+  private final TrialConfigs trials;
   private final UpdateValidator validator;
+  private final StartupValues startupValues;
   private final ClassLoader applicationLoader = Thread.currentThread().getContextClassLoader();
   private volatile Cleaner.Cleanable subscription = () -> {};
   private volatile Consumer<ConfigChangeEvent> observer = event -> {};
@@ -37,10 +39,12 @@ final class MusterConfigSource extends ValuesConfigSource {
   private @Nullable EffectiveConfig firstOffered;
   private boolean isStarted;
 
-  MusterConfigSource(Settings settings, UpdateValidator validator) {
+  MusterConfigSource(Settings settings, TrialConfigs trials, InjectionPoints points) {
     super(settings, ConfigValues.EMPTY);
     this.settings = settings;
-    this.validator = validator;
+    this.trials = trials;
+    this.validator = new UpdateValidator(trials, points);
+    this.startupValues = new StartupValues(trials.mappings(), points);
   }
 
   /** Watches the configuration until this source is closed or garbage collected. */
@@ -51,13 +55,11 @@ final class MusterConfigSource extends ValuesConfigSource {
         settings
             .connection()
             .client()
-            .watchEffective(
+            .applyEffective(
                 settings.query(profiles),
                 config -> {
                   MusterConfigSource source = self.get();
-                  if (source != null) {
-                    source.update(config);
-                  }
+                  return source == null ? Set.of() : source.update(config);
                 });
     subscription = CLEANER.register(this, watch::close);
     return watch;
@@ -80,7 +82,7 @@ final class MusterConfigSource extends ValuesConfigSource {
   synchronized void attach(SmallRyeConfig config, Consumer<ConfigChangeEvent> newObserver) {
     application = config;
     observer = newObserver;
-    validator.useSourcesOf(config);
+    trials.useSourcesOf(config);
     config.getLatestPropertyNames();
   }
 
@@ -88,28 +90,37 @@ final class MusterConfigSource extends ValuesConfigSource {
     subscription.clean();
   }
 
-  private void update(EffectiveConfig config) {
+  /** The keys that an update changed, and all keys whose current value is not in use after it. */
+  private record Update(Set<String> changed, Set<String> needingRestart) {}
+
+  /** Applies a version and returns the keys that need a restart. */
+  private Set<String> update(EffectiveConfig config) {
     Thread thread = Thread.currentThread();
     ClassLoader original = thread.getContextClassLoader();
     thread.setContextClassLoader(applicationLoader); // The client's threads outlive a live reload.
     try {
-      Set<String> changed = validateAndApply(config);
-      if (!changed.isEmpty()) {
-        int more = changed.size() - KEYS_LOGGED_MAX;
-        LOG.log(
-            Level.INFO,
-            "Configuration changed: {0}{1}",
-            String.join(", ", changed.stream().sorted().limit(KEYS_LOGGED_MAX).toList()),
-            more > 0 ? " and " + more + " more" : "");
-        observer.accept(new ConfigChangeEvent(changed));
+      Update update = validateAndApply(config);
+      if (!update.changed.isEmpty()) {
+        LOG.log(Level.INFO, "Configuration changed: {0}", list(update.changed));
+        if (!update.needingRestart.isEmpty()) {
+          LOG.log(
+              Level.WARNING, "Restart the application to apply: {0}", list(update.needingRestart));
+        }
+        observer.accept(new ConfigChangeEvent(update.changed));
       }
+      return update.needingRestart;
     } finally {
       thread.setContextClassLoader(original);
     }
   }
 
-  /** Returns the keys that changed for the running application. */
-  private synchronized Set<String> validateAndApply(EffectiveConfig config) {
+  private static String list(Set<String> keys) {
+    int more = keys.size() - KEYS_LOGGED_MAX;
+    return String.join(", ", keys.stream().sorted().limit(KEYS_LOGGED_MAX).toList())
+        + (more > 0 ? " and " + more + " more" : "");
+  }
+
+  private synchronized Update validateAndApply(EffectiveConfig config) {
     if (firstOffered == null) {
       firstOffered = config;
     }
@@ -131,17 +142,22 @@ final class MusterConfigSource extends ValuesConfigSource {
     replace(next);
     applied = config;
     Map<String, String> after = resolve();
-    return Stream.concat(before.keySet().stream(), after.keySet().stream())
-        .filter(key -> isStarted && !Objects.equals(before.get(key), after.get(key)))
-        .collect(Collectors.toSet());
+    Set<String> changed =
+        Stream.concat(before.keySet().stream(), after.keySet().stream())
+            .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+            .collect(Collectors.toSet());
+    return new Update(changed, startupValues.update(changed, before, after));
   }
 
-  /** Returns the values that the application sees, after overrides and expressions. */
+  /**
+   * Returns the values that the application sees, after overrides and expressions; none until it
+   * starts to read them.
+   */
   private Map<String, String> resolve() {
-    SmallRyeConfig config = application;
-    if (config == null) {
-      return getProperties();
+    if (!isStarted) {
+      return Map.of();
     }
+    SmallRyeConfig config = application == null ? trials.build(current()) : application;
     Map<String, String> resolved = new HashMap<>();
     SecretKeys.doUnlocked(
         () -> {

@@ -77,10 +77,8 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
       Settings settings, ConfigSourceContext context, InjectionPoints points) {
     List<String> profiles = new ArrayList<>(context.getProfiles());
     Collections.reverse(profiles); // SmallRye lists the highest precedence first.
-    TrialConfigs trials =
-        new TrialConfigs(settings, template, profiles, context.getConfigSources());
-    MusterConfigSource source =
-        new MusterConfigSource(settings, new UpdateValidator(trials, points));
+    TrialConfigs trials = new TrialConfigs(settings, template, profiles, context);
+    MusterConfigSource source = new MusterConfigSource(settings, trials, points);
     EffectiveWatch watch = source.watch(profiles);
     try {
       Optional<MusterException> failure = await(watch, settings.startTimeout());

@@ -38,10 +38,6 @@ final class UpdateValidator {
     this.points = points;
   }
 
-  void useSourcesOf(SmallRyeConfig config) {
-    trials.useSourcesOf(config);
-  }
-
   /**
    * Throws {@link ConfigRejectedException} if the candidate introduces a problem. Existing
    * problems, such as a {@code Provider} whose key was never set, do not block updates.

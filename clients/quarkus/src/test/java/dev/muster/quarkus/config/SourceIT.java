@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,8 @@ class SourceIT {
   private void injectInteger(String key) {
     points =
         new InjectionPoints(
-            Set.of(new InjectionPoints.Property(key, Integer.class, null, false)), Set.of());
+            Set.of(new InjectionPoints.Property(key, Integer.class, null, false, () -> false)),
+            Set.of());
   }
 
   private String value(String key, URI server, String... settings) {
@@ -197,6 +199,26 @@ class SourceIT {
     assertEquals(1, running.getValue("x", Integer.class));
     assertEquals("1", value("x", UNREACHABLE, APP));
     assertEquals("1", value("x", muster.uri(), APP, "muster.client-name=restarted"));
+  }
+
+  @Test
+  void aValueThatNeedsARestartIsAppliedAfterIt() throws Exception {
+    muster.put(ITEM, "port: 1");
+    String reference = "quarkus.http.port=${port}";
+    config(muster.uri(), APP, reference);
+    muster.put(ITEM, "port: 2").awaitReport(ITEM, "needs-restart");
+
+    closeSources();
+    assertEquals("2", value("quarkus.http.port", UNREACHABLE, APP, reference), "cached");
+    assertEquals("2", value("quarkus.http.port", muster.uri(), APP, reference));
+    muster.awaitReport(ITEM, "applied");
+  }
+
+  @Test
+  void runsWithoutACacheIfItsDirectoryCannotBeCreated() throws Exception {
+    Path belowAFile = Files.createFile(directory.resolve("home")).resolve("cache");
+    muster.put(ITEM, "x: 1");
+    assertEquals("1", value("x", muster.uri(), APP, "muster.cache-directory=" + belowAFile));
   }
 
   @Test
