@@ -61,8 +61,7 @@ public final class ServiceOperation {
                   checkPermissions();
                   policy.checkRateLimit(call.caller(), action, call.auditAddressOr(address()));
                   return needsDefaultNamespace()
-                      ? NamespaceChecks.create(policy.store(), NamespaceNodes.DEFAULT)
-                          .chain(work::get)
+                      ? createDefaultNamespace().chain(work::get)
                       : work.get();
                 })
             .onItemOrFailure()
@@ -100,6 +99,17 @@ public final class ServiceOperation {
       default ->
           action.countsAsWrite() || !address().equals(Addresses.namespace(NamespaceNodes.DEFAULT));
     };
+  }
+
+  /** Creates the namespace. A read continues without it while the cluster accepts no writes. */
+  private Uni<Void> createDefaultNamespace() {
+    Uni<Void> created = NamespaceChecks.create(policy.store(), NamespaceNodes.DEFAULT);
+    if (action.countsAsWrite()) {
+      return created;
+    }
+    return policy.store().status().leader() == null
+        ? Uni.createFrom().voidItem()
+        : created.onFailure().recoverWithNull();
   }
 
   private Address address() {

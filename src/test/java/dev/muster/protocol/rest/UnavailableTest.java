@@ -93,7 +93,16 @@ class UnavailableTest {
   }
 
   @Test
+  void withoutQuorumAReadDoesNotWaitToCreateTheDefaultNamespace() {
+    String namespace = Http.API + "/namespaces/default";
+    given().delete(namespace + "?force=true");
+    store.stall();
+    given().get(namespace + "/configs").then().body("code", equalTo("unknown-namespace"));
+  }
+
+  @Test
   void exportsMetrics() {
+    Http.createNamespace(); // Requests for /q are not counted.
     Await.until(
         "a request was counted",
         () -> given().get("/q/metrics").asString().contains("\nhttp_server_requests"));
