@@ -126,7 +126,7 @@ class StoreProducer {
                   new RolloutProgress(
                       taskStore,
                       new RegisteredInstances(),
-                      clock::millis,
+                      clock,
                       entry -> {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(entry);

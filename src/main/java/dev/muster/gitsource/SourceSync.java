@@ -269,7 +269,7 @@ final class SourceSync {
       record(source, status, Outbox.emit(state, report.notification()));
     } else if (fetched != null
         || atStart.isTriggered()
-        || nowMillis - source.statusMillis() >= REASON_UPDATE_MILLIS) {
+        || store.clock().ageMillis(source.statusMillis()) >= REASON_UPDATE_MILLIS) {
       record(source, status, List.of());
     }
   }

@@ -50,8 +50,8 @@ class ClockIT {
         awaitClock(ahead, DAYS_40);
         awaitClock(behind, DAYS_40.negated());
         for (MusterProcess node : List.of(ahead, behind)) {
-          assertNothingWasDeleted(node);
           assertTimersRun(node, Duration.ZERO);
+          assertNothingEndedEarly(node);
         }
       }
       Await.until(
@@ -73,8 +73,8 @@ class ClockIT {
         node.stop();
         clocks.get(node).set(error);
         node.start().awaitReady();
-        assertNothingWasDeleted(node);
         assertTimersRun(node, error);
+        assertNothingEndedEarly(node);
       }
     }
   }
@@ -89,8 +89,8 @@ class ClockIT {
       Path backup = data.resolve("ahead.backup");
       createHistory(node);
       moveTimeAhead(node);
-      createLongLivedNode(node);
-      client.put(node.uri(), TREE + "stuck?ttlSeconds=2", "").expect(201);
+      startLongTimers(node);
+      startTimers(node, "stuck");
       download(node, backup);
       node.stop();
 
@@ -120,8 +120,8 @@ class ClockIT {
         clocks.get(node).set(error);
         awaitClock(node, error);
         nemesis.inject(faults.get(i));
-        assertNothingWasDeleted(node);
         assertTimersRun(node, Duration.ZERO);
+        assertNothingEndedEarly(node);
         clocks.get(node).set(Duration.ZERO);
         awaitClock(node, Duration.ZERO);
       }
@@ -149,9 +149,9 @@ class ClockIT {
 
   private void assertRecovers(MusterProcess node) throws IOException {
     node.start().awaitReady();
-    assertNothingWasDeleted(node);
-    awaitExpiry(node, "stuck");
+    awaitTimers(node, "stuck");
     assertTimersRun(node, Duration.ZERO);
+    assertNothingEndedEarly(node);
     node.stop();
   }
 
@@ -165,7 +165,7 @@ class ClockIT {
 
   private void createData(MusterProcess node) throws IOException {
     createHistory(node);
-    createLongLivedNode(node);
+    startLongTimers(node);
   }
 
   /** Creates five releases that are retained for a week. */
@@ -176,8 +176,9 @@ class ClockIT {
     }
   }
 
-  private void createLongLivedNode(MusterProcess node) throws IOException {
+  private void startLongTimers(MusterProcess node) throws IOException {
     client.put(node.uri(), TREE + "long?ttlSeconds=86400", "").expect(201);
+    startRollout(node, "long", "1d");
   }
 
   private void publish(MusterProcess node) throws IOException {
@@ -185,36 +186,77 @@ class ClockIT {
   }
 
   /** Publishes first, because a write prunes the item's history. */
-  private void assertNothingWasDeleted(MusterProcess node) throws IOException {
+  private void assertNothingEndedEarly(MusterProcess node) throws IOException {
     publish(node);
     publish(node);
     assertEquals(
         releases,
         client.get(node.uri(), SHOP + "/history/a.txt").expect(200).json().path("releases").size());
     client.get(node.uri(), TREE + "long").expect(200);
+    assertEquals(10, percent(node, "long"));
   }
 
-  /**
-   * Checks that a TTL node ends neither early nor never, and how far its date is from the truth.
-   */
+  /** Checks that the timers end, and that the cluster's date is off by the expected error. */
   private void assertTimersRun(MusterProcess node, Duration dateError) throws IOException {
-    long startNanos = System.nanoTime();
-    long createdMillis =
-        client
-            .put(node.uri(), TREE + "short?ttlSeconds=1", "")
-            .expect(201)
-            .json()
-            .findValue("createdMillis")
-            .asLong();
+    String name = "timer" + releases;
+    long createdMillis = startTimers(node, name);
     long offMillis = createdMillis - System.currentTimeMillis() - dateError.toMillis();
     assertTrue(Math.abs(offMillis) < WITHIN.toMillis(), "the date is off by " + offMillis + " ms");
-    awaitExpiry(node, "short");
-    assertTrue(System.nanoTime() - startNanos >= 1_000_000_000, "the TTL ended early");
+    awaitTimers(node, name);
   }
 
-  private void awaitExpiry(MusterProcess node, String name) {
+  /** Starts a lock delay, a rollout step and a TTL of one second. Returns the TTL node's date. */
+  private long startTimers(MusterProcess node, String name) throws IOException {
+    String holder = openSession(node);
+    assertTrue(acquire(node, name, holder));
+    client.put(node.uri(), "/v1/session/destroy/" + holder, "").expect(200);
+    startRollout(node, name, "1s");
+    return client
+        .put(node.uri(), TREE + name + "?ttlSeconds=1", "")
+        .expect(201)
+        .json()
+        .findValue("createdMillis")
+        .asLong();
+  }
+
+  private void awaitTimers(MusterProcess node, String name) throws IOException {
+    String successor = openSession(node);
     Await.until(
-        WITHIN, () -> name + " expires", () -> client.get(node.uri(), TREE + name).status() == 404);
+        WITHIN,
+        () -> "the TTL of " + name + " ends",
+        () -> client.get(node.uri(), TREE + name).status() == 404);
+    Await.until(
+        WITHIN, () -> "the lock delay of " + name + " ends", () -> acquire(node, name, successor));
+    Await.until(WITHIN, () -> name + " takes its step", () -> percent(node, name) == 50);
+  }
+
+  private String openSession(MusterProcess node) throws IOException {
+    return client
+        .put(node.uri(), "/v1/session/create", "{\"LockDelay\":\"1s\"}")
+        .expect(200)
+        .json()
+        .path("ID")
+        .asText();
+  }
+
+  private boolean acquire(MusterProcess node, String key, String session) throws IOException {
+    return client.put(node.uri(), "/v1/kv/" + key + "?acquire=" + session, "").json().asBoolean();
+  }
+
+  private void startRollout(MusterProcess node, String item, String wait) throws IOException {
+    client.put(node.uri(), SHOP + "/configs/" + item, "old").expect(201);
+    client
+        .put(node.uri(), SHOP + "/rollouts/" + item + "?steps=10:" + wait + ",50", "new")
+        .expect(200, 201);
+  }
+
+  private int percent(MusterProcess node, String item) throws IOException {
+    return client
+        .get(node.uri(), SHOP + "/rollouts/" + item)
+        .expect(200)
+        .json()
+        .findValue("percent")
+        .asInt();
   }
 
   /** Waits until the node's own clock, which dates its error responses to Spring, has an error. */

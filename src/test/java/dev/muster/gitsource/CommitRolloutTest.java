@@ -91,7 +91,7 @@ class CommitRolloutTest extends CanaryFixture {
     report("stranger", "application.yml", null);
     assertEquals(
         List.of("application [stranger]", "cart [cart@10.0.0.1]", "pay [10.0.0.2]"),
-        CanaryProgress.of(store.local(), rollout(), new RegisteredInstances(), clock())
+        CanaryProgress.of(store.local(), rollout(), new RegisteredInstances(), this::clock)
             .applications()
             .stream()
             .map(each -> each.name() + " " + each.clients().keySet())

@@ -8,6 +8,7 @@ import dev.muster.config.rollout.AffectedApplications;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -57,7 +58,7 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
 
   /** Reads every delivery record of the canary, so it can be slow. */
   public static CanaryProgress of(
-      State state, ChangeRollout rollout, HealthGate.Registry registry, long nowMillis) {
+      State state, ChangeRollout rollout, HealthGate.Registry registry, ClusterClock clock) {
     AffectedApplications affected = rollout.applications();
     String gate = rollout.plan().service();
     Map<String, Set<String>> itemsOfApplications = new TreeMap<>();
@@ -104,7 +105,7 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
                   itemsOfApplications.getOrDefault(name, Set.of()),
                   own,
                   running.size(),
-                  HealthGate.assess(rollout.first(), own.keySet(), running, nowMillis),
+                  HealthGate.assess(rollout.first(), own.keySet(), running, clock),
                   !gate.isEmpty() && (name.equals(gate) || affected.registered().contains(name))));
         });
     applications.removeIf(each -> each.name.equals(UNKNOWN) && each.clients.isEmpty());

@@ -2,6 +2,7 @@ package dev.muster.config.controller;
 
 import dev.muster.config.rollout.Rollout;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -54,7 +55,7 @@ public final class HealthGate {
    * address is the name of a client that received it, or the part of that name after an {@code @}.
    */
   static Assessment assess(
-      Rollout rollout, Set<String> clients, List<InstanceHealth> instances, long nowMillis) {
+      Rollout rollout, Set<String> clients, List<InstanceHealth> instances, ClusterClock clock) {
     Set<String> names = clients.stream().flatMap(HealthGate::names).collect(Collectors.toSet());
     List<String> failed = new ArrayList<>();
     boolean isSettling = false;
@@ -68,9 +69,10 @@ public final class HealthGate {
       Long since = instance.criticalSinceMillis();
       if (since == null) {
         healthy++;
-      } else if (nowMillis - since < SETTLE_MILLIS) {
+      } else if (clock.ageMillis(since) < SETTLE_MILLIS) {
         isSettling = true;
-      } else if (since >= rollout.content().stat().modifiedMillis()) {
+      } else if (clock.ageMillis(since)
+          <= clock.ageMillis(rollout.content().stat().modifiedMillis())) {
         failed.add(instance.id());
       }
     }

@@ -23,6 +23,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,12 +33,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * A leader task that takes the {@linkplain RolloutStep next step} of each rollout. Each step is
- * applied once, and only if the rollout has not changed meanwhile. Timing compares the writing
- * node's clock with the leader's.
+ * applied once, and only if the rollout has not changed meanwhile.
  */
 public final class RolloutProgress implements LeaderTask {
   static final int IN_FLIGHT_MAX = 64;
@@ -45,7 +44,7 @@ public final class RolloutProgress implements LeaderTask {
   private final ReplicatedStore store;
   private final RolloutWriter rollouts;
   private final HealthGate.Registry registry;
-  private final LongSupplier clockMillis;
+  private final ClusterClock clock;
   private final Consumer<AuditEntry> auditLog;
 
   /** Guarded by this, because replies arrive on other threads. */
@@ -56,24 +55,26 @@ public final class RolloutProgress implements LeaderTask {
   /** The revision of the last scan; -1 forces another. */
   private long scannedRevision;
 
-  /** When the next step is due, even without a write. */
-  private long dueMillis;
+  /** The monotonic time of the last scan. */
+  private long scannedMillis;
+
+  /** How long after the last scan a step is due, even without a write. */
+  private long waitMillis;
 
   /**
    * Creates the task.
    *
-   * @param clockMillis the clock that log entries are stamped with
    * @param auditLog receives the audit events that do not fit in the data budget
    */
   public RolloutProgress(
       ReplicatedStore store,
       HealthGate.Registry registry,
-      LongSupplier clockMillis,
+      ClusterClock clock,
       Consumer<AuditEntry> auditLog) {
     this.store = store;
     this.rollouts = new RolloutWriter(store);
     this.registry = registry;
-    this.clockMillis = clockMillis;
+    this.clock = clock;
     this.auditLog = auditLog;
   }
 
@@ -97,24 +98,25 @@ public final class RolloutProgress implements LeaderTask {
         Math.max(
             state.tree().subtreeRevision(Rollouts.ALL),
             state.tree().subtreeRevision(Deliveries.ALL));
-    long now = clockMillis.getAsLong();
-    if (revision == scannedRevision && now < dueMillis) {
+    long now = clock.monotonicMillis();
+    if (revision == scannedRevision && now - scannedMillis < waitMillis) {
       return;
     }
     scannedRevision = revision;
-    dueMillis = Long.MAX_VALUE;
+    scannedMillis = now;
+    waitMillis = Long.MAX_VALUE;
     for (ChangeRollout rollout : ChangeRollout.listAll(state)) {
       if (inFlight.size() >= IN_FLIGHT_MAX) {
         scannedRevision = -1; // Continue on the next tick.
       } else if (!rollout.first().isHalted() && !inFlight.contains(rollout.path())) {
-        take(RolloutStep.next(state, rollout, registry, now), state, rollout);
+        take(RolloutStep.next(state, rollout, registry, clock), state, rollout);
       }
     }
   }
 
   private void take(RolloutStep step, State state, ChangeRollout rollout) {
     if (step instanceof RolloutStep.Wait wait) {
-      dueMillis = Math.min(dueMillis, wait.untilMillis());
+      waitMillis = Math.min(waitMillis, wait.millis());
     } else if (step instanceof RolloutStep.Update update) {
       List<Guard> fences = new ArrayList<>(List.of(leaderTerm.fence()));
       if (update.plan().status() == RolloutStatus.RUNNING) {

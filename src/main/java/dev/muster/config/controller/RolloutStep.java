@@ -9,6 +9,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterClock;
 import java.util.List;
 
 /** What a rollout does next, decided from its reports, its health and the time. */
@@ -16,8 +17,8 @@ sealed interface RolloutStep {
   /** How often a health gate is evaluated. */
   long HEALTH_INTERVAL_MILLIS = 1_000;
 
-  /** Does nothing until a write or this time. */
-  record Wait(long untilMillis) implements RolloutStep {}
+  /** Does nothing until a write, or for this long. */
+  record Wait(long millis) implements RolloutStep {}
 
   /** Widens, pauses or halts the rollout, because of an item. */
   record Update(RolloutPlan plan, String item) implements RolloutStep {}
@@ -26,7 +27,7 @@ sealed interface RolloutStep {
 
   /** Decides the next step of a rollout that has not halted. */
   static RolloutStep next(
-      State state, ChangeRollout rollout, HealthGate.Registry registry, long now) {
+      State state, ChangeRollout rollout, HealthGate.Registry registry, ClusterClock clock) {
     RolloutPlan plan = rollout.plan();
     List<CanaryFailure> failures = CanaryProgress.failures(state, rollout);
     long failedClients = failures.stream().map(CanaryFailure::client).distinct().count();
@@ -41,7 +42,7 @@ sealed interface RolloutStep {
     List<ApplicationProgress> gated =
         plan.service().isEmpty()
             ? List.of()
-            : CanaryProgress.of(state, rollout, registry, now).applications().stream()
+            : CanaryProgress.of(state, rollout, registry, clock).applications().stream()
                 .filter(ApplicationProgress::isGated)
                 .toList();
     for (ApplicationProgress application : gated) {
@@ -54,14 +55,15 @@ sealed interface RolloutStep {
                 .formatted(failed.size(), application.name(), String.join(", ", failed)));
       }
     }
-    long recheckMillis = plan.service().isEmpty() ? Long.MAX_VALUE : now + HEALTH_INTERVAL_MILLIS;
+    long recheckMillis = plan.service().isEmpty() ? Long.MAX_VALUE : HEALTH_INTERVAL_MILLIS;
     Integer percent = rollout.first().nextPercent();
     // An instance that has just turned critical holds the step until it recovers or fails.
     if (percent == null || gated.stream().anyMatch(each -> each.health().isSettling())) {
       return new Wait(recheckMillis);
     }
-    if (now < rollout.first().dueMillis()) {
-      return new Wait(Math.min(recheckMillis, rollout.first().dueMillis()));
+    long remainingMillis = rollout.first().remainingMillis(clock::ageMillis);
+    if (remainingMillis > 0) {
+      return new Wait(Math.min(recheckMillis, remainingMillis));
     }
     for (ApplicationProgress application : gated) {
       if (application.health().hasNoHealthyCanary()) {

@@ -8,6 +8,7 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Node;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +70,11 @@ public record Rollout(String item, long request, RolloutPlan plan, Node node, No
         : null;
   }
 
-  /** Returns when the next step is due, if there is one. */
-  public long dueMillis() {
-    return node.stat().modifiedMillis() + plan.steps().waitMillis(plan.audience().percent());
+  /**
+   * Returns how long the next step, if there is one, must still wait. Negative if it is overdue.
+   */
+  public long remainingMillis(LongUnaryOperator ageMillis) {
+    return plan.steps().waitMillis(plan.audience().percent())
+        - ageMillis.applyAsLong(node.stat().modifiedMillis());
   }
 }

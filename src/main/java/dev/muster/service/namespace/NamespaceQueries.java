@@ -44,7 +44,7 @@ public class NamespaceQueries {
 
   /** Converts a child of a namespace's node, or returns null to skip it. */
   public interface EntryReader<T> {
-    @Nullable T read(String namespace, Node parent, String name);
+    @Nullable T read(State state, String namespace, Node parent, String name);
   }
 
   NamespaceQueries(BlockingQueries queries) {
@@ -152,7 +152,7 @@ public class NamespaceQueries {
       }
       String from = namespace.equals(after[0]) ? after[1] : "";
       for (String child : parent.getValue().children().tailMap(from, false).keySet()) {
-        T entry = reader.read(namespace, parent.getValue(), child);
+        T entry = reader.read(state, namespace, parent.getValue(), child);
         if (scanned++ == ConfigLimits.PAGE_SCAN_MAX
             || (entry != null && entries.size() == cursor.limit())) {
           return page.apply(entries, cursor.next(last));

@@ -24,6 +24,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ClusterClock;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Comparator;
@@ -37,9 +38,11 @@ public class ChangeProgressQueries {
   private static final int FAILURES_MAX = 100;
 
   private final BlockingQueries queries;
+  private final ClusterClock clock;
 
-  ChangeProgressQueries(BlockingQueries queries) {
+  ChangeProgressQueries(BlockingQueries queries, ClusterClock clock) {
     this.queries = queries;
+    this.clock = clock;
   }
 
   /** A change's state. The rollout and its reports are present until it is promoted or aborted. */
@@ -126,7 +129,7 @@ public class ChangeProgressQueries {
         .toList();
   }
 
-  private static ChangeProgress progress(
+  private ChangeProgress progress(
       State state, String namespace, ChangeRequest request, List<Rollout> parts, long version) {
     if (parts.isEmpty()) {
       long published = request.publishedRevision();
@@ -147,10 +150,8 @@ public class ChangeProgressQueries {
         request.number(),
         rollout.plan().status().text(),
         !CanaryProgress.wasTried(state, rollout),
-        RolloutSummary.of(rollout.first()),
-        CanaryProgress.of(state, rollout, new RegisteredInstances(), System.currentTimeMillis())
-            .applications()
-            .stream()
+        RolloutSummary.of(state, rollout.first()),
+        CanaryProgress.of(state, rollout, new RegisteredInstances(), clock).applications().stream()
             .map(CanaryApplication::of)
             .toList(),
         CanaryProgress.failures(state, rollout).stream().limit(FAILURES_MAX).toList(),

@@ -107,7 +107,7 @@ public class ChangeRequestQueries {
   public Uni<Versioned<AllRequestsPage>> listAll(
       Call call, boolean openOnly, boolean missedOnly, Cursor cursor, ReadOptions options) {
     NamespaceQueries.EntryReader<NamespacedRequest> reader =
-        (namespace, parent, name) -> {
+        (state, namespace, parent, name) -> {
           ChangeRequest request =
               ChangeRequest.read(name, Objects.requireNonNull(parent.child(name)));
           return (openOnly && request.resolution() != null)

@@ -108,7 +108,7 @@ public class RolloutService {
     BiFunction<State, Long, RolloutPage> reader =
         (state, version) -> {
           var page = Rollouts.page(state, namespace, cursor.after(), cursor.limit());
-          var found = page.entries().stream().map(RolloutSummary::of).toList();
+          var found = page.entries().stream().map(each -> RolloutSummary.of(state, each)).toList();
           String next = page.next(last -> cursor.next(last.item()));
           return new RolloutPage(namespace, found, next, version);
         };
@@ -119,11 +119,11 @@ public class RolloutService {
   public Uni<Versioned<AllRolloutsPage>> listAll(
       Call call, @Nullable RolloutStatus status, Cursor cursor, ReadOptions options) {
     NamespaceQueries.EntryReader<NamespacedRollout> reader =
-        (namespace, parent, name) -> {
+        (state, namespace, parent, name) -> {
           Rollout rollout = Rollouts.read(parent, name);
           return rollout == null || (status != null && rollout.plan().status() != status)
               ? null
-              : new NamespacedRollout(namespace, RolloutSummary.of(rollout));
+              : new NamespacedRollout(namespace, RolloutSummary.of(state, rollout));
         };
     return call.perform(Action.READ, Addresses.NAMESPACES)
         .run(
@@ -274,7 +274,7 @@ public class RolloutService {
     Audience.Targeting targeting = client == null ? null : rollout.evaluate(client);
     return new RolloutDetail(
         key.namespace(),
-        RolloutSummary.of(rollout),
+        RolloutSummary.of(state, rollout),
         Collections.frequency(results, Deliveries.Result.RECEIVED),
         Collections.frequency(results, Deliveries.Result.APPLIED),
         Collections.frequency(results, Deliveries.Result.NEEDS_RESTART),

@@ -5,6 +5,7 @@ import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.format.selector.AddressRange;
+import dev.muster.store.core.State;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,10 +34,11 @@ public record RolloutSummary(
     String begun,
     String modified) {
 
-  public static RolloutSummary of(Rollout rollout) {
+  public static RolloutSummary of(State state, Rollout rollout) {
     RolloutPlan plan = rollout.plan();
     Audience audience = plan.audience();
     Integer next = rollout.nextPercent();
+    long dueMillis = state.timeMillis() + rollout.remainingMillis(state::ageMillis);
     return new RolloutSummary(
         rollout.item(),
         rollout.isWholeChange() ? rollout.request() : null,
@@ -50,7 +52,7 @@ public record RolloutSummary(
         audience.addresses().stream().map(AddressRange::toString).toList(),
         plan.steps().steps().isEmpty() ? null : plan.steps().toString(),
         next,
-        next == null ? null : Instant.ofEpochMilli(rollout.dueMillis()).toString(),
+        next == null ? null : Instant.ofEpochMilli(dueMillis).toString(),
         plan.failuresMax(),
         plan.service().isEmpty() ? null : plan.service(),
         rollout.publication().author(),
