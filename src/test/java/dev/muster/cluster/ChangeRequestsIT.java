@@ -165,7 +165,7 @@ class ChangeRequestsIT {
   void appliesAcknowledgedActionsOnceDespiteLeaderKills() throws Exception {
     Path logs = Path.of("target", "cluster-logs", "ChangeRequestsIT-acts");
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
-      cluster.start();
+      cluster.start().awaitFeatures();
       sendWithRetries(cluster, "PUT", SHOP, "{\"approvals\": 1}");
       Map<String, RequestPair> done = new ConcurrentSkipListMap<>();
       for (int killed = 0; killed < LEADERS_KILLED; killed++) {
@@ -215,11 +215,8 @@ class ChangeRequestsIT {
             assertEquals(2, second.path("version").asInt(), second::toString);
             assertEquals(Set.of("said:bob"), names(second.path("approvals"), "by"));
             if (pair.rolledOut > 0) {
-              expectedRollouts.add(item + "-too");
-              assertEquals(
-                  requests.get(pair.rolledOut).path("revision").asLong(),
-                  revisions.get(item + "-new"),
-                  item);
+              expectedRollouts.addAll(List.of(item + "-too", item + "-new"));
+              assertFalse(revisions.containsKey(item + "-new"), item);
             }
           });
       Set<String> rollouts = new TreeSet<>();
@@ -280,7 +277,7 @@ class ChangeRequestsIT {
     }
   }
 
-  /** Starts a rollout of an existing item and publishes a new item in the same request. */
+  /** Starts a rollout of an existing item, which includes the new item of the same request. */
   private long rollOut(MusterCluster cluster, String item) {
     String rollout = ", \"rollout\": {\"steps\": \"5:1d,100\"}";
     long number =

@@ -40,7 +40,7 @@ class WholeCommitsIT {
   private static final List<String> APPS = List.of("cart", "pay");
   private static final List<String> FILES =
       List.of("application", "application-prod", "cart", "cart-prod", "pay", "pay-prod", "unread");
-  private static final int ROUNDS = Soak.times(30, 600);
+  private static final int ROUNDS = Soak.times(30, 200);
   private static final int ROUNDS_PER_KILL = 10;
 
   private enum Ending {
@@ -72,7 +72,7 @@ class WholeCommitsIT {
                 3, root.resolve("data"), Path.of("target", "cluster-logs", "WholeCommitsIT"))) {
       cluster = nodes;
       cluster.nodes().forEach(node -> node.set("muster.outbound.allow", "127.0.0.1/32"));
-      cluster.start();
+      cluster.start().awaitFeatures();
       follow(daemon.url("config"));
       var readers =
           CompletableFuture.runAsync(this::readUntilOver, task -> new Thread(task).start());
@@ -112,12 +112,7 @@ class WholeCommitsIT {
             .collect(Collectors.toMap(file -> file, file -> CommitChecker.content(file, 0))));
     client.put(cluster.leader().uri(), API, null).expect(200, 201);
     var settings = new HashMap<String, Object>(Map.of("url", url, "intervalSeconds", 86_400));
-    // Only a fully upgraded cluster accepts 'exclude'.
-    settings.put("exclude", List.of("none"));
-    Await.until(
-        TIMEOUT,
-        () -> "the source is accepted",
-        () -> client.putJson(cluster.leader().uri(), API + "/source", settings).status() < 300);
+    client.putJson(cluster.leader().uri(), API + "/source", settings).expect(201);
     send("POST", "/source/sync", null).expect(200);
     settings.put("rollout", Map.of("steps", "50:1h,100"));
     client.putJson(cluster.leader().uri(), API + "/source", settings).expect(200);

@@ -33,6 +33,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.subscription.Subscription;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +129,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     try {
       Layers layers = query.requireNoWithheldSecrets(configs.layers(state, query.client(), this));
       if (!layers.withheld().isEmpty()) {
-        reportFailingCanaries(state, ErrorCode.NOT_ALLOWED);
+        reportFailingCanaries(state, ErrorCode.NOT_ALLOWED, layers.withheld());
       }
       return observation(state, layers);
     } catch (SecretException keyFailure) {
@@ -180,19 +181,25 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   }
 
   private MusterException failure(State state, MusterException problem) {
-    reportFailingCanaries(state, problem.code());
+    reportFailingCanaries(
+        state,
+        problem.code(),
+        problem.member("item") instanceof String item ? List.of(item) : List.of());
     return problem;
   }
 
   /**
    * Records a failed delivery for each canary that breaks the configuration, since the client never
    * receives it. If only their combination fails, all of them are recorded.
+   *
+   * @param named the items that the error names. If one is a canary, the others are not blamed
    */
-  private void reportFailingCanaries(State state, ErrorCode code) {
+  private void reportFailingCanaries(State state, ErrorCode code, Collection<String> named) {
     if (!tracked || canaries.isEmpty() || failsWith(state, null)) {
       return;
     }
-    List<Rollout> used = List.copyOf(canaries.values());
+    List<Rollout> blamed = named.stream().map(canaries::get).filter(Objects::nonNull).toList();
+    List<Rollout> used = blamed.isEmpty() ? List.copyOf(canaries.values()) : blamed;
     List<Rollout> broken = used.stream().filter(canary -> failsWith(state, canary)).toList();
     // The error's detail may quote items that readers of the report have no access to.
     String reason = "The effective configuration fails with " + code.text() + ".";

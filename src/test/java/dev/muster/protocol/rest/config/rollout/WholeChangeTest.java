@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.transfer.Zips;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
@@ -34,16 +35,20 @@ class WholeChangeTest {
     url = Http.API + "/namespaces/" + namespace;
     Http.put(namespace, "application.yml", "old: 1");
     Http.put(namespace, "cart.yml", "pool: 1");
+    startRollout(1, Zips.of("cart.yml", "pool: 2", "cart-prod.yml", "new: 1"));
+  }
+
+  private void startRollout(int request, byte[] files) {
     given()
         .config(Http.EXACT_CONTENT_TYPE)
         .contentType("application/octet-stream")
-        .body(Zips.of("cart.yml", "pool: 2", "cart-prod.yml", "new: 1"))
+        .body(files)
         .post(url + "/import?mode=mirror&steps=1:1h,100")
         .then()
         .statusCode(202)
         .body("skipped", empty());
-    post("/change-requests/1?action=publish").statusCode(200);
-    post("/rollouts/cart-prod.yml?percent=0&clients=" + CANARY).statusCode(200);
+    post("/change-requests/" + request + "?action=publish").statusCode(200);
+    post("/rollouts/cart.yml?percent=0&clients=" + CANARY).statusCode(200);
   }
 
   private ValidatableResponse post(String path) {
@@ -133,6 +138,19 @@ class WholeChangeTest {
         .body(
             "failures",
             contains(Map.of("client", CANARY, "item", "cart-prod.yml", "reason", "no")));
+  }
+
+  @Test
+  void theServerBlamesOnlyTheFileThatBreaksACanary() {
+    given().delete(url + "/rollouts/cart.yml").then().statusCode(200);
+    startRollout(
+        2, Zips.of("application.yml", "old: 2", "cart.yml", "muster.include: missing.yml"));
+    assertEquals(422, read(effective(), CANARY).statusCode());
+    Await.until(
+        "the failure is recorded",
+        () ->
+            List.of("cart.yml")
+                .equals(given().get(url + "/change-requests/2/progress").path("failures.item")));
   }
 
   @Test
