@@ -22,6 +22,7 @@
     <module>quarkus</module>
     <module>quarkus-deployment</module>
     <module>quarkus-tests</module>
+    <module>spring-boot</module>
   </modules>
 
   <properties>

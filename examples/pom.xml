@@ -11,12 +11,13 @@
   <name>Muster examples</name>
 
   <modules>
-    <!-- Built in the same reactor, so muster-quarkus does not have to be installed first. -->
+    <!-- Built in the same reactor, so the clients do not have to be installed first. -->
     <module>../clients</module>
     <module>hello</module>
     <module>cart</module>
     <module>catalog</module>
     <module>storefront</module>
+    <module>kiosk</module>
     <module>integration-test</module>
   </modules>
 

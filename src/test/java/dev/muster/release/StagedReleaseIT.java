@@ -1,6 +1,7 @@
 package dev.muster.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,6 +130,23 @@ class StagedReleaseIT {
   void chartRendersThisVersion() throws Exception {
     String rendered = shell.run("helm template demo \"$staged\"/muster-chart-*.tgz");
     assertTrue(rendered.contains("muster:" + Version.CURRENT), rendered);
+  }
+
+  @Test
+  void springBootExampleGetsTheStarter() throws Exception {
+    shell.variables().put("mvn", Path.of("mvnw").toAbsolutePath().toString());
+    shell.run(
+        """
+        tar -xzf "$staged/$name.tar.gz" --strip-components=3 "$name/examples/storefront"
+        sed -i "s|<build>|<repositories><repository><id>muster</id><url>file://$staged/maven</url></repository></repositories>&|" pom.xml
+        export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/repository -Dmaven.repo.local.tail=$HOME/.m2/repository"
+        "$mvn" -B -ntp package
+        """);
+    try (ZipFile jar = new ZipFile(directory.resolve("target/storefront.jar").toFile())) {
+      for (String artifact : List.of("muster-spring-boot-starter", "muster-client")) {
+        assertNotNull(jar.getEntry("BOOT-INF/lib/" + artifact + "-" + Version.CURRENT + ".jar"));
+      }
+    }
   }
 
   /** Muster's artifacts go to a new local repository. Others may come from the usual one. */

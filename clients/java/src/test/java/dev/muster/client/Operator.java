@@ -25,6 +25,10 @@ public record Operator(URI uri, String namespace) {
     return send("PUT", "/rollouts/" + item + "?percent=100", content);
   }
 
+  public Operator promote(String item) {
+    return send("POST", "/rollouts/" + item + "?promote=true", "");
+  }
+
   public Operator abort(String item) {
     return send("DELETE", "/rollouts/" + item, "");
   }

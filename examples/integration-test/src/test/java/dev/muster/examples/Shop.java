@@ -15,6 +15,7 @@ final class Shop implements AutoCloseable {
   private final int serverPort;
   private final int cartPort;
   private final int storefrontPort;
+  private final int kioskPort;
   private final Process script;
   private final StringBuilder output = new StringBuilder();
 
@@ -22,15 +23,18 @@ final class Shop implements AutoCloseable {
   Shop() throws IOException {
     try (ServerSocket server = freePort();
         ServerSocket cart = freePort();
-        ServerSocket storefront = freePort()) {
+        ServerSocket storefront = freePort();
+        ServerSocket kiosk = freePort()) {
       serverPort = server.getLocalPort();
       cartPort = cart.getLocalPort();
       storefrontPort = storefront.getLocalPort();
+      kioskPort = kiosk.getLocalPort();
     }
     ProcessBuilder builder = new ProcessBuilder("../start", "--no-build").redirectErrorStream(true);
     builder.environment().put("SERVER_PORT", Integer.toString(serverPort));
     builder.environment().put("CART_PORT", Integer.toString(cartPort));
     builder.environment().put("STOREFRONT_PORT", Integer.toString(storefrontPort));
+    builder.environment().put("KIOSK_PORT", Integer.toString(kioskPort));
     builder.environment().put("MUSTER_REGISTRATION_DRAIN_TIMEOUT_SECONDS", "60");
     script = builder.start();
     BufferedReader lines = script.inputReader();
@@ -57,6 +61,10 @@ final class Shop implements AutoCloseable {
 
   RequestSpecification storefront() {
     return at(storefrontPort);
+  }
+
+  RequestSpecification kiosk() {
+    return at(kioskPort);
   }
 
   /** Addresses a catalog instance by the port that it registered. */

@@ -48,7 +48,7 @@ class ShopIT {
   }
 
   @Test
-  void springBootLoadsItsConfigurationRegistersAndFindsTheCart() {
+  void starterLoadsItsConfigurationRegistersFindsTheCartAndAppliesAChange() {
     orderTea(4).statusCode(200);
     shop.storefront()
         .get("/")
@@ -58,6 +58,24 @@ class ShopIT {
         .body("cart.lines.tea.quantity", equalTo(4));
     shop.muster()
         .get("/services/storefront/instances")
+        .then()
+        .body("instances.health", equalTo(List.of("passing")));
+
+    put("/configs/storefront-prod.yml", "storefront.greeting: Sale");
+    eventually(() -> shop.storefront().get("/").then().body("greeting", equalTo("Sale")));
+  }
+
+  @Test
+  void unmodifiedSpringClientsLoadTheirConfigurationRegisterAndFindTheCart() {
+    orderTea(4).statusCode(200);
+    shop.kiosk()
+        .get("/")
+        .then()
+        .body("greeting", equalTo("Order here"))
+        .body("currency", equalTo("EUR"))
+        .body("cart.lines.tea.quantity", equalTo(4));
+    shop.muster()
+        .get("/services/kiosk/instances")
         .then()
         .body("instances.health", equalTo(List.of("passing")));
   }

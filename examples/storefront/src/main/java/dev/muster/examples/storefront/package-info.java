@@ -1,4 +1,4 @@
-/** A Spring Boot service that uses Muster through the standard Spring Cloud starters. */
+/** A Spring Boot service that uses Muster through its starter. */
 @NonNullApi
 package dev.muster.examples.storefront;
 

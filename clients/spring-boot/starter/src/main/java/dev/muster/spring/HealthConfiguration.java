@@ -1,0 +1,95 @@
+package dev.muster.spring;
+
+import dev.muster.client.Registration;
+import dev.muster.spring.config.LiveConfiguration;
+import dev.muster.spring.discovery.ActuatorHealth;
+import dev.muster.spring.discovery.SelfRegistration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthEndpoint;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Connects to Actuator's health, if present. Spring Boot 4 has its classes in other packages. */
+@Configuration(proxyBeanMethods = false)
+final class HealthConfiguration {
+  private static final String ENABLED = "management.health.muster.enabled";
+
+  /** The result of the health indicator. */
+  private record Status(String code, Map<String, Object> details) {
+    /** An outage is UNKNOWN instead of DOWN, because the application keeps working through it. */
+    static Status of(BeanFactory beans) {
+      Map<String, Object> details = new LinkedHashMap<>();
+      beans
+          .getBeanProvider(LiveConfiguration.class)
+          .ifAvailable(
+              configuration -> {
+                details.putAll(configuration.details());
+                configuration
+                    .failure()
+                    .ifPresent(failure -> details.put("error", failure.getMessage()));
+              });
+      beans
+          .getBeanProvider(SelfRegistration.class)
+          .ifAvailable(self -> self.state().ifPresent(state -> details.put("registration", state)));
+      boolean isListed =
+          details.getOrDefault("registration", Registration.State.REGISTERED)
+              == Registration.State.REGISTERED;
+      return new Status(isListed && !details.containsKey("error") ? "UP" : "UNKNOWN", details);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(HealthEndpoint.class)
+  static final class Boot3 {
+    @Bean
+    @ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+    HealthIndicator musterHealthIndicator(BeanFactory beans) {
+      return () -> {
+        Status status = Status.of(beans);
+        return Health.status(status.code()).withDetails(status.details()).build();
+      };
+    }
+
+    @Bean
+    ActuatorHealth musterActuatorHealth(ObjectProvider<HealthEndpoint> endpoint) {
+      return () ->
+          endpoint.stream()
+              .findAny()
+              .map(health -> health.health().getStatus().getCode())
+              .orElse("UP");
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(org.springframework.boot.health.actuate.endpoint.HealthEndpoint.class)
+  static final class Boot4 {
+    @Bean
+    @ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+    org.springframework.boot.health.contributor.HealthIndicator musterHealthIndicator(
+        BeanFactory beans) {
+      return () -> {
+        Status status = Status.of(beans);
+        return org.springframework.boot.health.contributor.Health.status(status.code())
+            .withDetails(status.details())
+            .build();
+      };
+    }
+
+    @Bean
+    ActuatorHealth musterActuatorHealth(
+        ObjectProvider<org.springframework.boot.health.actuate.endpoint.HealthEndpoint> endpoint) {
+      return () ->
+          endpoint.stream()
+              .findAny()
+              .map(health -> health.health().getStatus().getCode())
+              .orElse("UP");
+    }
+  }
+}

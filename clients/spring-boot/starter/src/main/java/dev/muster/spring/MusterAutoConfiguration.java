@@ -1,0 +1,48 @@
+package dev.muster.spring;
+
+import dev.muster.client.Muster;
+import dev.muster.spring.discovery.ActuatorHealth;
+import dev.muster.spring.discovery.DiscoveryConfiguration;
+import dev.muster.spring.discovery.Readiness;
+import dev.muster.spring.discovery.SelfRegistration;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+
+/** Adds registration, discovery and health to an application that is connected to Muster. */
+@AutoConfiguration(
+    beforeName = {
+      "org.springframework.cloud.client.CommonsClientAutoConfiguration",
+      "org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration"
+    })
+@ConditionalOnBean(name = MusterStartup.CLIENT_BEAN)
+@EnableConfigurationProperties(MusterProperties.class)
+@Import({DiscoveryConfiguration.class, HealthConfiguration.class})
+public final class MusterAutoConfiguration {
+  @Bean
+  @ConditionalOnBooleanProperty(
+      name = {
+        "muster.registration.enabled",
+        "spring.cloud.service-registry.auto-registration.enabled"
+      },
+      matchIfMissing = true)
+  SelfRegistration musterRegistration(
+      @Qualifier(MusterStartup.CLIENT_BEAN) Muster client,
+      MusterProperties settings,
+      ApplicationContext context,
+      ApplicationAvailability availability,
+      ObjectProvider<ActuatorHealth> health) {
+    return new SelfRegistration(
+        client,
+        settings.registration(),
+        context,
+        new Readiness(availability, health.getIfAvailable(() -> () -> "UP")));
+  }
+}

@@ -1,0 +1,47 @@
+package dev.muster.spring.config;
+
+import java.util.stream.Collectors;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.bind.validation.BindValidationException;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.validation.FieldError;
+import org.springframework.validation.ObjectError;
+
+/** Describes failures for delivery reports, which must not disclose values. */
+final class Rejections {
+  private Rejections() {}
+
+  /** Names the invalid keys if binding failed, and otherwise the bean and the exception's class. */
+  static String describe(Throwable failure) {
+    String problem = NestedExceptionUtils.getMostSpecificCause(failure).getClass().getSimpleName();
+    String description = problem;
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof BindValidationException invalid) {
+        return invalid.getValidationErrors().getAllErrors().stream()
+            .map(Rejections::describe)
+            .sorted()
+            .collect(Collectors.joining(", "));
+      } else if (cause instanceof BindException binding) {
+        description =
+            binding.getName()
+                + " is not a valid "
+                + binding.getTarget().getBoxedType().toClass().getSimpleName();
+      } else if (cause instanceof BeanCreationException creation
+          && creation.getBeanName() != null) {
+        description = "the bean " + creation.getBeanName() + " failed with " + problem;
+      }
+    }
+    return description;
+  }
+
+  /** Names the constraint instead of using its message, which may quote the value. */
+  private static String describe(ObjectError error) {
+    String field =
+        error instanceof FieldError invalid
+            ? "." + DataObjectPropertyName.toDashedForm(invalid.getField())
+            : "";
+    return error.getObjectName() + field + " violates " + error.getCode();
+  }
+}

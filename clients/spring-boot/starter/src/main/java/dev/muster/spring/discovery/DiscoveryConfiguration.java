@@ -1,0 +1,40 @@
+package dev.muster.spring.discovery;
+
+import dev.muster.client.Muster;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
+import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Connects Spring Cloud's discovery clients and load balancer to Muster. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnDiscoveryEnabled
+public final class DiscoveryConfiguration {
+  @Bean
+  MusterDiscoveryClient musterDiscoveryClient(Muster muster) {
+    return new MusterDiscoveryClient(muster);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnReactiveDiscoveryEnabled
+  static final class Reactive {
+    @Bean
+    MusterReactiveDiscoveryClient musterReactiveDiscoveryClient(MusterDiscoveryClient blocking) {
+      return new MusterReactiveDiscoveryClient(blocking);
+    }
+  }
+
+  /** Without a cache manager, the load balancer would log a warning for each service. */
+  @Bean(autowireCandidate = false)
+  @ConditionalOnBooleanProperty(
+      name = "spring.cloud.loadbalancer.cache.enabled",
+      havingValue = false)
+  LoadBalancerCacheManager musterLoadBalancerCacheManager() {
+    return new NoCache();
+  }
+
+  private static final class NoCache extends NoOpCacheManager implements LoadBalancerCacheManager {}
+}

@@ -1,0 +1,220 @@
+package dev.muster.spring.discovery;
+
+import dev.muster.client.Health;
+import dev.muster.client.Instance;
+import dev.muster.client.Muster;
+import dev.muster.client.MusterException;
+import dev.muster.client.Registration;
+import dev.muster.spring.MusterProperties;
+import java.net.InetAddress;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/**
+ * Registers the application once it is ready, reports its health, and drains it before shutdown.
+ */
+public final class SelfRegistration {
+  private static final Log LOG = LogFactory.getLog(SelfRegistration.class);
+
+  /**
+   * The time for calls to arrive whose caller chose this instance just before it confirmed the
+   * drain.
+   */
+  private static final long IN_FLIGHT_MILLIS = 500;
+
+  private final Muster client;
+  private final MusterProperties.Registration settings;
+  private final ApplicationContext context;
+  private final Readiness readiness;
+  private final ExecutorService checks =
+      Executors.newSingleThreadExecutor(threads("muster-health-"));
+  private final ScheduledExecutorService updates =
+      Executors.newSingleThreadScheduledExecutor(threads("muster-registration-"));
+  private final AtomicBoolean isStarted = new AtomicBoolean();
+  private volatile @Nullable Registration registration;
+  private boolean isAnnounced;
+  private boolean isStopped;
+  private String lastWarning = "";
+
+  public SelfRegistration(
+      Muster client,
+      MusterProperties.Registration settings,
+      ApplicationContext context,
+      Readiness readiness) {
+    this.client = client;
+    this.settings = settings;
+    this.context = context;
+    this.readiness = readiness;
+  }
+
+  private static CustomizableThreadFactory threads(String prefix) {
+    CustomizableThreadFactory factory = new CustomizableThreadFactory(prefix);
+    factory.setDaemon(true);
+    return factory;
+  }
+
+  @EventListener
+  void onReadinessChange(AvailabilityChangeEvent<ReadinessState> event) {
+    if (event.getState() != ReadinessState.ACCEPTING_TRAFFIC || isStarted.getAndSet(true)) {
+      return;
+    }
+    Environment environment = context.getEnvironment();
+    Integer port =
+        settings.port() != null
+            ? settings.port()
+            : environment.getProperty("local.server.port", Integer.class);
+    String service =
+        settings.service() != null
+            ? settings.service()
+            : environment.getProperty("spring.application.name");
+    if (port == null) {
+      LOG.info("Not registering, because there is no web server or muster.registration.port");
+    } else if (service == null) {
+      LOG.warn("Not registering, because spring.application.name is not set");
+    } else {
+      Instance instance = instance(environment, port);
+      var unused =
+          updates.scheduleWithFixedDelay(
+              () -> update(service, instance),
+              0,
+              settings.healthInterval().toMillis(),
+              TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /**
+   * The id is the end of the client's name, by which a rollout's health gate finds its canaries.
+   */
+  private Instance instance(Environment environment, int port) {
+    String id = client.clientName().substring(client.clientName().indexOf('@') + 1);
+    Instance instance =
+        Instance.of(id, address(environment), port)
+            .withZone(settings.zone())
+            .withRegion(settings.region())
+            .withVersion(
+                settings.version() != null
+                    ? settings.version()
+                    : environment.getProperty("spring.application.version", ""))
+            .withWeight(settings.weight())
+            .withTags(settings.tags().toArray(String[]::new))
+            .withTtl(settings.ttl());
+    boolean hasKey =
+        Stream.of("bundle", "key-store", "certificate")
+            .anyMatch(name -> environment.containsProperty("server.ssl." + name));
+    if (environment.getProperty("server.ssl.enabled", Boolean.class, hasKey)) {
+      instance = instance.withMetadata(MusterDiscoveryClient.SECURE, "true");
+    }
+    for (Map.Entry<String, String> entry : settings.metadata().entrySet()) {
+      instance = instance.withMetadata(entry.getKey(), entry.getValue());
+    }
+    return instance;
+  }
+
+  private String address(Environment environment) {
+    if (settings.address() != null) {
+      return settings.address();
+    }
+    InetAddress bound =
+        Binder.get(environment).bind("server.address", InetAddress.class).orElse(null);
+    return bound == null || bound.isAnyLocalAddress()
+        ? environment.getRequiredProperty("spring.cloud.client.ip-address")
+        : bound.getHostAddress();
+  }
+
+  /**
+   * Registers the instance if it is ready, and reports its health. The next run retries a failure.
+   */
+  private void update(String service, Instance instance) {
+    try {
+      report(service, instance, readiness.problem(checks));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      warnOnce(service, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private synchronized void report(String service, Instance instance, Optional<String> problem) {
+    if (isStopped) {
+      return;
+    }
+    Registration current = registration;
+    if (current == null) {
+      if (problem.isPresent()) {
+        warnOnce(service, problem.get());
+        return;
+      }
+      current = client.register(service, instance);
+      registration = current;
+    }
+    current.report(problem.isEmpty() ? Health.PASSING : Health.CRITICAL, problem.orElse("Ready"));
+    if (!isAnnounced && current.state() == Registration.State.REGISTERED) {
+      // An earlier process that was killed while draining leaves its id marked as draining.
+      client.undrain(service, instance.id());
+      isAnnounced = true;
+      LOG.info("Registered " + current + " at " + instance.address() + ":" + instance.port());
+    }
+  }
+
+  private synchronized void warnOnce(String service, String reason) {
+    if (!isStopped && !reason.equals(lastWarning)) {
+      lastWarning = reason;
+      LOG.warn("Waiting to register " + service + ": " + reason);
+    }
+  }
+
+  /**
+   * Runs before executors and the web server stop, so the application serves until it is drained.
+   */
+  @EventListener
+  @Order(Ordered.HIGHEST_PRECEDENCE + 100)
+  synchronized void onClose(ContextClosedEvent event) {
+    if (event.getApplicationContext() != context) {
+      return;
+    }
+    isStopped = true;
+    updates.shutdownNow();
+    checks.shutdownNow();
+    try (Registration leaving = registration) {
+      // In any other state, Muster is unreachable or the id belongs to another process.
+      if (leaving != null
+          && leaving.state() == Registration.State.REGISTERED
+          && !settings.drainTimeout().isZero()) {
+        if (client.drain(leaving.service(), leaving.instance().id(), settings.drainTimeout())) {
+          LOG.info("Drained " + leaving);
+          Thread.sleep(IN_FLIGHT_MILLIS);
+        } else {
+          LOG.warn("Not all callers confirmed the drain of " + leaving + " in time");
+        }
+      }
+    } catch (MusterException e) {
+      LOG.warn("Cannot drain this instance: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns the state of the registration, or empty before the first attempt. */
+  public Optional<Registration.State> state() {
+    return Optional.ofNullable(registration).map(Registration::state);
+  }
+}

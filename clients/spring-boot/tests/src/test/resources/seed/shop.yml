@@ -1,0 +1,1 @@
+shop.pool-size: 5

@@ -1,0 +1,5 @@
+kiosk:
+  greeting: Order here
+eureka:
+  client:
+    registry-fetch-interval-seconds: 2
