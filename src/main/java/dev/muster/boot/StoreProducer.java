@@ -237,8 +237,8 @@ class StoreProducer {
 
   @Produces
   @Singleton
-  ClusterClock clock(ClusterNode node) {
-    return node.store.clock();
+  ClusterClock clock(ReplicatedStore store) {
+    return store.clock();
   }
 
   @Produces
