@@ -133,7 +133,7 @@ final class EurekaRegistry {
     for (ServiceSet.RemovedInstance removed :
         services.removedAfter(snapshot.version, now - RETENTION_MILLIS)) {
       ListedInstance instance = ListedInstance.of(removed.service(), removed.view());
-      if (!current.containsKey(instance.key())) {
+      if (!current.containsKey(instance.key()) && !snapshot.instances.containsKey(instance.key())) {
         removals.put(instance.key(), new Change(instance.deleted(), now));
       }
     }
