@@ -12,6 +12,7 @@ test("a repository is connected, shows its errors and drift, and is disconnected
   const git = await startGitServer();
   await git.push("cart.yaml", "size: 1\n", "Add the cart");
   await env.muster.call("PUT", "namespaces/shop");
+  await env.muster.call("PUT", "namespaces/shop/configs/old.yaml", "a: 1\n");
   const browser = await env.openWindow();
   const { page } = browser;
   const dialog = page.getByRole("dialog");
@@ -25,9 +26,24 @@ test("a repository is connected, shows its errors and drift, and is disconnected
   await dialog.getByText("invalid-field").waitFor();
   await dialog.getByLabel("Repository URL").fill(git.url);
   await dialog.getByLabel("Webhook secret").fill("hunter2");
+  await dialog.getByLabel("Spring labels").fill("release/*");
+  await click("Add a repository");
+  const second = dialog.getByRole("group", { name: "Repository 2" });
+  await second.getByLabel("Name").fill("base");
+  await second.getByLabel("Repository URL").fill(git.url);
+  await click("Preview the sync");
+  await dialog.getByText("Would be deleted: old.yaml").waitFor();
   await browser.checkAccessibility("source-form");
   await click("Save and sync");
-  await page.getByText("Add the cart").waitFor();
+  await page.getByText("Add the cart").first().waitFor();
+  await page.getByText("Repository @base").waitFor();
+
+  await click("Edit");
+  await click("Remove repository 2");
+  await click("Save and sync");
+  await page.getByText("Repository @base").waitFor({ state: "detached" });
+  await page.getByRole("status").filter({ hasText: "synced" }).waitFor();
+  await page.getByText("No other branch or tag matches release/*").waitFor();
   expect(await page.getByLabel("Webhook URL").inputValue()).toMatch(/shop\/source\/webhook$/);
 
   await env.muster.call("PUT", "namespaces/shop/configs/cart.yaml", "size: 9\n");

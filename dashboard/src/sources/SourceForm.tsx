@@ -1,19 +1,11 @@
-import {
-  Alert,
-  Checkbox,
-  FormGroup,
-  FormHelperText,
-  HelperText,
-  HelperTextItem,
-  TextArea,
-  TextInput,
-} from "@patternfly/react-core";
-import { useId, useState } from "react";
+import { Alert, Button } from "@patternfly/react-core";
+import { useState } from "react";
 import { FormDialog } from "../ui/FormDialog";
 import { useSaveSource, type Source } from "./api";
-import { bodyOf, draftOf, transportOf, type Draft, type Removals } from "./draft";
-
-const KEPT = "Leave empty to keep the stored one.";
+import { bodyOf, draftOf, repositoryOf, type RepositoryDraft } from "./draft";
+import { DryRun } from "./DryRun";
+import { KEPT, RemoteFields, RepositoryFields } from "./RepositoryFields";
+import { useFields } from "./useFields";
 
 /** Creates or edits a namespace's source. */
 export function SourceForm({
@@ -25,86 +17,27 @@ export function SourceForm({
   source: Source | null;
   onClose: () => void;
 }) {
-  const id = useId();
   const [draft, setDraft] = useState(() => draftOf(source));
-  const [remove, setRemove] = useState<Removals>({ token: false, webhookSecret: false });
+  const { field, checkbox } = useFields(draft, setDraft);
   const save = useSaveSource(namespace);
-  const transport = transportOf(draft.url);
-  const keptCredential = source?.hasCredential ? `${KEPT} Another server needs a new one.` : "";
-
-  const field = (
-    name: keyof Draft,
-    label: string,
-    help = "",
-    type: "text" | "password" | "number" | "lines" = "text",
-  ) => {
-    const input = {
-      id: id + name,
-      value: draft[name],
-      spellCheck: false,
-      autoComplete: type === "password" ? "new-password" : "off",
-      onChange: (_: unknown, value: string) => setDraft({ ...draft, [name]: value }),
-    };
-    return (
-      <FormGroup label={label} fieldId={input.id}>
-        {type === "lines" ? (
-          <TextArea {...input} resizeOrientation="vertical" />
-        ) : (
-          <TextInput {...input} type={type} />
-        )}
-        {help !== "" && (
-          <FormHelperText>
-            <HelperText>
-              <HelperTextItem>{help}</HelperTextItem>
-            </HelperText>
-          </FormHelperText>
-        )}
-      </FormGroup>
-    );
-  };
-  const removal = (name: keyof Removals, label: string) => (
-    <Checkbox
-      id={`${id}remove-${name}`}
-      label={label}
-      isChecked={remove[name]}
-      onChange={(_, isChecked) => setRemove({ ...remove, [name]: isChecked })}
-    />
-  );
+  const body = bodyOf(draft);
+  const { repositories } = draft;
+  const setRepositories = (changed: RepositoryDraft[]) =>
+    setDraft({ ...draft, repositories: changed });
 
   return (
     <FormDialog
       title={source ? "Edit Git source" : "Connect a repository"}
       action="Save and sync"
-      isReady={draft.url.trim() !== ""}
+      isReady={body.url !== ""}
       mutation={save}
-      onSubmit={() => save.mutate(bodyOf(draft, remove), { onSuccess: onClose })}
+      onSubmit={() => save.mutate(body, { onSuccess: onClose })}
       onClose={onClose}
     >
-      {field("url", "Repository URL", "https://, ssh://, git:// or git@host:path")}
-      {transport === "http" && (
-        <>
-          {field("username", "Username")}
-          {field("token", "Access token", keptCredential, "password")}
-          {source?.hasCredential && removal("token", "Remove the stored token")}
-          {field("caCertificate", "CA certificate", "Only for a private CA, as PEM", "lines")}
-        </>
-      )}
-      {transport === "ssh" && (
-        <>
-          {field("sshKey", "SSH private key", keptCredential || "Without a passphrase", "lines")}
-          {field("hostKeys", "Host keys", "The output of ssh-keyscan for the server", "lines")}
-        </>
-      )}
-      {field("ref", "Branch or tag")}
-      {field("folder", "Repository folder", "Empty for the whole repository")}
+      <RemoteFields draft={draft} onChange={(remote) => setDraft({ ...draft, ...remote })} />
       {field("into", "Namespace folder", "Empty for the whole namespace")}
-      <Alert
-        isInline
-        isPlain
-        component="p"
-        variant="warning"
-        title={`A sync deletes the items in ${draft.into || namespace} that have no file, except secrets.`}
-      />
+      {field("labels", "Spring labels", "Further branches and tags, such as * or release/* !*-rc")}
+      {body.labels && field("labelsMax", "Maximum number of labels", "", "number")}
       {field("intervalSeconds", "Polling interval in seconds", "", "number")}
       {field(
         "webhookSecret",
@@ -112,7 +45,7 @@ export function SourceForm({
         source?.hasWebhookSecret ? KEPT : "Lets your Git host start a sync after each push",
         "password",
       )}
-      {source?.hasWebhookSecret && removal("webhookSecret", "Remove the stored secret")}
+      {source?.hasWebhookSecret && checkbox("removesWebhookSecret", "Remove the stored secret")}
       {field("steps", "Canary steps", "Such as 10:5m,50:30m,100. Empty for all clients at once")}
       {draft.steps !== "" && (
         <>
@@ -121,6 +54,30 @@ export function SourceForm({
           {field("service", "Service that must stay healthy")}
         </>
       )}
+      {repositories.map((repository, index) => (
+        <RepositoryFields
+          key={index}
+          position={index + 2}
+          draft={repository}
+          onChange={(changed) => setRepositories(repositories.with(index, changed))}
+          onRemove={() => setRepositories(repositories.toSpliced(index, 1))}
+        />
+      ))}
+      <Button
+        variant="link"
+        isInline
+        onClick={() => setRepositories([...repositories, repositoryOf(null)])}
+      >
+        Add a repository
+      </Button>
+      <Alert
+        isInline
+        isPlain
+        component="p"
+        variant="warning"
+        title={`A sync deletes the items in ${draft.into || namespace} that have no file, except secrets and excluded ones.`}
+      />
+      <DryRun namespace={namespace} body={body} />
     </FormDialog>
   );
 }

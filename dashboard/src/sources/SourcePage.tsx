@@ -44,7 +44,8 @@ function DisconnectDialog({ namespace, onClose }: DialogProps) {
       onSubmit={() => remove.mutate(undefined, { onSuccess: onClose })}
       onClose={onClose}
     >
-      The items and an open change request stay. The stored credentials are deleted.
+      The items and an open change request stay. The stored credentials and the namespaces of labels
+      are deleted.
     </FormDialog>
   );
 }
@@ -56,7 +57,9 @@ function Actions({ namespace, source }: { namespace: string; source: Source | nu
   const canRead = useCan("read", resourceIn(namespace, "configs"));
   const canReveal = useCan("reveal", resourceIn(namespace, "configs"));
   const isAdmin = useCan("admin", resourceIn(namespace));
-  const canEdit = isAdmin && canSync && canRead && canReveal;
+  // The source of a label gets its settings from its owner.
+  const canConfigure = isAdmin && source?.owner === undefined;
+  const canEdit = canConfigure && canSync && canRead && canReveal;
   const props = { namespace, onClose: () => setDialog(undefined) };
   const syncNow = () =>
     sync.mutate(false, {
@@ -81,7 +84,7 @@ function Actions({ namespace, source }: { namespace: string; source: Source | nu
           {source ? "Edit" : "Connect a repository"}
         </Button>
       )}
-      {source && isAdmin && (
+      {source && canConfigure && (
         <Button variant="secondary" isDanger onClick={() => setDialog("disconnect")}>
           Disconnect
         </Button>

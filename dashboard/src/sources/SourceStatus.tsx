@@ -15,7 +15,7 @@ import {
 import type { ReactNode } from "react";
 import { Link } from "react-router";
 import { apiUrl } from "../api/http";
-import { itemAddress, requestAddress } from "../ui/addresses";
+import { itemAddress, requestAddress, sourceAddress } from "../ui/addresses";
 import { RelativeTime } from "../ui/time";
 import type { Commit, Source } from "./api";
 
@@ -79,13 +79,29 @@ function Problems({ source: { error, state, warnings } }: { source: Source }) {
         </Alert>
       )}
       {warnings.length > 0 && (
-        <Alert isInline component="p" variant="info" title="Warnings about the files">
+        <Alert isInline component="p" variant="info" title="Warnings">
           {warnings.map((warning) => (
             <p key={warning}>{warning}</p>
           ))}
         </Alert>
       )}
     </>
+  );
+}
+
+function Labels({ source: { labels, servedLabels } }: { source: Source }) {
+  if (servedLabels.length === 0) return `No other branch or tag matches ${labels.join(" ")}.`;
+  return (
+    <List isPlain aria-label="Spring labels">
+      {servedLabels.map(({ label, namespace, state }) => (
+        <ListItem key={label}>
+          <Link to={sourceAddress(namespace)}>{label}</Link>{" "}
+          <Label isCompact color={COLORS[state] ?? "blue"}>
+            {state}
+          </Label>
+        </ListItem>
+      ))}
+    </List>
   );
 }
 
@@ -130,10 +146,32 @@ export function SourceStatus({ source }: { source: Source }) {
             <Link to={requestAddress(namespace, request)}>Change request {request}</Link>
           </Fact>
         )}
+        {source.owner !== undefined && (
+          <Fact term="Label of">
+            <Link to={sourceAddress(source.owner)}>{source.owner}</Link>
+          </Fact>
+        )}
         <Fact term="Repository">{source.url}</Fact>
         <Fact term="Branch or tag">{source.ref}</Fact>
+        {source.pin !== "" && <Fact term="Pinned commit">{source.pin}</Fact>}
+        {source.exclude.length > 0 && (
+          <Fact term="Excluded files">{source.exclude.join(", ")}</Fact>
+        )}
         {source.folder !== "" && <Fact term="Repository folder">{source.folder}</Fact>}
         {source.into !== "" && <Fact term="Namespace folder">{source.into}</Fact>}
+        {source.repositories.map(({ name, url, ref, patterns, commit: current }) => (
+          <Fact key={name} term={`Repository @${name}`}>
+            <div>
+              {ref} of {url}, {patterns.length > 0 ? `for ${patterns.join(", ")}` : "as a layer"}
+            </div>
+            {current && <CommitLine commit={current} />}
+          </Fact>
+        ))}
+        {source.labels.length > 0 && (
+          <Fact term="Spring labels">
+            <Labels source={source} />
+          </Fact>
+        )}
         <Fact term="Polling interval">{source.intervalSeconds} s</Fact>
         {source.rollout && <Fact term="Canary steps">{source.rollout.steps}</Fact>}
         <Fact term="Push webhook">

@@ -42,6 +42,13 @@ export function useSaveSource(namespace: string) {
   );
 }
 
+export function usePreviewSource(namespace: string) {
+  return useMutation({
+    mutationFn: async (body: SourceBody) =>
+      (await call("POST", `${SOURCE}/preview`, { path: { namespace }, body })).data,
+  });
+}
+
 /** Returns whether a sync ran and did not succeed, which the source's status shows. */
 export function isSyncResult(problem: unknown): boolean {
   return problem instanceof ApiProblem && ["sync-failed", "sync-blocked"].includes(problem.code);

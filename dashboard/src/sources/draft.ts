@@ -1,19 +1,46 @@
+import type { Schemas } from "../api/http";
 import type { Source, SourceBody } from "./api";
 
-/** The text of the form's fields. Credentials start empty, which keeps the stored ones. */
+type Repository = Schemas["FurtherRepository"];
+
+/** The fields that every repository has. Credentials start empty, which keeps the stored ones. */
+function remoteOf(stored: Source | Repository | null) {
+  return {
+    url: stored?.url ?? "",
+    ref: stored?.ref ?? "main",
+    pin: stored?.pin ?? "",
+    folder: stored?.folder ?? "",
+    exclude: stored?.exclude.join("\n") ?? "",
+    username: stored?.username ?? "",
+    token: "",
+    caCertificate: stored?.caCertificate ?? "",
+    sshKey: "",
+    hostKeys: stored?.hostKeys ?? "",
+    hasCredential: stored?.hasCredential ?? false,
+    removesToken: false,
+  };
+}
+
+/** The fields of a further repository. */
+export function repositoryOf(stored: Repository | null) {
+  return {
+    ...remoteOf(stored),
+    name: stored?.name ?? "",
+    patterns: stored?.patterns.join(" ") ?? "",
+  };
+}
+
+/** The state of the form's fields. */
 export function draftOf(source: Source | null) {
   return {
-    url: source?.url ?? "",
-    ref: source?.ref ?? "main",
-    folder: source?.folder ?? "",
+    ...remoteOf(source),
     into: source?.into ?? "",
     intervalSeconds: String(source?.intervalSeconds ?? 30),
-    username: source?.username ?? "",
-    token: "",
-    caCertificate: source?.caCertificate ?? "",
-    sshKey: "",
-    hostKeys: source?.hostKeys ?? "",
+    labels: source?.labels.join(" ") ?? "",
+    labelsMax: String(source?.labelsMax ?? 100),
+    repositories: source?.repositories.map(repositoryOf) ?? [],
     webhookSecret: "",
+    removesWebhookSecret: false,
     steps: source?.rollout?.steps ?? "",
     where: source?.rollout?.where ?? "",
     failures: String(source?.rollout?.failures ?? 0),
@@ -21,13 +48,9 @@ export function draftOf(source: Source | null) {
   };
 }
 
+export type RemoteDraft = ReturnType<typeof remoteOf>;
+export type RepositoryDraft = ReturnType<typeof repositoryOf>;
 export type Draft = ReturnType<typeof draftOf>;
-
-/** The stored credentials that the user chose to remove. */
-export interface Removals {
-  readonly token: boolean;
-  readonly webhookSecret: boolean;
-}
 
 /** Returns the kind of credential that a URL takes. */
 export function transportOf(url: string): "http" | "ssh" | "none" {
@@ -35,21 +58,40 @@ export function transportOf(url: string): "http" | "ssh" | "none" {
   return /^\s*(ssh:|[\w.-]+@)/i.test(url) ? "ssh" : "none";
 }
 
-/** Builds the request, without the fields that the form hides for this URL. */
-export function bodyOf(draft: Draft, remove: Removals): SourceBody {
-  const { folder, into, username, token, caCertificate, sshKey, hostKeys, webhookSecret } = draft;
-  const { steps, where, service } = draft;
+function split(text: string, separator: string | RegExp): string[] {
+  return text.split(separator).filter((part) => part.trim() !== "");
+}
+
+/** Leaves out the fields that the form hides for this URL. */
+function remoteBody(draft: RemoteDraft) {
+  const { folder, username, token, caCertificate, sshKey, hostKeys } = draft;
   const transport = transportOf(draft.url);
   return {
     url: draft.url.trim(),
     ref: draft.ref.trim() || "HEAD",
+    pin: draft.pin.trim(),
     folder,
+    exclude: split(draft.exclude, "\n"),
+    ...(transport === "http" && { username, caCertificate }),
+    ...(transport === "http" && (token !== "" || draft.removesToken) && { token }),
+    ...(transport === "ssh" && { hostKeys, ...(sshKey !== "" && { sshKey }) }),
+  };
+}
+
+export function bodyOf(draft: Draft): SourceBody {
+  const { into, webhookSecret, steps, where, service } = draft;
+  const labels = split(draft.labels, /\s/);
+  return {
+    ...remoteBody(draft),
     into,
     intervalSeconds: Number(draft.intervalSeconds),
-    ...(transport === "http" && { username, caCertificate }),
-    ...(transport === "http" && (token !== "" || remove.token) && { token }),
-    ...(transport === "ssh" && { hostKeys, ...(sshKey !== "" && { sshKey }) }),
-    ...((webhookSecret !== "" || remove.webhookSecret) && { webhookSecret }),
+    ...(labels.length > 0 && { labels, labelsMax: Number(draft.labelsMax) }),
+    repositories: draft.repositories.map((repository) => ({
+      ...remoteBody(repository),
+      name: repository.name.trim(),
+      patterns: split(repository.patterns, /\s/),
+    })),
+    ...((webhookSecret !== "" || draft.removesWebhookSecret) && { webhookSecret }),
     ...(steps !== "" && { rollout: { steps, where, service, failures: Number(draft.failures) } }),
   };
 }

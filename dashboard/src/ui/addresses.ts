@@ -25,3 +25,8 @@ export function instanceAddress(namespace: string, service: string, id: string):
 export function requestAddress(namespace: string, number: number | string): string {
   return `/ns/${encodeURIComponent(namespace)}/changes/${number}`;
 }
+
+/** The page of a namespace's Git source. */
+export function sourceAddress(namespace: string): string {
+  return `/ns/${encodeURIComponent(namespace)}/source`;
+}

@@ -5,6 +5,7 @@ import type { ItemId } from "../../api/items";
 import { resourceIn, useCan } from "../../api/permissions";
 import { pollEvery } from "../../api/queries";
 import { sourceQuery } from "../../api/sources";
+import { sourceAddress } from "../../ui/addresses";
 import { gitNoticeOf } from "./gitOrigin";
 
 /** Each read compares all items with the commit, so the editor polls rarely. */
@@ -30,8 +31,7 @@ export function GitNotice({
   return (
     notice && (
       <Alert isInline component="p" variant="info" title={notice.title} className="muster-message">
-        {notice.text}{" "}
-        <Link to={`/ns/${encodeURIComponent(namespace)}/source`}>View the source</Link>
+        {notice.text} <Link to={sourceAddress(namespace)}>View the source</Link>
       </Alert>
     )
   );
