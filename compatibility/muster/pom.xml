@@ -62,6 +62,8 @@
             <include>dev/muster/cluster/Guardian.java</include>
             <include>dev/muster/cluster/Ports.java</include>
             <include>dev/muster/cluster/Await.java</include>
+            <include>dev/muster/gitsource/git/GitDaemon.java</include>
+            <include>dev/muster/gitsource/git/TestRepository.java</include>
           </includes>
         </configuration>
       </plugin>

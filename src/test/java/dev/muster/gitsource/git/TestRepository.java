@@ -1,7 +1,6 @@
 package dev.muster.gitsource.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,7 +87,9 @@ public final class TestRepository {
       Process process =
           command(command).directory(directory.toFile()).redirectErrorStream(true).start();
       String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-      assertEquals(0, process.onExit().join().exitValue(), output);
+      if (process.onExit().join().exitValue() != 0) {
+        throw new AssertionError(command + " failed: " + output);
+      }
       return output;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -70,7 +70,10 @@ class ConfigClientsIT implements ConfigServerComparisons, ApolloScenarios {
                 accessKey,
                 "apollo.cache.file.enable",
                 "false"));
-Tuning.setSystemProperties("apollo.loadConfigQPS=100", "apollo.longPollQPS=100", "apollo.longPollingInitialDelayInMills=0");
+    Tuning.setSystemProperties(
+        "apollo.loadConfigQPS=100",
+        "apollo.longPollQPS=100",
+        "apollo.longPollingInitialDelayInMills=0");
     for (String timeout : List.of("connect", "read", "discoveryConnect", "discoveryRead")) {
       Tuning.setSystemProperties("apollo." + timeout + "Timeout=60000");
     }
