@@ -1,7 +1,6 @@
 package dev.muster.cluster;
 
 import dev.muster.cluster.MusterClient.Response;
-import dev.muster.store.core.Feature;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -49,15 +48,6 @@ public final class MusterCluster implements AutoCloseable {
     nodes.stream().filter(node -> !node.isAlive()).forEach(MusterProcess::start);
     nodes.forEach(MusterProcess::awaitReady);
     return this;
-  }
-
-  /** Waits until the leader has enabled every feature, which it does soon after the first start. */
-  public void awaitFeatures() {
-    Await.until(
-        "all features are enabled",
-        () ->
-            client.get(leader().uri(), "/api/v1/cluster/settings").json().path("features").size()
-                == Feature.values().length);
   }
 
   public List<MusterProcess> nodes() {
