@@ -10,6 +10,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -92,6 +93,21 @@ public final class Copies {
               }
             });
     return changes;
+  }
+
+  /**
+   * Returns the best health among the service's copies at an instance's address and port, or
+   * critical if there are none.
+   */
+  public static Health healthAt(State state, InstanceKey key, Instance instance) {
+    Node service = state.tree().find(key.servicePath());
+    String endpoint = OriginMark.endpoint(instance);
+    return (service == null ? List.<Node>of() : InstanceKey.instances(service).values())
+        .stream()
+            .filter(node -> isCopy(node) && endpoint.equals(node.attributes().get(ENDPOINT)))
+            .map(InstanceStatus::health)
+            .min(Comparator.naturalOrder())
+            .orElse(Health.CRITICAL);
   }
 
   /**

@@ -243,6 +243,22 @@ public record InstanceStatus(
     return current != null && current.output().equals(NOT_CHECKED);
   }
 
+  /**
+   * Returns a new instance's status, in which no component that awaits its first result is worse
+   * than the given health.
+   */
+  public InstanceStatus presuming(Health known) {
+    SortedMap<String, Component> updated = new TreeMap<>(components);
+    updated.replaceAll(
+        (name, component) ->
+            isUnchecked(name) && component.health().compareTo(known) > 0
+                ? new Component(known, component.sinceMillis(), NOT_CHECKED)
+                : component);
+    return updated.equals(components)
+        ? this
+        : new InstanceStatus(updated, List.of(), drainingSinceMillis, maintenance, protectedBy);
+  }
+
   /** Removes the components that fail the test, such as those of removed checks. */
   public InstanceStatus retainComponents(Predicate<String> component, long nowMillis) {
     SortedMap<String, Component> updated = new TreeMap<>(components);

@@ -3,9 +3,11 @@ package dev.muster.discovery.registration;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLifetime;
 import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -105,12 +107,17 @@ final class RegistrationWriter {
       if (before != null) {
         changes.add(new Change.Delete(key.path()));
       }
+      var attributes = registration.attributes(before, lifetime.attributes(), state, nowMillis);
+      if (before == null && !replacedCopies.isEmpty()) {
+        // The other registry has checked this process, so it need not wait for its first check.
+        Health known = Copies.healthAt(state, key, registration.instance());
+        attributes = InstanceStatus.of(attributes).presuming(known).writeTo(attributes);
+      }
       changes.add(
           new Change.Create(
               key.path(),
               registration.encode(),
-              registration.withRegistrant(
-                  registration.attributes(before, lifetime.attributes(), state, nowMillis), state),
+              registration.withRegistrant(attributes, state),
               lifetime.life(),
               false));
       return changes;

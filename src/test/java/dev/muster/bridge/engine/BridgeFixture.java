@@ -67,7 +67,7 @@ abstract class BridgeFixture {
   final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   final InstanceRegistry registry =
       new InstanceRegistry(
-          clientStore, new Sessions(store, heartbeats), heartbeats, AddressPolicy.NONE, () -> 0);
+          clientStore, new Sessions(store, heartbeats), heartbeats, AddressPolicy.of(List.of("10.0.0.0/8")), () -> 0);
   final MemoryRegistry remote = new MemoryRegistry();
   final Map<String, MemoryRegistry> registries = new HashMap<>(Map.of(URL, remote));
 

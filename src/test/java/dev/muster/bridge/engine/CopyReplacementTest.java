@@ -5,6 +5,9 @@ import static dev.muster.discovery.instance.Health.PASSING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.discovery.health.check.CheckSettings;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.InstanceEdits;
@@ -16,6 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that no state lists a copy beside the instance that has registered in its place. */
@@ -43,6 +47,27 @@ class CopyReplacementTest extends BridgeFixture {
     assertEquals(InstanceStatus.none(), InstanceStatus.of(node(key(id))));
     pass();
     assertOnlyOriginals("cart/" + id);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void movedInstanceKeepsItsHealthUntilItsFirstCheck(Health health) {
+    remote.register("cart", "old", A, health);
+    remote.register("cart", "other", B, PASSING);
+    pass();
+    var check =
+        new CheckSettings("c", CheckSettings.of("c").port(), 30_000, 1_000, 1, 1, CRITICAL, false);
+    List<CheckSpec> checks = List.of(new CheckSpec.Tcp(check));
+    var moved = new Registration(A, checks, new Presence.Persistent());
+    registry.register(key("moved"), moved).join();
+    registry.register(key("moved"), moved).join();
+    assertEquals(health, InstanceStatus.health(node(key("moved"))));
+    assertTrue(InstanceStatus.of(node(key("moved"))).isUnchecked("check:c"));
+
+    // This process takes the id of a passing copy, but is another one.
+    var fresh = new Registration(Instance.of("10.0.0.3", 1), checks, new Presence.Persistent());
+    registry.register(key("other"), fresh).join();
+    assertEquals(CRITICAL, InstanceStatus.health(node(key("other"))));
   }
 
   @Test
