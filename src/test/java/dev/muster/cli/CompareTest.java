@@ -221,6 +221,9 @@ class CompareTest {
           'ip': '127.0.0.2', 'port': 80, 'weight': 2.0, 'healthy': true, 'enabled': true,
           'ephemeral': false, 'clusterName': 'DEFAULT', 'serviceName': 'OPS@@web', 'metadata': {},
           'instanceHeartBeatInterval': 5000}]}""");
+    responses.put(
+        "GET /nacos/v1/ns/service?groupName=OPS&serviceName=web&namespaceId=dev",
+        "{'protectThreshold': 0.5}");
     assertEquals(
         """
         config DEFAULT_GROUP/new.yaml
@@ -230,6 +233,7 @@ class CompareTest {
           content: old (masked), Muster (masked)
 
         config OPS/old.yaml
+        service OPS@@web protectThreshold 0.5
           only on the old server
 
         service OPS@@web instance 127.0.0.2:80 in DEFAULT

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -13,18 +14,21 @@ import java.util.TreeMap;
  *
  * <p>A copy may have another id, and lacks the fields that only the original's registry has. A pair
  * is therefore compared only in what every client uses: whether the instance receives traffic, its
- * metadata and its tags.
+ * metadata and its tags. An instance that is on one side only is no difference if the bridge is not
+ * meant to copy it, or if it receives no traffic.
  */
 final class BridgeCopies {
   private static final String MARK = "muster-origin";
 
   /**
-   * Matches the fields in which a pair is compared: the tags, and the metadata except for the mark.
-   * For Consul, it matches only the metadata keys that Consul accepts, because a copy there cannot
-   * have any others.
+   * Matches the fields in which a pair is compared: the tags, and the metadata except for the mark
+   * and the other entries that a bridge sets in Nacos. For Consul, it matches only the metadata
+   * keys that Consul accepts, because a copy there cannot have any others.
    */
   private static final String PAIRED_FIELDS =
-      "(?!\\w+\\." + MARK + "$)(Tags|Meta\\.[\\w-]+|metadata\\..*)";
+      "(?!\\w+\\.("
+          + MARK
+          + "|muster-checksum|preserved\\..*)$)(Tags|Meta\\.[\\w-]+|metadata\\..*)";
 
   /**
    * The names of the hints that {@link #pair} reads and then removes. They start with a space, so
@@ -34,7 +38,25 @@ final class BridgeCopies {
 
   private static final String TRAFFIC = " traffic";
 
-  private BridgeCopies() {}
+  /** Is present if the instance need not be on the other side. */
+  private static final String OPTIONAL = " optional";
+
+  private final String namespace;
+  private final Set<String> bridges;
+
+  /**
+   * Creates the rules for one comparison.
+   *
+   * @param bridges the names of the namespace's bridges to the old server
+   */
+  BridgeCopies(String namespace, Set<String> bridges) {
+    this.namespace = namespace;
+    this.bridges = bridges;
+  }
+
+  boolean hasBridge() {
+    return !bridges.isEmpty();
+  }
 
   private record Pair(
       String subject, Map<String, ComparedValue> copy, Map<String, ComparedValue> original) {}
@@ -45,10 +67,21 @@ final class BridgeCopies {
    * @param endpoint text that is equal for a copy and its original, and differs for other instances
    *     in the same call of {@code pair}
    */
-  static void addPairingHints(
-      Map<String, ComparedValue> fields, String endpoint, boolean getsTraffic) {
+  void addPairingHints(Map<String, ComparedValue> fields, String endpoint, boolean getsTraffic) {
     fields.put(ENDPOINT, ComparedValue.of(endpoint, false));
     fields.put(TRAFFIC, ComparedValue.of(String.valueOf(getsTraffic), false));
+    if (hasBridge() && (!getsTraffic || isOfOtherBridge(fields))) {
+      fields.put(OPTIONAL, ComparedValue.of("", false));
+    }
+  }
+
+  /** Returns whether an instance is the copy of a bridge between other servers or namespaces. */
+  private boolean isOfOtherBridge(Map<String, ComparedValue> fields) {
+    // A mark starts with the origin, the namespace and the bridge's name.
+    String[] mark = (text(fields, "Meta." + MARK) + text(fields, "metadata." + MARK)).split("/", 4);
+    return mark.length == 4
+        && (!mark[1].equals(namespace)
+            || (!mark[0].equals("muster") && !bridges.contains(mark[2])));
   }
 
   /**
@@ -64,10 +97,22 @@ final class BridgeCopies {
     List<Pair> exported = removePairs(old, muster);
     imported.forEach(pair -> add(pair, muster, old));
     exported.forEach(pair -> add(pair, old, muster));
+    removeOptional(old, muster);
+    removeOptional(muster, old);
     for (var side : List.of(old, muster)) {
       side.values().stream()
           .filter(fields -> fields.containsKey(ENDPOINT))
-          .forEach(fields -> fields.keySet().removeAll(List.of(ENDPOINT, TRAFFIC)));
+          .forEach(fields -> fields.keySet().removeAll(List.of(ENDPOINT, TRAFFIC, OPTIONAL)));
+    }
+  }
+
+  private static void removeOptional(
+      Map<String, Map<String, ComparedValue>> side, Map<String, Map<String, ComparedValue>> other) {
+    for (String subject : List.copyOf(side.keySet())) {
+      if (Objects.requireNonNull(side.get(subject)).containsKey(OPTIONAL)
+          && !other.containsKey(subject)) {
+        side.remove(subject);
+      }
     }
   }
 

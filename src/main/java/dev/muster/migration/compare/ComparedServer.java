@@ -200,6 +200,10 @@ public record ComparedServer(
       return status == 200;
     }
 
+    boolean isDenied() {
+      return status == 401 || status == 403;
+    }
+
     boolean isMissing() {
       return status == 404;
     }

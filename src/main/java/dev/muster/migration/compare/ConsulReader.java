@@ -42,14 +42,27 @@ public final class ConsulReader {
             .filter(Item::secret)
             .flatMap(item -> Stream.of(item.name(), key(item)))
             .collect(Collectors.toSet());
-    boolean skipsLocks = muster.hasBridge("consul");
+    BridgeCopies copies = muster.copies("consul", old);
+    boolean skipsLocks = copies.hasBridge();
     List<Query> queries = new ArrayList<>();
+    // Clients that name the datacenter, in a request or in DNS, fail if Muster has another.
+    if (!datacenter(old).equalsIgnoreCase(datacenter(adapter))) {
+      queries.add(
+          Query.of(
+              "datacenter",
+              server ->
+                  Optional.of(
+                      Map.of(
+                          "muster.consul.datacenter",
+                          ComparedValue.of(datacenter(server), false)))));
+    }
     for (String key : keys) {
       boolean secret = secrets.contains(key) || SecretDetector.isSensitiveName(key);
       queries.add(Query.of("key " + key, server -> entry(server, key, secret, skipsLocks)));
     }
     services.forEach(
-        name -> queries.add(new Query("service " + name, server -> instances(server, name))));
+        name ->
+            queries.add(new Query("service " + name, server -> instances(server, name, copies))));
     return new ComparisonPlan(
         old,
         adapter,
@@ -58,6 +71,11 @@ public final class ConsulReader {
             "Every key and service instance that the tokens may read, except the service 'consul'.",
             "Nodes, individual checks%s and sessions are not compared."
                 .formatted(skipsLocks ? ", the keys of locks" : "")));
+  }
+
+  /** Returns the server's own datacenter, which Consul lists first because it is the nearest. */
+  private static String datacenter(ComparedServer server) {
+    return server.get("/catalog/datacenters").json("/0").asText();
   }
 
   private static Optional<Map<String, ComparedValue>> entry(
@@ -82,7 +100,7 @@ public final class ConsulReader {
   }
 
   private static Map<String, Map<String, ComparedValue>> instances(
-      ComparedServer server, String name) {
+      ComparedServer server, String name, BridgeCopies copies) {
     Map<String, Map<String, ComparedValue>> instances = new TreeMap<>();
     for (JsonNode entry : get(server, "/health/service/%s", name).json("")) {
       JsonNode service = entry.path("Service");
@@ -101,7 +119,7 @@ public final class ConsulReader {
       // An ID is unique only on its node, and Muster names nodes differently.
       String address = service.path("Address").asText("");
       String host = address.isEmpty() ? entry.at("/Node/Address").asText() : address;
-      BridgeCopies.addPairingHints(
+      copies.addPairingHints(
           fields, host + ":" + service.path("Port").asInt(), !health.equals("critical"));
       String subject =
           "service %s instance %s at %s".formatted(name, service.path("ID").asText(), host);

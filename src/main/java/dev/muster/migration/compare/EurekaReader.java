@@ -29,8 +29,9 @@ public final class EurekaReader {
       ComparedServer eureka, String credentials, MusterNamespace muster) {
     ComparedServer old = eureka.authenticated(credentials);
     ComparedServer adapter = muster.adapter("/eureka");
-    var ofOld = instances(old);
-    var ofMuster = instances(adapter);
+    BridgeCopies copies = muster.copies("eureka", old);
+    var ofOld = instances(old, copies);
+    var ofMuster = instances(adapter, copies);
     BridgeCopies.pair(ofOld, ofMuster);
     var registries = Map.of(old, ofOld, adapter, ofMuster);
     return new ComparisonPlan(
@@ -50,14 +51,15 @@ public final class EurekaReader {
         List.of("Every instance of both registries, without timestamps and replication state."));
   }
 
-  private static Map<String, Map<String, ComparedValue>> instances(ComparedServer server) {
+  private static Map<String, Map<String, ComparedValue>> instances(
+      ComparedServer server, BridgeCopies copies) {
     Map<String, Map<String, ComparedValue>> instances = new TreeMap<>();
     for (JsonNode app : list(server.get("/apps/").json("/applications").path("application"))) {
       for (JsonNode instance : list(app.path("instance"))) {
         Map<String, ComparedValue> fields = ComparedValue.fields(instance, false);
         fields.keySet().removeAll(IGNORED);
         boolean isSecure = instance.at("/securePort/@enabled").asBoolean();
-        BridgeCopies.addPairingHints(
+        copies.addPairingHints(
             fields,
             "%s/%s:%s"
                 .formatted(

@@ -1,8 +1,11 @@
 package dev.muster.migration.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The Muster namespace under comparison. */
 public record MusterNamespace(ComparedServer server, String namespace) {
@@ -33,10 +36,25 @@ public record MusterNamespace(ComparedServer server, String namespace) {
     return server.withBasePath(ComparedServer.encode("/ns/%s", namespace) + path);
   }
 
-  /** Returns whether the namespace has a bridge of a type that the token may see. */
-  boolean hasBridge(String type) {
+  /**
+   * Returns the rules for the copies of the bridges to the old server. These are the bridges of the
+   * type that have its address, or else all of the type, because they may use another of its peers.
+   * Bridges that the token may not see are left out.
+   */
+  BridgeCopies copies(String type, ComparedServer old) {
     var list = server.get("/api/v1/namespaces/%s/bridges", namespace);
-    return list.isSuccess() && list.json("/bridges").findValuesAsText("type").contains(type);
+    Set<String> ofType = new HashSet<>();
+    Set<String> atAddress = new HashSet<>();
+    for (JsonNode bridge : list.isSuccess() ? list.json("/bridges") : List.<JsonNode>of()) {
+      if (bridge.path("type").asText().equals(type)) {
+        ofType.add(bridge.path("name").asText());
+        List<String> parts = List.of(bridge.path("url").asText().split("[/,]"));
+        if (old.urls().stream().map(URI::getRawAuthority).anyMatch(parts::contains)) {
+          atAddress.add(bridge.path("name").asText());
+        }
+      }
+    }
+    return new BridgeCopies(namespace, atAddress.isEmpty() ? ofType : atAddress);
   }
 
   /** Returns false only if the namespace is known to have no Git source. */

@@ -45,13 +45,40 @@ class BridgeCopiesTest {
     assertEquals(old.keySet(), muster.keySet());
   }
 
+  @Test
+  void ignoresWhatTheBridgeAddsOrIsNotMeantToCopy() {
+    old.put(
+        "moved",
+        instance("a:80", true, "metadata.muster-origin", "metadata.preserved.ip.delete.timeout"));
+    old.put("dead", instance("a:80", false));
+    muster.put("moved", instance("a:80", true));
+    muster.put("drained", instance("b:80", false));
+    muster.put("of another bridge", copy("eureka/shop/other/1"));
+    muster.put("stale", copy("nacos/shop/old/1"));
+    old.put("of another namespace", copy("muster/pay/old/1"));
+    old.put("abandoned", copy("muster/shop/gone/1"));
+
+    BridgeCopies.pair(old, muster);
+
+    assertEquals(Set.of("moved", "abandoned"), old.keySet());
+    assertEquals(Set.of("moved", "stale"), muster.keySet());
+    assertEquals(muster.get("moved").keySet(), old.get("moved").keySet());
+  }
+
+  private static Map<String, ComparedValue> copy(String mark) {
+    Map<String, ComparedValue> fields =
+        new TreeMap<>(Map.of("metadata.muster-origin", ComparedValue.of(mark, false)));
+    new BridgeCopies("shop", Set.of("old")).addPairingHints(fields, mark, true);
+    return fields;
+  }
+
   private static Map<String, ComparedValue> instance(
       String endpoint, boolean getsTraffic, String... names) {
     Map<String, ComparedValue> fields = new TreeMap<>();
     for (String name : names) {
       fields.put(name, ComparedValue.of("1", false));
     }
-    BridgeCopies.addPairingHints(fields, endpoint, getsTraffic);
+    new BridgeCopies("shop", Set.of("old")).addPairingHints(fields, endpoint, getsTraffic);
     return fields;
   }
 }
