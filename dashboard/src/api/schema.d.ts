@@ -2665,6 +2665,8 @@ export interface components {
             version: number;
         };
         BridgeBody: {
+            /** @description The PEM certificates of a private CA, to trust instead of the JVM's */
+            caCertificate?: string;
             /** @description The configuration to follow; absent for none */
             config?: components["schemas"]["BridgeConfigBody"];
             /** @description A token or `USER:PASSWORD`; kept if omitted, removed if empty, and required again for another URL */
@@ -2692,7 +2694,7 @@ export interface components {
              * @enum {string}
              */
             type: "consul" | "eureka" | "nacos";
-            /** @description Its HTTP or HTTPS base URL, within `muster.outbound.allow` */
+            /** @description Its HTTP or HTTPS base URL within `muster.outbound.allow`, or those of several servers, separated by commas */
             url: string;
         };
         BridgeCleanupView: {
@@ -2729,11 +2731,13 @@ export interface components {
              * @description The number of instances of the selected services in the other registry, without copies
              */
             instances: number;
+            /** @description The first 20 instances that cannot be read */
+            problems: components["schemas"]["BridgeProblem"][];
         };
         BridgeProblem: {
             /** @description Why it cannot be copied */
             detail: string;
-            /** @description The instance's id */
+            /** @description The instance's id, or `*` if the service cannot be read completely */
             id: string;
             /** @description The instance's service */
             service: string;
@@ -2790,6 +2794,8 @@ export interface components {
             revision: number;
         };
         BridgeView: {
+            /** @description The PEM certificates of a private CA, to trust instead of the JVM's */
+            caCertificate?: string;
             /** @description The configuration to follow; absent for none */
             config?: components["schemas"]["ConfigSettings"];
             /** @description The Consul datacenter; the agent's own by default */
@@ -2820,7 +2826,7 @@ export interface components {
             status: components["schemas"]["BridgeProgress"];
             /** @description The other registry: `consul`, `eureka` or `nacos` */
             type: string;
-            /** @description Its HTTP or HTTPS base URL, within `muster.outbound.allow` */
+            /** @description Its HTTP or HTTPS base URL within `muster.outbound.allow`, or those of several servers, separated by commas */
             url: string;
         };
         BulkBody: {

@@ -3,13 +3,14 @@ import {
   FormGroup,
   FormSelect,
   FormSelectOption,
+  TextArea,
   TextInput,
 } from "@patternfly/react-core";
 import { useId, useState } from "react";
 import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";
 import { useCreateBridge } from "./api";
-import { bodyOf, EMPTY_DRAFT, nameOf, type Draft } from "./draft";
+import { bodyOf, EMPTY_DRAFT, nameOf, usesHttps, type Draft } from "./draft";
 
 const TYPES = { eureka: "Eureka", consul: "Consul", nacos: "Nacos" };
 const DIRECTIONS = { both: "Both ways", import: "Into Muster only", export: "From Muster only" };
@@ -77,7 +78,18 @@ export function BridgeForm({
       onClose={onClose}
     >
       {select("type", "Registry", TYPES)}
-      {text("url", "URL", "Must be allowed by muster.outbound.allow", EXAMPLE_URLS[draft.type])}
+      {text(
+        "url",
+        "URL",
+        "Must be allowed by muster.outbound.allow. Separate several servers with commas",
+        EXAMPLE_URLS[draft.type],
+      )}
+      {usesHttps(draft) && (
+        <FormGroup label="CA certificate" fieldId={`${id}caCertificate`}>
+          <TextArea {...input("caCertificate")} spellCheck={false} resizeOrientation="vertical" />
+          <Hint>Only for a private CA, as PEM</Hint>
+        </FormGroup>
+      )}
       {text("name", "Name", "", draft.type)}
       {text(
         "credential",

@@ -26,6 +26,15 @@ test("sends only the fields of the chosen type", () => {
   });
 });
 
+test("sends a CA certificate only for HTTPS", () => {
+  const draft = { ...EMPTY_DRAFT, caCertificate: "pem\n" };
+  expect(bodyOf({ ...draft, url: "http://a" }, false).caCertificate).toBeUndefined();
+  expect(bodyOf({ ...draft, url: "https://a, https://b" }, false)).toMatchObject({
+    url: "https://a,https://b",
+    caCertificate: "pem",
+  });
+});
+
 test("names a bridge after its type by default", () => {
   expect(nameOf(EMPTY_DRAFT)).toBe("eureka");
   expect(nameOf({ ...EMPTY_DRAFT, name: " old " })).toBe("old");

@@ -6,6 +6,7 @@ export const EMPTY_DRAFT = {
   type: "eureka",
   url: "",
   credential: "",
+  caCertificate: "",
   direction: "both",
   services: "",
   datacenter: "",
@@ -21,6 +22,10 @@ export function nameOf(draft: Draft): string {
   return draft.name.trim() || draft.type;
 }
 
+export function usesHttps(draft: Draft): boolean {
+  return /https:\/\//i.test(draft.url);
+}
+
 function listOf(text: string): string[] {
   return text
     .split(",")
@@ -32,12 +37,14 @@ function listOf(text: string): string[] {
 export function bodyOf(draft: Draft, followsConfig: boolean): BridgeBody {
   const { type, credential, datacenter, remoteNamespace, group } = draft;
   const services = listOf(draft.services);
+  const caCertificate = usesHttps(draft) ? draft.caCertificate.trim() : "";
   return {
     type: type as BridgeBody["type"],
-    url: draft.url.trim(),
+    url: listOf(draft.url).join(","),
     direction: draft.direction as BridgeBody["direction"],
     ...(services.length > 0 && { services }),
     ...(credential !== "" && { credential }),
+    ...(caCertificate !== "" && { caCertificate }),
     ...(type === "consul" && datacenter !== "" && { datacenter }),
     ...(type === "nacos" && remoteNamespace !== "" && { remoteNamespace }),
     ...(type === "nacos" && group !== "" && { group }),

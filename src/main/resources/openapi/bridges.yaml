@@ -3,7 +3,8 @@
 
 BridgeBody, BridgeView:
   type: "The other registry: `consul`, `eureka` or `nacos`"
-  url: Its HTTP or HTTPS base URL, within `muster.outbound.allow`
+  url: Its HTTP or HTTPS base URL within `muster.outbound.allow`, or those of several servers, separated by commas
+  caCertificate: The PEM certificates of a private CA, to trust instead of the JVM's
   direction: "`both` (default), `import` into Muster only, or `export` from Muster only"
   services: The services to copy, by name, in which `*` matches any text; all by default
   retainSeconds: How long copies stay while the two sides cannot reach each other; 300 by default
@@ -43,7 +44,7 @@ BridgeProgress:
 
 BridgeProblem:
   service: The instance's service
-  id: The instance's id
+  id: The instance's id, or `*` if the service cannot be read completely
   detail: Why it cannot be copied
 
 BridgeCleanupView:
@@ -72,6 +73,7 @@ KeyChange:
 
 BridgePreview:
   instances: The number of instances of the selected services in the other registry, without copies
+  problems: The first 20 instances that cannot be read
   changes: The first 1,000 changes to items
   config: The status after a sync, with the changes as `pending`; absent without `config`
 

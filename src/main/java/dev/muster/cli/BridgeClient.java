@@ -22,7 +22,8 @@ final class BridgeClient {
           "datacenter",
           "remoteNamespace",
           "group",
-          "config");
+          "config",
+          "caCertificate");
 
   private final ConnectionOptions connection;
   private final ApiClient api;
@@ -143,14 +144,7 @@ final class BridgeClient {
             .formatted(
                 state(bridge), status.path("imported").asInt(), status.path("exported").asInt()));
     addError(lines, status);
-    for (JsonNode problem : status.path("problems")) {
-      lines.add(
-          "  %s/%s: %s"
-              .formatted(
-                  problem.path("service").asText(),
-                  problem.path("id").asText(),
-                  problem.path("detail").asText()));
-    }
+    addProblems(lines, status);
     addOmittedCount(lines, status.path("problemsTotal").asInt() - status.path("problems").size());
     if (status.hasNonNull("config")) {
       lines.add(describeConfig(status.path("config")));
@@ -181,6 +175,18 @@ final class BridgeClient {
     }
     addOmittedCount(lines, status.path("problemCount").asInt() - status.path("problems").size());
     return String.join("\n", lines);
+  }
+
+  /** Adds a line for each of the instance problems in a status or a preview. */
+  static void addProblems(List<String> lines, JsonNode status) {
+    for (JsonNode problem : status.path("problems")) {
+      lines.add(
+          "  %s/%s: %s"
+              .formatted(
+                  problem.path("service").asText(),
+                  problem.path("id").asText(),
+                  problem.path("detail").asText()));
+    }
   }
 
   /** Ends a shortened list with the number of entries that it omits, if there are any. */

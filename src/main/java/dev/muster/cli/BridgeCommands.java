@@ -77,7 +77,9 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "NAME") String name,
       @Option(names = "--force", description = "Leave the copies on an unreachable old server.")
           boolean force,
-      @Option(names = "--anyway", description = "Delete it even if some instances have not moved.")
+      @Option(
+              names = "--anyway",
+              description = "Delete it even if something has not moved or is not synced.")
           boolean anyway)
       throws IOException {
     var client = new BridgeClient(connection, name);
@@ -88,6 +90,14 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
           bridge,
           "Instances that are only on the old server: %d.\nNot deleted, because Muster's consumers would lose them. Move them, or pass --anyway."
               .formatted(notMoved));
+      return Cli.EXIT_CHECK_FAILED;
+    }
+    boolean isDeleting = BridgeClient.state(bridge).equals("deleting");
+    if (!isDeleting && !BridgeClient.isSynced(bridge) && !anyway && !force) {
+      terminal.result(
+          bridge,
+          BridgeClient.describe(bridge)
+              + "\nNot deleted, because something may be only on the old server. Resolve this, or pass --anyway.");
       return Cli.EXIT_CHECK_FAILED;
     }
     JsonNode result = client.delete(force);

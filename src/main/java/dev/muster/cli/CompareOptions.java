@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -67,28 +68,30 @@ final class CompareOptions {
   /** The option that gave the URL, for messages. */
   String urlOption = "--with";
 
-  /** Returns the old server's URL without credentials. */
-  URI baseUrl() {
-    URI given = parseUrl();
-    return URI.create(
-        given.getScheme()
-            + "://"
-            + given.getRawAuthority().replaceFirst(".*@", "")
-            + given.getRawPath());
+  /** The path of a URL that has none. */
+  String defaultPath = "";
+
+  /** Returns the URLs of the old server's peers, without credentials. */
+  List<URI> baseUrls() {
+    return parseUrls().stream()
+        .map(
+            given ->
+                URI.create(
+                    given.getScheme()
+                        + "://"
+                        + given.getRawAuthority().replaceFirst(".*@", "")
+                        + (given.getRawPath().matches("/?") ? defaultPath : given.getRawPath())))
+        .toList();
   }
 
   ComparedServer old() {
     return new ComparedServer(
-        "The old server",
-        List.of(baseUrl()),
-        ApiClient.client(caFile),
-        timeout(),
-        unused -> Map.of());
+        "The old server", baseUrls(), ApiClient.client(caFile), timeout(), unused -> Map.of());
   }
 
   /** Returns the old server's credentials from the file, the URL or the environment. */
   String credentials(ConnectionOptions connection) throws IOException {
-    String inUrl = parseUrl().getRawUserInfo();
+    String inUrl = parseUrls().get(0).getRawUserInfo();
     String given =
         credentialsFile != null
             ? Files.readString(credentialsFile)
@@ -141,16 +144,20 @@ final class CompareOptions {
     return Duration.ofSeconds(timeoutSeconds);
   }
 
-  /** Parses the URL. An error does not quote it, because it may have a password. */
-  private URI parseUrl() {
+  private List<URI> parseUrls() {
+    return Stream.of(url.split(", ?(?=https?://)")).map(this::parseUrl).toList();
+  }
+
+  /** Parses a URL. An error does not quote it, because it may have a password. */
+  private URI parseUrl(String text) {
     var invalid =
         new CliException(
             urlOption
-                + " must be one URL such as http://127.0.0.1:8888, without a query."
+                + " must be a URL such as http://127.0.0.1:8888, without a query, or a comma-separated list of them."
                 + " Percent-encode any credentials in it.");
     try {
-      URI parsed = new URI(url);
-      if (!url.matches("https?://[^?#]+")
+      URI parsed = new URI(text);
+      if (!text.matches("https?://[^?#]+")
           || parsed.getHost() == null
           || parsed.getRawPath().matches(".*[@,].*")) {
         throw invalid;

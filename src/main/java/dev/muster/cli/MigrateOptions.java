@@ -25,7 +25,7 @@ final class MigrateOptions {
   @Option(
       names = "--from-ca-file",
       paramLabel = "FILE",
-      description = "PEM certificates that the comparison trusts for the old server.")
+      description = "PEM certificates to trust for the old server.")
   @Nullable Path caFile;
 
   @Option(names = "--dry-run", description = "Show what would be done, and change nothing.")
@@ -51,6 +51,11 @@ final class MigrateOptions {
         paramLabel = "NAME",
         description = "The bridge's name. Default: the protocol.")
     @Nullable String name;
+
+    @Option(
+        names = "--change-address",
+        description = "Point an existing bridge at --from, although it has another address.")
+    boolean changesAddress;
 
     @Option(
         names = "--service",

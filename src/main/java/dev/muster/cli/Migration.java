@@ -7,11 +7,15 @@ import dev.muster.cli.MigrateOptions.FollowOptions;
 import dev.muster.migration.compare.ComparisonReport;
 import dev.muster.migration.compare.ReadException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +47,7 @@ final class Migration {
     this.terminal = terminal;
     this.dryRun = options.dryRun;
     this.comparison = options.comparison();
-    if (protocol.equals("eureka") && comparison.baseUrl().getPath().matches("/?")) {
-      comparison.url = comparison.url.replaceFirst("/?$", "/eureka");
-    }
+    comparison.defaultPath = protocol.equals("eureka") ? "/eureka" : "";
   }
 
   /**
@@ -70,7 +72,7 @@ final class Migration {
     given
         .put("direction", options.direction)
         .set("services", ApiClient.JSON.valueToTree(options.services));
-    ObjectNode spec = spec(name, existing, given.removeNulls());
+    ObjectNode spec = spec(name, existing, given.removeNulls(), options.changesAddress);
     if (follow != null) {
       applyFollowOptions(spec, follow, existing == null);
     }
@@ -113,11 +115,16 @@ final class Migration {
 
   /**
    * Returns the settings of the existing bridge, or of a new one, with the given fields replaced.
-   * Fails if the existing bridge connects to another server.
+   * Fails if the existing bridge has another type, or none of the given addresses, unless the user
+   * asks to change its address.
    */
-  private ObjectNode spec(String name, @Nullable JsonNode existing, ObjectNode given)
+  private ObjectNode spec(
+      String name, @Nullable JsonNode existing, ObjectNode given, boolean changesAddress)
       throws IOException {
-    String url = comparison.baseUrl().toString().replaceFirst("/+$", "");
+    String url =
+        comparison.baseUrls().stream()
+            .map(each -> each.toString().replaceFirst("/+$", ""))
+            .collect(Collectors.joining(","));
     ObjectNode spec;
     if (existing == null) {
       spec = ApiClient.JSON.createObjectNode().put("type", protocol).put("url", url);
@@ -126,21 +133,38 @@ final class Migration {
       }
     } else {
       spec = BridgeClient.spec(existing);
-      String defaultPath = "/" + protocol + "$";
-      if (!spec.path("type").asText().equals(protocol)
-          || !spec.path("url")
-              .asText()
-              .replaceFirst(defaultPath, "")
-              .equals(url.replaceFirst(defaultPath, ""))) {
+      List<String> before = servers(spec.path("url").asText());
+      boolean isSameType = spec.path("type").asText().equals(protocol);
+      if (!isSameType || (Collections.disjoint(before, servers(url)) && !changesAddress)) {
         throw new CliException(
-            "Bridge %s connects to %s at %s. Choose another --name, or delete it first."
-                .formatted(name, spec.path("type").asText(), spec.path("url").asText()));
+            "Bridge %s connects to %s at %s. Choose another --name, or %s."
+                .formatted(
+                    name,
+                    spec.path("type").asText(),
+                    spec.path("url").asText(),
+                    isSameType ? "pass --change-address" : "delete it first"));
       }
+      // Repeating the command with some of the bridge's servers keeps the others.
+      if (changesAddress || !before.containsAll(servers(url))) {
+        spec.put("url", url);
+      }
+    }
+    if (url.contains("https://") && comparison.caFile != null) {
+      spec.put("caCertificate", Files.readString(comparison.caFile));
+    } else if (!spec.path("url").asText().contains("https://")) {
+      spec.remove("caCertificate");
     }
     String credential = comparison.credentials(connection);
     return credential.isEmpty()
         ? spec.setAll(given)
         : spec.put("credential", credential).setAll(given);
+  }
+
+  /** Splits a bridge's URL into those of its servers, without the protocol's default path. */
+  private List<String> servers(String urls) {
+    return Stream.of(urls.split(","))
+        .map(url -> url.replaceFirst("/" + protocol + "$", ""))
+        .toList();
   }
 
   /**
@@ -167,6 +191,10 @@ final class Migration {
     lines.add(
         "Would %s bridge %s. The old server has %d instances in the selected services."
             .formatted(action, name, preview.path("instances").asInt()));
+    BridgeClient.addProblems(lines, preview);
+    if (!preview.path("problems").isEmpty()) {
+      stepsBeforeMove.add("Resolve what cannot be read.");
+    }
     JsonNode config = preview.path("config");
     if (config.isObject()) {
       for (JsonNode change : preview.path("changes")) {
@@ -213,6 +241,7 @@ final class Migration {
             .forEach(kind -> comparison.only.add(kind + prefix + "*"));
       }
     }
+    comparison.only.add("datacenter");
     String group = spec.path("group").asText("");
     for (String service : textsOr(spec.path("services"), "*")) {
       if (service.equals("*") && !group.isEmpty()) {
@@ -235,7 +264,7 @@ final class Migration {
    * run.
    */
   void compareImported(String importStep, CompareOptions.Planner planner) throws IOException {
-    var unused = comparison.baseUrl(); // Rejects a malformed URL.
+    var unused = comparison.baseUrls(); // Rejects a malformed URL.
     boolean isNewNamespace = !hasNamespace();
     if (isNewNamespace && !dryRun) {
       createNamespace();

@@ -11,10 +11,7 @@ import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Exclusions;
 import dev.muster.gitsource.git.GitUrl;
 import dev.muster.gitsource.git.SshKeys;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
+import dev.muster.outbound.CaCertificates;
 import java.util.List;
 import org.eclipse.jgit.lib.Repository;
 
@@ -85,7 +82,7 @@ public record SourceRepository(
       checkKey(field("hostKeys"), hostKeys, SshKeys::hostKeys);
     }
     if (!caCertificate.isEmpty()) {
-      checkKey(field("caCertificate"), caCertificate, SourceRepository::checkCertificates);
+      checkKey(field("caCertificate"), caCertificate, CaCertificates::check);
     }
   }
 
@@ -93,15 +90,5 @@ public record SourceRepository(
     require(
         !ref.startsWith("+") && Repository.isValidRefName("refs/" + ref),
         "must be the name of a branch or tag");
-  }
-
-  private static void checkCertificates(String pem) {
-    try {
-      var stream = new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8));
-      CertificateFactory.getInstance("X.509").generateCertificate(stream);
-    } catch (CertificateException malformed) {
-      throw new IllegalArgumentException("must be certificates in PEM format", malformed);
-    }
-    require(!pem.contains("PRIVATE KEY"), "must not contain a private key");
   }
 }

@@ -4,6 +4,8 @@ import static dev.muster.error.MusterException.invalidField;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** A validated HTTP or HTTPS URL. Its path and query may be a credential, so errors omit them. */
 public record HttpUrl(URI uri) {
@@ -37,6 +39,13 @@ public record HttpUrl(URI uri) {
           "url", "must not contain a user or password. Use '" + credentialField + "' instead");
     }
     return url;
+  }
+
+  /** Splits a list of base URLs at the commas between them, and removes trailing slashes. */
+  public static List<String> split(String urls) {
+    return Stream.of(urls.split("(?i), ?(?=https?://)"))
+        .map(url -> url.replaceFirst("/$", ""))
+        .toList();
   }
 
   public boolean isHttps() {

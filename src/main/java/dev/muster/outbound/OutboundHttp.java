@@ -1,5 +1,7 @@
 package dev.muster.outbound;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.concurrent.EventLoops;
 import dev.muster.error.MusterException;
 import io.vertx.core.Handler;
@@ -11,11 +13,13 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.tracing.TracingPolicy;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +40,8 @@ public final class OutboundHttp implements AutoCloseable {
     void charge(int bytes) throws IOException;
   }
 
+  private static final int PRIVATE_CAS_MAX = 256;
+
   private final OutboundPolicy policy;
   private final HttpClientOptions options;
   private final Duration timeout;
@@ -44,6 +50,14 @@ public final class OutboundHttp implements AutoCloseable {
   private @Nullable Vertx ownVertx;
 
   private @Nullable HttpClient client;
+
+  /** The clients that trust a private CA, by its certificates. */
+  private final Cache<String, OutboundHttp> byCertificates =
+      Caffeine.newBuilder()
+          .maximumSize(PRIVATE_CAS_MAX)
+          .<String, OutboundHttp>evictionListener(
+              (pem, evicted, cause) -> Objects.requireNonNull(evicted).close())
+          .build();
 
   /** Creates a client with its own Vert.x instance, so that its URLs stay out of the metrics. */
   public OutboundHttp(OutboundPolicy policy, HttpClientOptions options, Duration timeout) {
@@ -69,6 +83,23 @@ public final class OutboundHttp implements AutoCloseable {
             .setKeepAliveTimeout(10)
             .setDecompressionSupported(true),
         Duration.ofSeconds(10));
+  }
+
+  /**
+   * Returns a client that trusts the given PEM certificates instead of the JVM's, or this client if
+   * the text is empty. The result is shared and may be closed later, so use it for one request.
+   */
+  synchronized OutboundHttp trusting(String pem) {
+    if (pem.isEmpty()) {
+      return this;
+    }
+    return byCertificates.get(
+        pem,
+        unused -> {
+          var trust = new PemTrustOptions().addCertValue(Buffer.buffer(pem));
+          return new OutboundHttp(
+              ownVertx(), policy, new HttpClientOptions(options).setTrustOptions(trust), timeout);
+        });
   }
 
   Duration timeout() {
@@ -169,10 +200,16 @@ public final class OutboundHttp implements AutoCloseable {
 
   private synchronized HttpClient client() {
     if (client == null) {
-      ownVertx = EventLoops.create(1);
-      client = ownVertx.createHttpClient(options);
+      client = ownVertx().createHttpClient(options);
     }
     return client;
+  }
+
+  private synchronized Vertx ownVertx() {
+    if (ownVertx == null) {
+      ownVertx = EventLoops.create(1);
+    }
+    return ownVertx;
   }
 
   /** Describes a failure. Quotes only messages that cannot contain the path or the response. */

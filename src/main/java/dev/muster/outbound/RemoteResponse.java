@@ -80,6 +80,15 @@ public final class RemoteResponse {
     return status == 404;
   }
 
+  public boolean isDenied() {
+    return status == 401 || status == 403;
+  }
+
+  /** Returns whether the server, or a proxy before it, cannot serve any request at the moment. */
+  boolean isUnavailable() {
+    return status >= 502 && status <= 504;
+  }
+
   /** Returns a header's value, or an empty string if the header is missing. */
   public String header(String name) {
     return Objects.requireNonNullElse(headers.get(name), "");
@@ -92,8 +101,7 @@ public final class RemoteResponse {
           switch (status) {
             case 401, 403 -> ": check the credential and its permissions";
             case 404 -> ": check the URL and the type";
-            case 410 ->
-                ": Nacos 3 needs nacos.core.api.compatibility.console.enabled and .admin.enabled";
+
             default -> status / 100 == 3 ? ": redirects are not followed" : knownCause();
           };
       throw failure("HTTP " + status + hint);
@@ -132,13 +140,13 @@ public final class RemoteResponse {
   /**
    * Passes each value at a path of field names to an action, and holds only one of them in memory.
    * An array on the path stands for its elements. Fails unless the status is 2xx, the body is JSON
-   * and the first field exists.
+   * and the first field exists. An empty path stands for the elements of an array.
    */
   public void forEach(List<String> path, Consumer<JsonNode> action) {
     parse(
         parser -> {
-          parser.nextToken();
-          if (!visit(parser, path, action)) {
+          boolean isList = parser.nextToken() == JsonToken.START_ARRAY && path.isEmpty();
+          if (!visit(parser, path, action) && !isList) {
             throw unexpected();
           }
         });

@@ -11,6 +11,7 @@ import io.vertx.core.http.RequestOptions;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -20,6 +21,9 @@ import java.util.stream.Stream;
 /**
  * Sends authenticated requests to the HTTP API of a Consul, Eureka or Nacos server. Instances are
  * thread-safe.
+ *
+ * <p>The URL may be a comma-separated list of equivalent servers. Requests go to one of them until
+ * it is unreachable or unavailable, and then to the next.
  *
  * <p>A request blocks, and returns the response whatever its status is. It throws {@link
  * RemoteException} if the address is not allowed, the response does not arrive in time, or the
@@ -33,8 +37,11 @@ public final class RemoteServer {
   private static final String FORM = "application/x-www-form-urlencoded";
 
   private final OutboundHttp http;
-  private final HttpUrl url;
-  private final String basePath;
+  private final List<Peer> peers;
+  private final String caCertificate;
+
+  /** The index of the peer that gets the next request. */
+  private volatile int current;
 
   /**
    * The encoded user name and password with which the client logs in to Nacos, or empty if it never
@@ -45,18 +52,47 @@ public final class RemoteServer {
   /** The headers that authenticate a request. Each login replaces them. */
   private volatile Map<String, String> authentication;
 
+  private record Peer(HttpUrl url, String basePath) {}
+
+  private record Request(
+      String method, String path, String type, String body, Map<String, String> headers) {}
+
   private RemoteServer(
       OutboundHttp http,
-      String url,
-      String defaultPath,
+      List<Peer> peers,
+      String caCertificate,
       Map<String, String> authentication,
       String loginForm) {
     this.http = http;
-    this.url = HttpUrl.parse(url, "credential");
-    String path = this.url.uri().getRawPath().replaceFirst("/+$", "");
-    this.basePath = path.isEmpty() ? defaultPath : path;
+    this.peers = peers;
+    this.caCertificate = caCertificate;
     this.authentication = authentication;
     this.loginForm = loginForm;
+  }
+
+  private RemoteServer(
+      OutboundHttp http,
+      String urls,
+      String defaultPath,
+      Map<String, String> authentication,
+      String loginForm) {
+    this(
+        http,
+        HttpUrl.split(urls).stream().map(url -> peer(url, defaultPath)).toList(),
+        "",
+        authentication,
+        loginForm);
+  }
+
+  private static Peer peer(String text, String defaultPath) {
+    HttpUrl url = HttpUrl.parse(text, "credential");
+    String path = url.uri().getRawPath().replaceFirst("/+$", "");
+    return new Peer(url, path.isEmpty() ? defaultPath : path);
+  }
+
+  /** Returns a client that trusts these PEM certificates, or the JVM's if the text is empty. */
+  public RemoteServer trusting(String pem) {
+    return new RemoteServer(http, peers, pem, authentication, loginForm);
   }
 
   /**
@@ -86,8 +122,8 @@ public final class RemoteServer {
 
   /**
    * Returns a client for a Nacos server. A URL without a path gets the path {@code /nacos}, and the
-   * paths of requests start with {@code /v1}. Given a password, the client logs in before its first
-   * request, and again whenever Nacos rejects its token.
+   * paths of requests start with {@code /v1} or {@code /v3}. Given a password, the client logs in
+   * before its first request, and again whenever Nacos rejects its token.
    *
    * @param credential {@code USER:PASSWORD}, an access token, or empty for none
    */
@@ -121,12 +157,17 @@ public final class RemoteServer {
 
   /** Sends a request to a path that is already encoded. The body is JSON, or empty for none. */
   public RemoteResponse send(String method, String path, String json) {
-    return authenticated(method, path, JSON, json);
+    return authenticated(new Request(method, path, JSON, json, Map.of()));
   }
 
   /** Sends a form to a path. Both must already be encoded. */
   public RemoteResponse sendForm(String method, String path, String form) {
-    return authenticated(method, path, FORM, form);
+    return sendForm(method, path, form, Map.of());
+  }
+
+  public RemoteResponse sendForm(
+      String method, String path, String form, Map<String, String> headers) {
+    return authenticated(new Request(method, path, FORM, form, headers));
   }
 
   /**
@@ -134,37 +175,68 @@ public final class RemoteServer {
    * token or the token is rejected, and then sends the request with the new token. A failed login
    * throws.
    */
-  private RemoteResponse authenticated(String method, String path, String type, String body) {
+  private RemoteResponse authenticated(Request request) {
     if (loginForm.isEmpty() || !authentication.isEmpty()) {
-      RemoteResponse response = exchange(method, path, type, body, authentication);
-      if (loginForm.isEmpty() || (response.status() != 401 && response.status() != 403)) {
+      RemoteResponse response = exchange(request, authentication);
+      if (loginForm.isEmpty() || !response.isDenied()) {
         return response;
       }
     }
-    RemoteResponse login = exchange("POST", "/v1/auth/users/login", FORM, loginForm, Map.of());
+    RemoteResponse login = logIn("/v1/auth/users/login");
+    if (login.status() != 200) {
+      RemoteResponse v3 = logIn("/v3/auth/user/login");
+      login = v3.status() == 200 || v3.isDenied() ? v3 : login;
+    }
     authentication = bearer(login.json("/accessToken").asText());
-    return exchange(method, path, type, body, authentication);
+    return exchange(request, authentication);
   }
 
-  private RemoteResponse exchange(
-      String method, String path, String type, String body, Map<String, String> headers) {
-    String name = method + " " + basePath + path.split("\\?", 2)[0];
+  private RemoteResponse logIn(String path) {
+    return exchange(new Request("POST", path, FORM, loginForm, Map.of()), Map.of());
+  }
+
+  /**
+   * Tries each peer at most once, and returns or throws the result of the last attempt. A peer that
+   * has failed may have executed the request, so all requests must be idempotent.
+   */
+  private RemoteResponse exchange(Request request, Map<String, String> credentials) {
+    int first = current;
+    for (int attempt = 1; ; attempt++) {
+      int index = (first + attempt - 1) % peers.size();
+      try {
+        RemoteResponse response = exchange(peers.get(index), request, credentials);
+        if (!response.isUnavailable() || attempt == peers.size()) {
+          return response;
+        }
+      } catch (RemoteException unreachable) {
+        if (attempt == peers.size()) {
+          throw unreachable;
+        }
+      }
+      current = (index + 1) % peers.size();
+    }
+  }
+
+  private RemoteResponse exchange(Peer peer, Request request, Map<String, String> credentials) {
+    String name = request.method + " " + peer.basePath + request.path.split("\\?", 2)[0];
     try {
       RequestOptions options =
-          http.options(HttpMethod.valueOf(method), url)
-              .setURI(basePath + path)
+          http.options(HttpMethod.valueOf(request.method), peer.url)
+              .setURI(peer.basePath + request.path)
               .putHeader("user-agent", "muster-bridge")
               .putHeader("accept", JSON);
-      if (!body.isEmpty()) {
-        options.putHeader("content-type", type);
+      if (!request.body.isEmpty()) {
+        options.putHeader("content-type", request.type);
       }
-      if (!headers.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
+      if (!credentials.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
         throw new RemoteException("The credential must be one line of ASCII");
       }
-      headers.forEach(options::putHeader);
+      credentials.forEach(options::putHeader);
+      request.headers.forEach(options::putHeader);
       Fetch memory = Heap.FETCHES.current();
       var response =
-          http.exchange(options, Buffer.buffer(body), limit(name, memory), http.timeout());
+          http.trusting(caCertificate)
+              .exchange(options, Buffer.buffer(request.body), limit(name, memory), http.timeout());
       byte[] received = response.body().readAllBytes();
       memory.release(received.length);
       return new RemoteResponse(name, response.status(), response.headers(), received, memory);

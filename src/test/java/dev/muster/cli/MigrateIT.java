@@ -8,7 +8,9 @@ import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterCluster;
 import dev.muster.cluster.MusterProcess;
+import dev.muster.cluster.Ports;
 import dev.muster.config.secret.TestMasterKeys;
+import dev.muster.outbound.RecordingProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -45,7 +47,8 @@ class MigrateIT {
         new MusterCluster(3, root.resolve("data"), Path.of("target", "cluster-logs", "MigrateIT"));
     for (MusterProcess each : cluster.nodes()) {
       each.set("muster.secrets.key-file", keys.toString())
-          .set("muster.outbound.allow", "127.0.0.1/32");
+          .set("muster.outbound.allow", "127.0.0.1/32")
+          .set("muster.checks.allow", "127.0.0.1/32");
     }
     cluster.start();
   }
@@ -109,6 +112,20 @@ class MigrateIT {
       muster(0, migrate);
       assertContains("only on the old server: 2", muster(3, "bridge delete consul"));
       assertEquals(3, http.get(node, "/v1/health/service/web").json().size());
+      // A moved instance does not wait for its first check.
+      String checks =
+          ",\"Checks\":[{\"TTL\":\"60s\"},{\"HTTP\":\"%s/v1/status/leader\",\"Interval\":\"30s\"}]}";
+      String moved = SERVICE.formatted(1003).replaceFirst("}$", checks.formatted(consul.url()));
+      http.put(node, "/v1/agent/service/register", moved).expect(200);
+      assertEquals(3, http.get(node, "/v1/health/service/web?passing").json().size());
+
+      // The next bridge removes a copy that this one leaves behind.
+      muster(0, "bridge delete consul --force");
+      http.put(node, "/v1/agent/service/deregister/web-1002", "").expect(200);
+      http.put(node, "/v1/agent/service/deregister/web-1003", "").expect(200);
+      assertEquals(3, consul.call("GET", "/v1/health/service/web", null).json().size());
+      muster(0, migrate + " --no-config");
+      assertEquals(2, consul.call("GET", "/v1/health/service/web", null).json().size());
       muster(0, "bridge delete consul --anyway");
       assertEquals("mine", http.get(node, "/v1/kv/edited?raw").text());
       assertEquals(404, http.get(node, "/v1/kv/late").status());
@@ -142,6 +159,69 @@ class MigrateIT {
     muster(0, nacos + " --force");
     assertEquals("2", read("app").text());
     muster(0, "bridge delete nacos -n new");
+  }
+
+  /** Nacos 3 is another namespace, through the v3 part of Muster's Nacos API. */
+  @Test
+  void migratesFromNacos3WithDubboAndReportsWhatIsLeftBehind() throws IOException {
+    String mapping = "/nacos/v1/cs/configs?group=mapping&tenant=%s&dataId=%s";
+    String instance =
+        "/nacos/v1/ns/instance?serviceName=cart&ip=127.0.0.1&ephemeral=false&namespaceId=%s&port=%d";
+    String service = "/nacos/v1/ns/service?serviceName=cart&protectThreshold=0.5&namespaceId=";
+    publish("three", "app", "1");
+    post(mapping.formatted("three", "Shared") + "&content=a");
+    post(instance.formatted("three", 1));
+    http.send(node, "PUT", service + "three", null).expect(200);
+    try (var nacos = new RecordingProxy(node.toString(), "/nacos/v1/")) {
+      String stopped = "http://127.0.0.1:" + Ports.free();
+      String migrate = "migrate nacos -n moved --nacos-namespace three --from ";
+      String both = migrate + stopped + "," + nacos.url();
+      assertContains("protectThreshold 0.5", muster(3, both));
+      http.send(node, "PUT", service + "moved", null).expect(200);
+      post(instance.formatted("moved", 2));
+      post(mapping.formatted("moved", "Added") + "&content=b");
+      post(mapping.formatted("moved", "Shared") + "&content=a,b");
+      publish("three", "app", "2");
+      Await.until(
+          TIMEOUT,
+          () -> "both sides have everything",
+          () ->
+              http.get(node, mapping.formatted("three", "Added")).text().equals("b")
+                  && http.get(node, mapping.formatted("three", "Shared")).text().equals("a,b")
+                  && http.get(
+                          node, "/nacos/v1/cs/configs?group=DEFAULT_GROUP&tenant=moved&dataId=app")
+                      .text()
+                      .equals("2")
+                  && http.get(node, instance.formatted("three", 2)).status() == 200);
+      muster(0, "bridge sync nacos -n moved");
+      assertContains("Everything compared is equal.", muster(0, both));
+
+      // A mapping that Nacos has seen is followed again, so a removal there is not undone.
+      post(mapping.formatted("three", "Shared") + "&content=b");
+      muster(0, "bridge sync nacos -n moved");
+      assertEquals("b", http.get(node, mapping.formatted("moved", "Shared")).text());
+
+      muster(1, migrate + node);
+      muster(0, migrate + node + " --change-address");
+    }
+    http.send(node, "DELETE", instance.formatted("three", 1), null).expect(200);
+    publish("moved", "app", "3");
+    muster(3, "bridge sync nacos -n moved");
+    Await.until(
+        TIMEOUT,
+        () -> "no instance is only on the old server",
+        () ->
+            http.get(node, "/api/v1/namespaces/moved/bridges/nacos")
+                    .json()
+                    .at("/status/imported")
+                    .asInt()
+                == 0);
+    assertContains("app: Edited on Muster", muster(3, "bridge delete nacos -n moved"));
+    muster(0, "bridge delete nacos -n moved --force");
+  }
+
+  private void post(String path) throws IOException {
+    http.send(node, "POST", path, null).expect(200);
   }
 
   private void publish(String tenant, String dataId, String content) throws IOException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.cli.CliFixture.Run;
 import dev.muster.cluster.Await;
+import dev.muster.outbound.StubServer;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -77,6 +78,32 @@ class MigrateTest {
     assertContains("Check --service", nacos(3, "--dry-run", "--service=wbe").out());
     nacos(0, "--dry-run", "--prefix=app", "--service=web", "--direction=export");
     assertContains("starts with '/'", nacos(1, "--dry-run", "--prefix=/app").err());
+  }
+
+  @Test
+  void dryRunReportsAnInstanceThatCannotBeRead() throws IOException {
+    String catalog =
+        "[{'groupName':'DEFAULT_GROUP','serviceName':'cart','clusterMap':{'DEFAULT':{'hosts':[{'ip':'h','port':1,'weight':1e9}]}}}]";
+    environment.remove("MUSTER_WITH_CREDENTIALS");
+    try (var nacos = new StubServer(request -> catalog)) {
+      assertContains(
+          "cart/h:1: ",
+          run(3, "migrate", "nacos", "--from=" + nacos.url(), "--no-config", "--dry-run").out());
+    }
+  }
+
+  @Test
+  void comparisonReportsAnotherDatacenter() throws IOException {
+    StubServer.Handler eu1 =
+        request ->
+            request.contains("datacenters")
+                ? "['eu1','dc1']"
+                : request.contains("/kv/") ? "[]" : "{}";
+    try (var consul = new StubServer(eu1)) {
+      assertContains(
+          "muster.consul.datacenter: old \"eu1\", Muster \"dc1\"",
+          run(1, "compare", "consul", "-n", old, "--with=" + consul.url()).out());
+    }
   }
 
   @Test

@@ -221,6 +221,8 @@ class BridgesIT {
           url        | {'type':'consul','url':'http://127.0.0.2:1'}
           url        | {'type':'consul','url':'http://a:b@127.0.0.1:1'}
           url        | {'type':'consul','url':'http://127.0.0.1:1?token=a'}
+          url        | {'type':'consul','url':'http://127.0.0.1:1,http://127.0.0.2:1'}
+          caCertificate | {'type':'consul','url':'https://127.0.0.1:1','caCertificate':'text'}
           direction  | {'type':'consul','url':'http://127.0.0.1:1','direction':'in'}
           services   | {'type':'consul','url':'http://127.0.0.1:1','services':['a b']}
           services   | {'type':'consul','url':'http://127.0.0.1:1','services':[null]}

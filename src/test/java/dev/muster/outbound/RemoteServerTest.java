@@ -8,19 +8,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import dev.muster.cluster.Ports;
+import dev.muster.discovery.health.probe.Certificates;
 import dev.muster.store.memory.Heap;
 import io.vertx.core.http.HttpClientOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPOutputStream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -119,6 +127,48 @@ class RemoteServerTest {
         "GET /v1/a returned " + problem,
         failure(() -> RemoteServer.consul(http, url, "secret").get("/v1/a?b=secret").json("/c")));
     assertEquals(1, requests.size());
+  }
+
+  @Test
+  void movesOnToAPeerThatIsAvailableAndStaysThere() {
+    String url =
+        serve(
+            exchange ->
+                respond(
+                    exchange,
+                    exchange.getRequestURI().getPath().startsWith("/busy") ? 503 : 200,
+                    "{}"));
+    String stopped = "http://127.0.0.1:" + Ports.free();
+    RemoteServer eureka = RemoteServer.eureka(http, stopped + "," + url + "/busy," + url, "");
+    eureka.get("/a").requireSuccess();
+    eureka.get("/b").requireSuccess();
+    assertEquals(List.of("/busy/a ", "/eureka/a ", "/eureka/b "), requests);
+    assertEquals(
+        503, RemoteServer.eureka(http, stopped + "," + url + "/busy", "").get("/").status());
+    assertThrows(
+        RemoteException.class,
+        () -> RemoteServer.eureka(http, stopped + "," + stopped, "").get("/"));
+  }
+
+  @Test
+  void trustsOnlyTheGivenCertificates(@TempDir Path directory) throws Exception {
+    Certificates own = Certificates.of(directory, "ip:127.0.0.1");
+    var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(own.keys(), Certificates.PASSWORD);
+    var tls = SSLContext.getInstance("TLS");
+    tls.init(keys.getKeyManagers(), null, null);
+    var https = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    https.setHttpsConfigurator(new HttpsConfigurator(tls));
+    https.createContext("/", exchange -> respond(exchange, 200, "{}"));
+    https.start();
+    try {
+      var consul =
+          RemoteServer.consul(http, "https://127.0.0.1:" + https.getAddress().getPort(), "");
+      assertEquals(200, consul.trusting(own.certificate()).get("/").status());
+      assertTrue(failure(() -> consul.get("/")).startsWith("TLS handshake failed"));
+    } finally {
+      https.stop(0);
+    }
   }
 
   @Test

@@ -25,13 +25,15 @@ final class ConsulClients implements ClientFactory {
 
   @Override
   public RemoteRegistry registry(BridgeSettings settings, String credential) {
-    return new ConsulRemote(
-        RemoteServer.consul(http, settings.url(), credential), settings, credential.isEmpty());
+    return new ConsulRemote(server(settings, credential), settings, credential.isEmpty());
   }
 
   @Override
   public RemoteKeys keys(BridgeSettings settings, List<String> prefixes, String credential) {
-    return new ConsulKeys(
-        RemoteServer.consul(http, settings.url(), credential), settings.datacenter(), prefixes);
+    return new ConsulKeys(server(settings, credential), settings.datacenter(), prefixes);
+  }
+
+  private RemoteServer server(BridgeSettings settings, String credential) {
+    return RemoteServer.consul(http, settings.url(), credential).trusting(settings.caCertificate());
   }
 }

@@ -64,7 +64,7 @@ public final class ConsulKeys implements RemoteKeys {
       }
       Limits.requireAtMost("bridge.keys", changes.size(), KEYS_MAX, "keys");
     }
-    return new Listing(List.copyOf(changes.values()), List.of(), locks, isPartial);
+    return new Listing(List.copyOf(changes.values()), List.of(), locks, isPartial, Map.of());
   }
 
   @Override

@@ -100,16 +100,18 @@ final class ConsulRemote implements RemoteRegistry {
    * Converts a registration as if Consul had listed it, and rejects it if the mark would be lost.
    */
   private static void requireRecognizable(ObjectNode request, RemoteInstance copy) {
-    ObjectNode entry = JsonNodeFactory.instance.objectNode();
-    entry.set("Node", request);
-    entry.set("Service", request.get("Service"));
+
     var readBack = new ListingBuilder();
     readBack.add(
         copy.service(),
         copy.id(),
         () ->
             new RemoteInstance(
-                copy.service(), copy.id(), RemoteCatalog.instance(entry), copy.health(), ""));
+                copy.service(),
+                copy.id(),
+                RemoteCatalog.instance(request, request.path("Service")),
+                copy.health(),
+                ""));
     CopyWrites.requireRecognizable(readBack.build(), copy);
   }
 

@@ -23,6 +23,7 @@ import dev.muster.store.memory.FetchMemory;
 import dev.muster.store.memory.Heap;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,10 +40,11 @@ import java.util.regex.Pattern;
 /**
  * Lists the instances of a Consul cluster, and caches them by service.
  *
- * <p>While nothing changes, a listing takes four requests: two for the names of the services and
- * two for the failing checks. A cached service is read again if the failing checks contradict its
- * cached health. If the catalog's index has changed, all services are read again, in parallel,
- * because the index does not show which one changed.
+ * <p>While nothing changes, a listing takes five requests: two for the names of the services, two
+ * for the failing checks, and one that tests the token's permissions. A cached service is read
+ * again if the failing checks contradict its cached health. If the catalog's index has changed, all
+ * services are read again, because the index does not show which one changed. That takes one
+ * request for the whole catalog, unless only a small part of the catalog is selected.
  */
 final class RemoteCatalog {
   /** The service under which Consul lists its own servers. It is never copied. */
@@ -57,7 +59,13 @@ final class RemoteCatalog {
   static final String UNREADABLE_DETAIL =
       "The service's name is too long, or is not a valid path in Consul's API";
 
+  private static final String HIDDEN_DETAIL =
+      "The token may not read all instances. It needs read on their services and nodes";
+
   private static final int READS_IN_FLIGHT_MAX = 8;
+
+  /** The whole catalog is read only if it has at most this many times the services needed. */
+  private static final int DUMP_SURPLUS_MAX = 4;
 
   /**
    * How long a listing keeps starting requests. The limit is needed because a bridge's deletion or
@@ -80,14 +88,26 @@ final class RemoteCatalog {
    *
    * @param catalogIndex the catalog's index before the service was read
    * @param bytes the size of Consul's response
+   * @param isFiltered whether Consul reported that it has hidden instances from the token
    */
   private record Service(
-      String catalogIndex, Listing listing, Map<Subject, Health> health, long bytes) {}
+      String catalogIndex,
+      Listing listing,
+      Map<Subject, Health> health,
+      long bytes,
+      boolean isFiltered) {
+    boolean isEmpty() {
+      return listing.instances().isEmpty() && listing.problems().isEmpty();
+    }
+  }
 
   private final RemoteServer server;
   private final BridgeSettings settings;
   private final boolean anonymous;
   private final Map<String, Service> services = new ConcurrentHashMap<>();
+
+  /** Whether any listing has shown {@link #OWN_SERVICE}, which a token may not be able to read. */
+  private boolean hasSeenServers;
 
   RemoteCatalog(RemoteServer server, BridgeSettings settings, boolean anonymous) {
     this.server = server;
@@ -118,15 +138,38 @@ final class RemoteCatalog {
       copied.requireSuccess();
       throw copied.failure("no X-Consul-Index header: check the URL and the type");
     }
-    Set<String> names = selectedServices();
-    copied.json("").fieldNames().forEachRemaining(names::add);
+    RemoteResponse catalog = get("/v1/catalog/services?dc=%s");
+    Set<String> names = fieldNames(catalog);
+    int catalogSize = names.size();
+    boolean isRestricted = checkPermissions(names);
+    names.removeIf(
+        name -> name.equals(OWN_SERVICE) || !settings.selects(ForeignNames.escape(name)));
+    names.addAll(fieldNames(copied));
+    if (isFiltered(catalog)) {
+      // Only a read of a service that has vanished shows whether it is hidden or gone.
+      services.forEach(
+          (name, cached) -> {
+            if (cached.isFiltered || !cached.isEmpty()) {
+              names.add(name);
+            }
+          });
+    }
     services.keySet().retainAll(names);
 
     Map<Subject, Health> failing = failingChecks();
     services
         .values()
         .removeIf(
-            cached -> !cached.catalogIndex.equals(index) || !hasCurrentHealth(cached, failing));
+            cached ->
+                !cached.catalogIndex.equals(index)
+                    || cached.isFiltered
+                    || cached.isEmpty()
+                    || !hasCurrentHealth(cached, failing));
+    Set<String> missing = new HashSet<>(names);
+    missing.removeIf(name -> services.containsKey(name) || !isReadable(name));
+    if (missing.size() > READS_IN_FLIGHT_MAX && missing.size() * DUMP_SURPLUS_MAX >= catalogSize) {
+      readDump(missing, index);
+    }
     var bytes = new AtomicLong(services.values().stream().mapToLong(Service::bytes).sum());
     readAll(
         names.stream().filter(name -> !services.containsKey(name)).toList(),
@@ -140,9 +183,46 @@ final class RemoteCatalog {
           }
           services.put(name, service);
         });
+    return combine(names, isRestricted || isFiltered(catalog));
+  }
+
+  /**
+   * Joins the cached services, and adds a problem for each one with hidden instances. Older
+   * versions of Consul do not report hiding any, so a service in the catalog without instances
+   * counts too.
+   */
+  private Listing combine(Set<String> names, boolean mayLackServices) {
+    // The names are read again, because an empty service may have just lost its last instance.
+    Set<String> stillListed =
+        services.values().stream().anyMatch(Service::isEmpty)
+            ? fieldNames(get("/v1/catalog/services?dc=%s"))
+            : Set.of();
     var all = new ListingBuilder();
-    names.forEach(name -> all.addAll(Objects.requireNonNull(services.get(name)).listing));
+    for (String name : names) {
+      Service service = Objects.requireNonNull(services.get(name));
+      all.addAll(service.listing);
+      if (service.isFiltered || (service.isEmpty() && stillListed.contains(name))) {
+        all.addAll(incomplete(ForeignNames.escape(name), HIDDEN_DETAIL));
+      }
+    }
+    if (mayLackServices) {
+      all.addAll(incomplete("*", HIDDEN_DETAIL + ", or select only readable services"));
+    }
     return all.build();
+  }
+
+  private static Listing incomplete(String service, String detail) {
+    return new Listing(List.of(), List.of(new Problem(service, Problem.UNKNOWN_IDS, detail)));
+  }
+
+  private static Set<String> fieldNames(RemoteResponse response) {
+    Set<String> names = new TreeSet<>();
+    response.json("").fieldNames().forEachRemaining(names::add);
+    return names;
+  }
+
+  private static boolean isFiltered(RemoteResponse response) {
+    return response.header("X-Consul-Results-Filtered-By-ACLs").equals("true");
   }
 
   private static RemoteException tooLarge(String limit) {
@@ -171,17 +251,37 @@ final class RemoteCatalog {
     }
   }
 
-  private Set<String> selectedServices() {
-    Set<String> names = new TreeSet<>();
-    get("/v1/catalog/services?dc=%s").json("").fieldNames().forEachRemaining(names::add);
+  /**
+   * Fails if the token cannot read the catalog. Consul hides what a client may not read, so a
+   * protected catalog looks empty. However, every catalog has Consul's own servers.
+   *
+   * @param names the services that the token may read
+   * @return whether the token may read only some services or nodes
+   */
+  private boolean checkPermissions(Set<String> names) {
     if (names.isEmpty() && anonymous) {
-      // Consul hides what a client may not read, so a protected catalog looks empty without a
-      // token. This request fails in that case.
       server.get("/v1/agent/self").requireSuccess();
     }
-    names.removeIf(
-        name -> name.equals(OWN_SERVICE) || !settings.selects(ForeignNames.escape(name)));
-    return names;
+    if (!names.contains(OWN_SERVICE)) {
+      if (hasSeenServers || (names.isEmpty() && !anonymous && !seesNodes())) {
+        throw new RemoteException("The token may not read Consul's services: grant service read");
+      }
+      return !anonymous;
+    }
+    hasSeenServers = true;
+    boolean hidesServers = get("/v1/health/service/consul?dc=%s").json("").isEmpty();
+    if (hidesServers && !seesNodes()) {
+      throw new RemoteException("The token may not read Consul's nodes: grant node read");
+    }
+    return hidesServers;
+  }
+
+  /** Returns whether the token may read any node other than those of copies. */
+  private boolean seesNodes() {
+    return get("/v1/catalog/nodes?dc=%s")
+        .json("")
+        .valueStream()
+        .anyMatch(node -> !node.path("Meta").has(COPY_KEY));
   }
 
   /** Returns the worst status of each instance and node that has a check that is not passing. */
@@ -209,50 +309,98 @@ final class RemoteCatalog {
 
   /** Reads a service's instances with their health. An unreadable name yields a problem instead. */
   private Service read(String name, String catalogIndex) {
-    var listing = new ListingBuilder();
-    Map<Subject, Health> healthBySubject = new HashMap<>();
-    String service = ForeignNames.escape(name);
     if (!isReadable(name)) {
-      var problem = new Problem(service, "*", UNREADABLE_DETAIL);
-      return new Service(catalogIndex, new Listing(List.of(), List.of(problem)), Map.of(), 0);
+      Listing problem = incomplete(ForeignNames.escape(name), UNREADABLE_DETAIL);
+      return new Service(catalogIndex, problem, Map.of(), 0, false);
     }
     RemoteResponse response =
         server.get("/v1/health/service/%s?dc=%s", name, settings.datacenter());
+    var service = new ServiceBuilder();
     for (JsonNode entry : response.json("")) {
-      if (!entry.at("/Service/Service").asText().equals(name)) {
-        continue; // Consul also returns services whose names differ only in case.
+      // Consul also returns services whose names differ only in case.
+      if (entry.at("/Service/Service").asText().equals(name)) {
+        service.add(entry.path("Node"), entry.path("Service"), entry.path("Checks"));
       }
-      var subject = new Subject(entry.at("/Node/Node").asText(), entry.at("/Service/ID").asText());
+    }
+    int bytes = response.bytes().length;
+    response.release();
+    return service.build(catalogIndex, bytes, isFiltered(response));
+  }
+
+  /**
+   * Caches services from one response with all nodes, their services and their checks. Consul's own
+   * UI uses this route, which is not part of its stable API. So nothing is cached if the server
+   * lacks the route, or has filtered the response, which then does not show which services are
+   * affected.
+   */
+  private void readDump(Set<String> names, String catalogIndex) {
+    RemoteResponse response = get("/v1/internal/ui/nodes?dc=%s");
+    if (response.status() == 429) {
+      response.requireSuccess(); // A request for each service would make the overload worse.
+    }
+    if (response.status() != 200 || isFiltered(response)) {
+      response.release();
+      return;
+    }
+    Map<String, ServiceBuilder> found = new HashMap<>();
+    names.forEach(name -> found.put(name, new ServiceBuilder()));
+    response.forEach(
+        List.of(),
+        node -> {
+          boolean isOfPeer = !node.path("PeerName").asText("").isEmpty();
+          for (JsonNode instance : node.path("Services")) {
+            ServiceBuilder service = found.get(instance.path("Service").asText());
+            if (service != null && !isOfPeer) {
+              service.add(node, instance, node.path("Checks"));
+            }
+          }
+        });
+    int bytes = response.bytes().length / names.size();
+    response.release();
+    found.forEach((name, service) -> services.put(name, service.build(catalogIndex, bytes, false)));
+  }
+
+  /** Converts the instances of one service. */
+  private static final class ServiceBuilder {
+    private final ListingBuilder listing = new ListingBuilder();
+    private final Map<Subject, Health> healthBySubject = new HashMap<>();
+
+    /** Adds an instance. Those of the checks that belong to other instances are ignored. */
+    void add(JsonNode node, JsonNode instance, JsonNode checks) {
+      var subject = new Subject(node.path("Node").asText(), instance.path("ID").asText());
       Health health =
-          entry
-              .path("Checks")
+          checks
               .valueStream()
+              .filter(
+                  check ->
+                      List.of("", subject.serviceId).contains(check.path("ServiceID").asText("")))
               .map(check -> Health.find(check.path("Status").asText()))
               .map(status -> Objects.requireNonNullElse(status, Health.CRITICAL))
               .reduce(Health.PASSING, Health::worse);
       healthBySubject.put(subject, health);
+      String service = ForeignNames.escape(instance.path("Service").asText());
       String id =
-          entry.at("/Node/Meta/" + ID_KEY).asText(InstanceIds.of(subject.node, subject.serviceId));
-      listing.add(service, id, () -> new RemoteInstance(service, id, instance(entry), health, ""));
+          node.at("/Meta/" + ID_KEY).asText(InstanceIds.of(subject.node, subject.serviceId));
+      listing.add(
+          service, id, () -> new RemoteInstance(service, id, instance(node, instance), health, ""));
     }
-    int bytes = response.bytes().length;
-    response.release();
-    return new Service(catalogIndex, listing.build(), healthBySubject, bytes);
+
+    Service build(String catalogIndex, long bytes, boolean isFiltered) {
+      return new Service(catalogIndex, listing.build(), healthBySubject, bytes, isFiltered);
+    }
   }
 
   /**
-   * Converts an entry of Consul's health API to the instance that Muster's own catalog API would
-   * store for it.
+   * Converts a service on a node to the instance that Muster's own catalog API would store for it.
    */
-  static Instance instance(JsonNode entry) {
-    JsonNode node = entry.path("Node");
+  static Instance instance(JsonNode node, JsonNode service) {
     String address = node.path("Address").asText();
     Instance instance =
-        GoJson.decode(GoJson.encode(entry.path("Service")), ServiceDefinition.class)
+        GoJson.decode(GoJson.encode(service), ServiceDefinition.class)
             .toInstance(node.path("Node").asText(), address);
     // The conversion stores a placeholder instead of port 0. A copy's mark includes the port, so a
     // copy without a port must keep 0 to be recognized.
-    if (entry.at("/Service/Port").asInt() == 0) {
+    if (service.path("Port").asInt() == 0) {
       Instance portless = Instance.of(instance.address(), 0).withMetadata(instance.metadata());
       instance = OriginMark.of(portless) == null ? instance : portless;
     }

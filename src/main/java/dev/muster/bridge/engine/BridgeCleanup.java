@@ -132,6 +132,9 @@ final class BridgeCleanup {
       LOG.warnf(
           "Namespace '%s': the bridge %s abandons its copies at %s: %s",
           bridge.namespace(), bridge.name(), retired.target().settings().url(), error);
+      if (bridge.definition().deleted()) {
+        context.commit(bridge, AbandonedBridges.add(context.store().local(), bridge));
+      }
       deleteRecord(retired);
     } else if (retired.error().isEmpty()) {
       Retired failed = new Retired(retired.target(), retired.sinceMillis(), error);

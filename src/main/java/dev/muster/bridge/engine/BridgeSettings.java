@@ -2,21 +2,26 @@ package dev.muster.bridge.engine;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.muster.discovery.instance.AgentOptions;
+import dev.muster.outbound.HttpUrl;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a bridge, without its credential. A text setting that is not set is empty.
  *
- * @param url the registry's base URL, without a trailing slash
+ * @param url the base URLs of the registry's servers, without trailing slashes and separated by
+ *     commas
  * @param services the services to copy, named as Muster lists them. {@code *} matches any text.
  * @param retainSeconds how long copies are kept while the two sides cannot reach each other
  * @param datacenter the Consul datacenter, or empty for that of the agent
  * @param remoteNamespace the id of the Nacos namespace, or empty for {@code public}
  * @param group the only Nacos group to copy, or empty for all groups
  * @param config the configuration to follow, or null to follow none
+ * @param caCertificate the PEM certificates to trust instead of the JVM's
  */
 public record BridgeSettings(
     Type type,
@@ -27,7 +32,8 @@ public record BridgeSettings(
     String datacenter,
     String remoteNamespace,
     String group,
-    @Nullable ConfigSettings config) {
+    @Nullable ConfigSettings config,
+    String caCertificate) {
   public static final int RETAIN_SECONDS_DEFAULT = 300;
 
   /**
@@ -77,13 +83,19 @@ public record BridgeSettings(
   }
 
   public BridgeSettings {
+    url = String.join(",", HttpUrl.split(url));
     services = List.copyOf(services);
+    caCertificate = Objects.requireNonNullElse(caCertificate, ""); // Earlier versions omit it.
   }
 
   /** Returns the default settings, which copy all services in both directions. */
   public static BridgeSettings of(Type type, String url) {
     return new BridgeSettings(
-        type, url, Direction.BOTH, List.of("*"), RETAIN_SECONDS_DEFAULT, "", "", "", null);
+        type, url, Direction.BOTH, List.of("*"), RETAIN_SECONDS_DEFAULT, "", "", "", null, "");
+  }
+
+  public List<String> urls() {
+    return HttpUrl.split(url);
   }
 
   public boolean imports() {
@@ -106,12 +118,12 @@ public record BridgeSettings(
   }
 
   /**
-   * Returns whether both settings address the same instances: the same type and URL, and the same
-   * datacenter or remote namespace.
+   * Returns whether both settings address the same instances: the same type, a common URL, and the
+   * same datacenter or remote namespace.
    */
   public boolean hasSameRemote(BridgeSettings other) {
     return type == other.type
-        && url.equals(other.url)
+        && !Collections.disjoint(urls(), other.urls())
         && datacenter.equals(other.datacenter)
         && remoteNamespace.equals(other.remoteNamespace);
   }

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -220,6 +221,7 @@ final class BridgeSync {
     long revision = servicesRevision();
     Map<String, List<Entry>> remoteEntries = new HashMap<>();
     List<RemoteInstance> ownCopies = new ArrayList<>();
+    Set<String> abandoned = AbandonedBridges.ids(context.store().local());
     for (RemoteInstance listed : listing.instances()) {
       Entry entry = Entry.of(bridge, listed);
       if (entry.role() == Role.OWN_COPY) {
@@ -227,25 +229,32 @@ final class BridgeSync {
         // A stale listing can show a copy that has been removed. If its original has registered
         // again since, the plan must put the copy again instead of counting it as up to date.
         entry = open.writer.isOutdated(listed) ? entry.outdated() : entry;
+      } else if (settings.exports() && settings.selects(listed.service())) {
+        entry = entry.abandonedIfMadeBy(abandoned);
       }
       remoteEntries.computeIfAbsent(listed.service(), name -> new ArrayList<>()).add(entry);
     }
+    Set<String> incomplete = listing.incompleteServices();
     Set<String> imported =
-        remoteEntries.keySet().stream()
+        Stream.concat(remoteEntries.keySet().stream(), incomplete.stream())
             .filter(service -> settings.imports() && settings.selects(service))
             .collect(Collectors.toSet());
     SyncResult imports =
         new ImportWriter(context, bridge)
             .write(
                 imported,
-                (service, local) ->
-                    CopyPlan.of(
-                        imported.contains(service)
-                            ? remoteEntries.getOrDefault(service, List.of())
-                            : List.of(),
-                        local,
-                        bridge::importMark,
-                        RemoteRegistry::defaultCopyIds));
+                (service, local) -> {
+                  if (!imported.contains(service)) {
+                    return CopyPlan.retaining(local, copy -> false);
+                  }
+                  CopyPlan plan =
+                      CopyPlan.of(
+                          remoteEntries.getOrDefault(service, List.of()),
+                          local,
+                          bridge::importMark,
+                          RemoteRegistry::defaultCopyIds);
+                  return incomplete.contains(service) ? plan.withoutRemovals() : plan;
+                });
     return new Planned(
         inputs,
         revision,

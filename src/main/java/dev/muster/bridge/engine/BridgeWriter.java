@@ -78,6 +78,12 @@ public class BridgeWriter {
       throw new MusterException(
           ErrorCode.INAPPLICABLE_CHANGE, "Bridges need all members of the cluster to be upgraded.");
     }
+    if (!state.settings().has(Feature.WHOLE_CHANGES)
+        && (settings.urls().size() > 1 || !settings.caCertificate().isEmpty())) {
+      throw new MusterException(
+          ErrorCode.INAPPLICABLE_CHANGE,
+          "Several URLs and 'caCertificate' need all members of the cluster to be upgraded.");
+    }
     Bridge before = key.find(state);
     Bridge active = key.findActive(state);
     List<Guard> guards = new ArrayList<>();
@@ -146,16 +152,16 @@ public class BridgeWriter {
   }
 
   /**
-   * Returns the stored, encrypted credential for a write that omits it. Fails if the URL or the
-   * type changes, because an administrator could otherwise obtain the credential by pointing the
-   * bridge at their own server.
+   * Returns the stored, encrypted credential for a write that omits it. Fails if a URL is new or
+   * the type changes, because an administrator could otherwise obtain the credential by pointing
+   * the bridge at their own server.
    */
   private static String keptCredential(@Nullable Bridge before, BridgeSettings settings) {
     if (before == null || before.definition().target().credential().isEmpty()) {
       return "";
     }
     if (before.settings().type() != settings.type()
-        || !before.settings().url().equals(settings.url())) {
+        || !before.settings().urls().containsAll(settings.urls())) {
       throw MusterException.invalidField(
           "credential", "must be given again when the URL or type changes. Send \"\" for none");
     }
@@ -195,6 +201,9 @@ public class BridgeWriter {
       }
       if (mayHaveExports(bridge)) {
         abandoned.add(bridge.settings().url());
+      }
+      if (!abandoned.isEmpty() && !bridge.isRestored(state)) {
+        changes.addAll(AbandonedBridges.add(state, bridge));
       }
     } else if (before.deleted()) {
       return new WriteDecision.Return<>(new Deletion(bridge.revision(), List.of()));

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +75,7 @@ record CopyPlan(
     planner.place(originals.stream().filter(original -> !original.isServing()).toList());
     return new CopyPlan(
         planner.updates,
-        List.copyOf(planner.unclaimed.values()),
+        Stream.concat(planner.unclaimed.values().stream(), planner.abandoned.stream()).toList(),
         planner.additions,
         planner.unplaced,
         planner.unchanged);
@@ -88,6 +89,11 @@ record CopyPlan(
     List<Entry> copies = target.stream().filter(entry -> entry.role() == Role.OWN_COPY).toList();
     List<Entry> removals = copies.stream().filter(retain.negate()).toList();
     return new CopyPlan(List.of(), removals, List.of(), List.of(), copies.size() - removals.size());
+  }
+
+  /** Returns a plan that keeps the copies whose originals are missing from the source side. */
+  CopyPlan withoutRemovals() {
+    return new CopyPlan(updates, List.of(), additions, unplaced, unchanged + removals.size());
   }
 
   boolean hasWrites() {
@@ -109,6 +115,7 @@ record CopyPlan(
     /** The target side's originals and other bridges' copies, by address and port. */
     private final Map<String, List<Entry>> othersByEndpoint = new HashMap<>();
 
+    private final List<Entry> abandoned = new ArrayList<>();
     private final List<Put> updates = new ArrayList<>();
     private final List<Put> additions = new ArrayList<>();
     private final List<Entry> unplaced = new ArrayList<>();
@@ -123,6 +130,10 @@ record CopyPlan(
       for (Entry entry : target) {
         if (entry.role() == Role.OWN_COPY) {
           unclaimed.put(entry.id(), entry);
+        } else if (entry.role() == Role.ABANDONED_COPY) {
+          // Its successor gets another id, so that the two writes can be sent in any order.
+          takenIds.add(entry.id());
+          abandoned.add(entry);
         } else {
           takenIds.add(entry.id());
           othersByEndpoint.computeIfAbsent(entry.endpoint(), key -> new ArrayList<>()).add(entry);

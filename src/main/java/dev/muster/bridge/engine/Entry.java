@@ -11,6 +11,7 @@ import dev.muster.discovery.instance.OriginMark;
 import dev.muster.store.core.Node;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,8 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
     DEAD_ORIGINAL,
     /** A copy that this bridge made. */
     OWN_COPY,
+    /** A copy that a deleted bridge of this cluster has left in the other registry. */
+    ABANDONED_COPY,
     /** A copy that another bridge made, in this cluster or another. */
     OTHER_COPY
   }
@@ -95,6 +98,14 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
     return critical.stat().lifetime().isEphemeral()
         ? status.isLeaseExpired()
         : status.components().keySet().stream().noneMatch(status::isUnchecked);
+  }
+
+  /** Returns this entry as an abandoned copy if one of the given bridges made it. */
+  Entry abandonedIfMadeBy(Set<String> bridgeIds) {
+    OriginMark mark = role == Role.OTHER_COPY ? OriginMark.of(instance) : null;
+    return mark != null && bridgeIds.contains(mark.bridgeId())
+        ? new Entry(id, instance, health, Role.ABANDONED_COPY, handle)
+        : this;
   }
 
   boolean isOriginal() {

@@ -136,8 +136,11 @@ final class ExportWriter {
     SyncResult result = new SyncResult();
     Map<Write, Supplier<Outcome>> writes = new LinkedHashMap<>();
     BiConsumer<String, Put> addPut =
-        (service, put) ->
-            writes.put(new Write(Kind.PUT, service, put.id(), put.mark()), () -> put(service, put));
+        (service, put) -> {
+          var write = new Write(Kind.PUT, service, put.id(), put.mark());
+          writes.put(
+              write, () -> isOverridden(write, put) ? giveWay(service, put) : put(service, put));
+        };
     plans.forEach(
         (service, plan) -> {
           plan.updates().forEach(put -> addPut.accept(service, put));
@@ -211,6 +214,34 @@ final class ExportWriter {
   private Outcome renew(RemoteInstance copy) {
     remote.renew(copy);
     return outcome(remote.renewMillis(), null, null);
+  }
+
+  /**
+   * Returns whether the registry has accepted this put before, but still lists the copy with the
+   * opposite health. Nacos and Eureka do so while an operator's edit applies to the copy.
+   */
+  private boolean isOverridden(Write write, Put put) {
+    Outcome last = outcomes.get(write);
+    return last != null
+        && last.error == null
+        && put.replaced() != null
+        && put.replaced().isServing() != put.original().isServing();
+  }
+
+  /**
+   * Reports a copy whose health the registry overrides. If the copy receives traffic that its
+   * original must not get, removes it until the original changes.
+   */
+  private Outcome giveWay(String service, Put put) {
+    String id = put.original().id();
+    if (put.original().isServing()) {
+      put(service, put);
+      String detail = "The registry keeps its copy out of traffic. Undo the edit there.";
+      return outcome(REJECTED_RETRY_MILLIS, new Problem(service, id, detail), null);
+    }
+    remove(Objects.requireNonNull(put.replaced()).toRemote(service));
+    String detail = "An edit in the registry kept its copy in traffic, so the copy was removed.";
+    return new Outcome(Long.MAX_VALUE, new Problem(service, id, detail), null);
   }
 
   private Outcome put(String service, Put put) {

@@ -3,6 +3,8 @@ package dev.muster.bridge.engine;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A bridge's client for the instances of another registry. The client only translates requests and
@@ -27,6 +29,9 @@ public interface RemoteRegistry {
 
   /** An instance that cannot be copied, and the reason. */
   record Problem(String service, String id, String detail) {
+    /** The id that means that the listing may lack any of the service's instances. */
+    public static final String UNKNOWN_IDS = "*";
+
     public long heapBytes() {
       return RemoteInstance.heapBytes(service, id, detail);
     }
@@ -34,6 +39,14 @@ public interface RemoteRegistry {
 
   /** The registry's instances, and a problem for each one that does not fit Muster's model. */
   record Listing(List<RemoteInstance> instances, List<Problem> problems) {
+    /** Returns the services in which an instance that is not listed may still exist. */
+    Set<String> incompleteServices() {
+      return problems.stream()
+          .filter(problem -> problem.id.equals(Problem.UNKNOWN_IDS))
+          .map(Problem::service)
+          .collect(Collectors.toSet());
+    }
+
     long heapBytes() {
       return instances.stream().mapToLong(RemoteInstance::heapBytes).sum()
           + problems.stream().mapToLong(Problem::heapBytes).sum();
@@ -44,8 +57,9 @@ public interface RemoteRegistry {
    * Lists the originals and copies of at least the selected services. The listing also has the
    * copies in all other services, so that the bridge can remove those it no longer needs.
    *
-   * <p>Fails instead of returning a partial listing, which the bridge would take for
-   * deregistrations. The caller runs this method in {@code FetchMemory.call}.
+   * <p>The bridge takes a missing instance for a deregistration. So this method fails, or reports a
+   * problem with {@link Problem#UNKNOWN_IDS}, if it cannot read everything. The caller runs it in
+   * {@code FetchMemory.call}.
    */
   Listing list();
 

@@ -23,6 +23,8 @@ final class EurekaClients implements ClientFactory {
 
   @Override
   public RemoteRegistry registry(BridgeSettings settings, String credential) {
-    return new EurekaRemote(RemoteServer.eureka(http, settings.url(), credential), settings);
+    return new EurekaRemote(
+        RemoteServer.eureka(http, settings.url(), credential).trusting(settings.caCertificate()),
+        settings);
   }
 }

@@ -25,9 +25,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,8 +67,10 @@ public final class FollowPlan {
    * @param bridge the name of the bridge
    * @param recordId the {@link FollowRecord#id}
    * @param settingsRevision the revision that last changed the bridge's definition
+   * @param exports whether the bridge may write to the old server
    */
-  public record Target(String namespace, String bridge, String recordId, long settingsRevision) {
+  public record Target(
+      String namespace, String bridge, String recordId, long settingsRevision, boolean exports) {
     /** Returns the author of releases and change requests. No user or token can have this name. */
     String author() {
       return "bridge:" + bridge;
@@ -106,6 +110,12 @@ public final class FollowPlan {
     var plan = new FollowPlan(pipeline, state, target, listing, forcedRevision);
     plan.planChanges(remote);
     return plan;
+  }
+
+  /** Returns a test of whether an item has been edited on Muster since it last matched its key. */
+  static Predicate<String> edits(ChangePipeline pipeline, State state, Target target) {
+    var nothing = new RemoteKeys.Listing(List.of(), List.of(), Set.of(), false, Map.of());
+    return new FollowPlan(pipeline, state, target, nothing, 0)::isEdited;
   }
 
   /** Fills in the steps, the changes of the marks and the problems. */
@@ -179,17 +189,17 @@ public final class FollowPlan {
 
   /**
    * Adds a step that changes an item, and updates the item's mark. If the item has been edited on
-   * Muster and differs from its key, reports a problem instead, unless the sync is forced.
+   * Muster and differs from its key, reports a problem instead, unless the sync is forced or the
+   * key includes the edit.
    */
   private void addUnlessEdited(Step step) {
     String item = step.item();
     long version = version(item);
     Long mark = marks.get(item);
-    boolean isAtMark = mark != null && mark == version;
-    boolean hasNeverExisted = version == 0 && (mark == null || mark <= 0);
-    boolean isUnedited = isAtMark || hasNeverExisted || isWrittenByBridge(item, version);
+    boolean isUnedited = !isEdited(item);
     boolean isUnchanged = step.action() == Plan.Action.UNCHANGED;
-    boolean isForced = forcedRevision > Math.abs(version);
+    boolean isForced =
+        forcedRevision > Math.abs(version) || Objects.equals(listing.merged().get(item), version);
     if (!isUnchanged && !isUnedited && !isForced) {
       problems.put(
           item,
@@ -206,6 +216,14 @@ public final class FollowPlan {
     if (!isUnchanged) {
       steps.add(step);
     }
+  }
+
+  private boolean isEdited(String item) {
+    long version = version(item);
+    Long mark = marks.get(item);
+    boolean isAtMark = mark != null && mark == version;
+    boolean hasNeverExisted = version == 0 && (mark == null || mark <= 0);
+    return !isAtMark && !hasNeverExisted && !isWrittenByBridge(item, version);
   }
 
   /** Returns whether this bridge published the release that gave an item its version. */

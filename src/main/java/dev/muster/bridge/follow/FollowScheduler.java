@@ -99,7 +99,7 @@ public final class FollowScheduler implements LeaderTask {
     Map<String, Schedule> kept = new HashMap<>();
     for (Bridge bridge : Bridge.list(state)) {
       if (FollowedServers.follows(bridge)) {
-        FollowPlan.Target target = FollowedServers.target(bridge);
+        FollowPlan.Target target = FollowedServers.target(state, bridge);
         Schedule old = schedules.get(target.recordId());
         kept.put(
             target.recordId(),

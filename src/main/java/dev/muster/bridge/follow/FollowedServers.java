@@ -13,19 +13,20 @@ public final class FollowedServers {
     return bridge.settings().config() != null && !bridge.definition().deleted();
   }
 
-  public static FollowPlan.Target target(Bridge bridge) {
+  public static FollowPlan.Target target(State state, Bridge bridge) {
     Bridge.Definition definition = bridge.definition();
     return new FollowPlan.Target(
         bridge.namespace(),
         bridge.name(),
         definition.id() + "-" + definition.target().generation(),
-        bridge.revision());
+        bridge.revision(),
+        bridge.settings().exports() && !bridge.isRestored(state));
   }
 
   /** Returns the status of a bridge's configuration, or null if it follows none. */
   public static @Nullable FollowStatus status(State state, Bridge bridge) {
     return follows(bridge)
-        ? FollowRecord.find(state, target(bridge).recordId()).status(bridge.revision())
+        ? FollowRecord.find(state, target(state, bridge).recordId()).status(bridge.revision())
         : null;
   }
 }

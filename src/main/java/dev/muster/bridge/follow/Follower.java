@@ -162,12 +162,15 @@ public final class Follower {
    * change request, so later batches wait until that request is published.
    */
   private void sync(RemoteKeys keys, FollowRecord record, long revision) {
-    RemoteKeys.Listing listing = keys.list(store.local(), namespace);
-    State state = store.local();
     var requests = new ChangeRequests(store, secrets);
-    var plan =
-        FollowPlan.of(
-            new ChangePipeline(requests), state, target, keys, listing, record.forcedRevision());
+    var pipeline = new ChangePipeline(requests);
+    State before = store.local();
+    RemoteKeys.Listing listing =
+        target.exports()
+            ? keys.mergeAndList(before, namespace, FollowPlan.edits(pipeline, before, target))
+            : keys.list(before, namespace);
+    State state = store.local();
+    var plan = FollowPlan.of(pipeline, state, target, keys, listing, record.forcedRevision());
     List<Change> marks = plan.markChanges();
     for (int i = 0; i < marks.size(); i += FollowRecord.MARKS_PER_WRITE_MAX) {
       write(record.withParents(marks.stream().skip(i).limit(FollowRecord.MARKS_PER_WRITE_MAX)));

@@ -3,7 +3,9 @@ package dev.muster.bridge.follow;
 import dev.muster.config.change.ItemChange;
 import dev.muster.store.core.State;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A bridge's client for the keys of an old server. Each key is identified by the name of its item
@@ -22,9 +24,15 @@ public interface RemoteKeys {
    * @param rejected the keys that cannot be stored as items
    * @param locks the items whose keys are used for locking, which are not followed
    * @param isPartial whether the server reports that it has hidden some keys from the credential
+   * @param merged the items whose edits on Muster are part of their keys, with the revision of each
+   *     edit
    */
   record Listing(
-      List<ItemChange> changes, List<KeyProblem> rejected, Set<String> locks, boolean isPartial) {}
+      List<ItemChange> changes,
+      List<KeyProblem> rejected,
+      Set<String> locks,
+      boolean isPartial,
+      Map<String, Long> merged) {}
 
   /**
    * Reads all selected keys. Fails if there are more than {@link #KEYS_MAX}.
@@ -33,6 +41,14 @@ public interface RemoteKeys {
    *     depends on them
    */
   Listing list(State state, String namespace);
+
+  /**
+   * Writes those edits made on Muster that belong to service discovery to the old server, and then
+   * reads all selected keys.
+   */
+  default Listing mergeAndList(State state, String namespace, Predicate<String> isEdited) {
+    return list(state, namespace);
+  }
 
   /**
    * Returns whether a key may have changed since the last {@link #list}, without reading any

@@ -47,7 +47,8 @@ public class TriggerWriter {
           ErrorCode.INAPPLICABLE_CHANGE,
           "Bridge '" + key.name() + "' does not follow any configuration.");
     }
-    FollowRecord record = FollowRecord.find(state, FollowedServers.target(bridge).recordId());
+    FollowRecord record =
+        FollowRecord.find(state, FollowedServers.target(state, bridge).recordId());
     return new WriteDecision.Submit<>(
         new Command.Transact(List.of(bridge.definitionUnchanged()), record.putTrigger(force)),
         Reply.Done::revision);

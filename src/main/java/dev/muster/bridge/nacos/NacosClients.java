@@ -25,12 +25,15 @@ final class NacosClients implements ClientFactory {
 
   @Override
   public RemoteRegistry registry(BridgeSettings settings, String credential) {
-    return new NacosRemote(RemoteServer.nacos(http, settings.url(), credential), settings);
+    return new NacosRemote(server(settings, credential), settings);
   }
 
   @Override
   public RemoteKeys keys(BridgeSettings settings, List<String> prefixes, String credential) {
-    return new NacosKeys(
-        RemoteServer.nacos(http, settings.url(), credential), settings.remoteNamespace(), prefixes);
+    return new NacosKeys(server(settings, credential), settings.remoteNamespace(), prefixes);
+  }
+
+  private RemoteServer server(BridgeSettings settings, String credential) {
+    return RemoteServer.nacos(http, settings.url(), credential).trusting(settings.caCertificate());
   }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.bridge.follow.KeyProblem;
 import dev.muster.bridge.follow.RemoteKeys;
+import dev.muster.config.item.Configs;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.InvalidFiles;
@@ -15,21 +16,26 @@ import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.service.config.ContentHashService;
 import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
- * Reads the configurations of a Nacos namespace through the v1 HTTP API, and converts them as an
- * import would.
+ * Reads the configurations of a Nacos namespace through the v1 or v3 HTTP API, and converts them as
+ * an import would.
  *
- * <p>A new configuration is detected by the total count. An edit or a deletion is detected by
- * sending Nacos the hashes of the contents, as its own clients do.
+ * <p>In v1, a new configuration is detected by the total count, and an edit or a deletion by
+ * sending Nacos the hashes of the contents, as its own clients do. The pages of v3 have the hashes
+ * but no contents, so they are read again and compared.
  */
-public final class NacosKeys implements RemoteKeys {
+public final class NacosKeys implements RemoteKeys, DubboMappings.Nacos {
   private static final int PAGE_SIZE = 200;
   private static final int HASHES_PER_POLL_MAX = 1_000;
   private static final int LIST_ATTEMPTS_MAX = 3;
@@ -46,6 +52,11 @@ public final class NacosKeys implements RemoteKeys {
   /** The number of configurations at the last listing, including those that are not selected. */
   private int total;
 
+  /** The {@link #fingerprint} of each configuration at the last listing. */
+  private final Set<String> fingerprints = new HashSet<>();
+
+  private final NacosVersion version = new NacosVersion();
+
   public NacosKeys(RemoteServer server, String remoteNamespace, List<String> prefixes) {
     this.server = server;
     this.tenant = remoteNamespace.equals("public") ? "" : remoteNamespace;
@@ -56,7 +67,7 @@ public final class NacosKeys implements RemoteKeys {
   public Listing list(State state, String namespace) {
     for (int attempt = 0; attempt < LIST_ATTEMPTS_MAX; attempt++) {
       var builder = new Bundle.Builder();
-      if (readPages(builder)) {
+      if (readPages(state, namespace, builder)) {
         Bundle bundle = InvalidFiles.keep(state, namespace, builder.build("Nacos"));
         List<KeyProblem> rejected = new ArrayList<>();
         bundle.problems().forEach(at -> rejected.add(new KeyProblem(at.file(), at.message())));
@@ -67,31 +78,60 @@ public final class NacosKeys implements RemoteKeys {
             BundleChanges.of(state, namespace, "", bundle, BundleChanges.Mode.MERGE),
             rejected,
             Set.of(),
-            false);
+            false,
+            Map.of());
       }
     }
     throw new RemoteException("The pages of Nacos's configurations do not add up to their total");
+  }
+
+  @Override
+  public Listing mergeAndList(State state, String namespace, Predicate<String> isEdited) {
+    page(1, 1); // Finds out which API the server has.
+    var mappings = DubboMappings.merge(state, namespace, isEdited.and(this::selects), this);
+    Listing listing = list(state, namespace);
+    List<KeyProblem> problems = new ArrayList<>(listing.rejected());
+    problems.addAll(mappings.problems);
+    return new Listing(listing.changes(), problems, Set.of(), false, mappings.merged);
+  }
+
+  @Override
+  public String read(String item) {
+    RemoteResponse response = get(item);
+    return response.isMissing() ? "" : new String(content(response), UTF_8);
+  }
+
+  @Override
+  public void replace(String item, String before, String after) {
+    server
+        .sendForm(
+            "POST",
+            path(item),
+            RemoteServer.encode("content=%s", after),
+            before.isEmpty() ? Map.of() : Map.of("casMd5", ContentHashService.md5(before)))
+        .requireSuccess();
   }
 
   /**
    * Adds the selected configurations of all pages to the bundle. Returns false if the pages do not
    * add up to the total, as happens when the list changes between two pages.
    */
-  private boolean readPages(Bundle.Builder bundle) {
+  private boolean readPages(State state, String namespace, Bundle.Builder bundle) {
+    fingerprints.clear();
     listenerEntries.clear();
     Set<String> names = new HashSet<>();
     long bytes = 0;
     for (int number = 1; ; number++) {
-      RemoteResponse page = page(number, PAGE_SIZE);
-      total = page.json("/totalCount").asInt();
+      JsonNode page = page(number, PAGE_SIZE);
+      total = page.path("totalCount").asInt();
       Limits.requireAtMost("bridge.keys", total, KEYS_MAX, "keys");
       int before = names.size();
-      for (JsonNode config : page.json("").path("pageItems")) {
-        String name =
-            NacosItems.name(config.path("group").asText(), config.path("dataId").asText());
+      for (JsonNode config : page.path("pageItems")) {
+        String name = name(config);
+        fingerprints.add(fingerprint(config));
         boolean isNew = names.add(name);
         if (isNew && selects(name)) {
-          bytes += add(bundle, name, config);
+          bytes += add(bundle, name, config, content(state, namespace, config));
           Limits.requireAtMost(
               "bridge.keys.bytes", bytes, TransferLimits.CONTENTS_BYTES_MAX, "bytes");
         }
@@ -105,12 +145,7 @@ public final class NacosKeys implements RemoteKeys {
   /**
    * Adds a configuration to the bundle, remembers its hash, and returns the size of its content.
    */
-  private int add(Bundle.Builder bundle, String name, JsonNode config) {
-    // A page may omit the content, or have the ciphertext of a secret. Both need a separate read.
-    byte[] content =
-        config.hasNonNull("content") && !NacosItems.isEncrypted(name)
-            ? config.path("content").asText().getBytes(UTF_8)
-            : get(name).bytes();
+  private int add(Bundle.Builder bundle, String name, JsonNode config, byte[] content) {
     bundle.add(
         name,
         NacosItems.item(
@@ -129,10 +164,58 @@ public final class NacosKeys implements RemoteKeys {
     return content.length;
   }
 
+  /**
+   * Returns a listed configuration's content. A page may omit it, or have the ciphertext of a
+   * secret. It is then taken from the item if that has the listed hash, or else read separately.
+   */
+  private byte[] content(State state, String namespace, JsonNode config) {
+    String name = name(config);
+    if (!NacosItems.isEncrypted(name)) {
+      if (config.hasNonNull("content")) {
+        return config.path("content").asText().getBytes(UTF_8);
+      }
+      byte[] stored = stored(state, namespace, name);
+      if (ContentHashService.md5(new String(stored, UTF_8)).equals(config.path("md5").asText())) {
+        return stored;
+      }
+    }
+    return content(get(name));
+  }
+
+  private byte[] content(RemoteResponse response) {
+    return version.isV3()
+        ? response.json("/data/content").asText().getBytes(UTF_8)
+        : response.bytes();
+  }
+
+  private static byte[] stored(State state, String namespace, String item) {
+    try {
+      Node node = Configs.find(state, namespace, item);
+      return node == null ? new byte[0] : node.data().array();
+    } catch (IllegalArgumentException invalidName) {
+      return new byte[0];
+    }
+  }
+
+  private static String name(JsonNode config) {
+    String group = config.path("group").asText(config.path("groupName").asText());
+    return NacosItems.name(group, config.path("dataId").asText());
+  }
+
+  private static String fingerprint(JsonNode config) {
+    return name(config) + " " + config.path("md5").asText();
+  }
+
   @Override
   public boolean hasChanged() {
-    if (page(1, 1).json("/totalCount").asInt() != total) {
+    if (page(1, 1).path("totalCount").asInt() != total) {
       return true;
+    }
+    if (version.isV3()) {
+      return IntStream.rangeClosed(1, (total + PAGE_SIZE - 1) / PAGE_SIZE)
+          .boxed()
+          .flatMap(number -> page(number, PAGE_SIZE).path("pageItems").valueStream())
+          .anyMatch(config -> !fingerprints.contains(fingerprint(config)));
     }
     for (int from = 0; from < listenerEntries.size(); from += HASHES_PER_POLL_MAX) {
       List<String> batch =
@@ -164,16 +247,30 @@ public final class NacosKeys implements RemoteKeys {
     return get(item).isMissing();
   }
 
-  private RemoteResponse page(int number, int size) {
-    return server.get(
-        "/v1/cs/configs?search=accurate&dataId=&group=&tenant=%s&pageNo=%s&pageSize=%s",
-        tenant, number, size);
+  /** Returns a page, which has a {@code totalCount} and its {@code pageItems}. */
+  private JsonNode page(int number, int size) {
+    String query = "?search=accurate&dataId=&pageNo=" + number + "&pageSize=" + size;
+    RemoteResponse response =
+        version.read(
+            () -> server.get("/v1/cs/configs" + query + "&group=&tenant=%s", tenant),
+            () ->
+                server.get(
+                    "/v3/admin/cs/config/list" + query + "&groupName=&namespaceId=%s", tenant));
+    String root = version.isV3() ? "/data" : "";
+    response.json(root + "/totalCount"); // Fails for another product's response.
+    return response.json(root);
   }
 
   private RemoteResponse get(String item) {
+    return server.send("GET", path(item), "");
+  }
+
+  private String path(String item) {
     int slash = item.indexOf('/');
-    return server.get(
-        "/v1/cs/configs?group=%s&dataId=%s&tenant=%s",
+    return RemoteServer.encode(
+        version.isV3()
+            ? "/v3/admin/cs/config?groupName=%s&dataId=%s&namespaceId=%s"
+            : "/v1/cs/configs?group=%s&dataId=%s&tenant=%s",
         slash < 0 ? NacosItems.DEFAULT_GROUP : item.substring(0, slash),
         item.substring(slash + 1),
         tenant);

@@ -1,6 +1,7 @@
 package dev.muster.bridge.nacos;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteInstance;
@@ -15,26 +16,43 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.discovery.instance.Safeguards;
+import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
+import dev.muster.store.hash.Sha256;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * Reads and writes instances through Nacos's v1 HTTP API.
+ * Reads and writes instances through Nacos's v1 or v3 HTTP API.
  *
  * <p>A copy is ephemeral, unless its service is persistent. A critical copy is registered as
  * disabled instead of unhealthy, because the next heartbeat or probe would make it healthy again.
+ *
+ * <p>Nacos stores an operator's edit apart from the instance, and applies it to every later
+ * instance at that address and port. The console's edit of a copy includes the mark, so a real
+ * instance could inherit it and be taken for the copy. Each copy therefore has a checksum that
+ * reveals an edit, and the client takes its own entries out of the edit before it trusts the mark.
  */
 final class NacosRemote implements RemoteRegistry {
-  private static final String INSTANCE = "/v1/ns/instance";
+  private static final String CHECKSUM = "muster-checksum";
+  private static final String UNHEALTHY_AFTER = "preserved.heart.beat.timeout";
+  private static final String REMOVED_AFTER = "preserved.ip.delete.timeout";
+
+  /** The handle of a listed copy that an operator has edited. */
+  private static final String EDITED = "edited";
 
   /**
-   * The only request that also lists disabled instances. Nacos's pages have no stable order, so the
-   * request asks for everything in one page.
+   * The query of the only request that also lists disabled instances. Nacos's pages have no stable
+   * order, so the request asks for everything in one page.
    */
-  private static final String CATALOG =
-      "/v1/ns/catalog/services?withInstances=true&pageNo=1&pageSize=1000000&namespaceId=%s";
+  private static final String CATALOG_QUERY =
+      "?withInstances=true&pageNo=1&pageSize=1000000&namespaceId=%s";
 
   /**
    * Nacos rebuilds a service's list half a second after a write, and then replicates it to its
@@ -42,12 +60,22 @@ final class NacosRemote implements RemoteRegistry {
    */
   private static final long STALE_MILLIS = 3_000;
 
+  /** How long one server takes to show a change of an edit, with a margin. */
+  private static final long REBUILD_MILLIS = 1_500;
+
   private static final long LEASE_MILLIS_MIN = 30_000;
 
   private final RemoteServer server;
   private final String namespace;
   private final long leaseMillis;
   private final ListingCache cache = new ListingCache();
+  private final NacosVersion version = new NacosVersion();
+
+  /**
+   * The copies that have been edited, by service and id. A copy stays in the set while it is
+   * listed, because a second edit can restore the checksum.
+   */
+  private volatile Set<List<String>> edited = Set.of();
 
   NacosRemote(RemoteServer server, BridgeSettings settings) {
     this.server = server;
@@ -57,13 +85,31 @@ final class NacosRemote implements RemoteRegistry {
 
   @Override
   public Listing list() {
-    return cache.convert(server.get(CATALOG, namespace), this::convert);
+    RemoteResponse response =
+        version.read(
+            () -> server.get("/v1/ns/catalog/services" + CATALOG_QUERY, namespace),
+            () -> server.get("/v3/admin/ns/service/list" + CATALOG_QUERY, namespace));
+    Listing listing = cache.convert(response, this::convert);
+    edited =
+        listing.instances().stream()
+            .filter(each -> each.handle().equals(EDITED) || isEdited(each))
+            .filter(each -> OriginMark.of(each.instance()) != null)
+            .map(each -> List.of(each.service(), each.id()))
+            .collect(Collectors.toSet());
+    return listing;
+  }
+
+  private boolean isEdited(RemoteInstance copy) {
+    return edited.contains(List.of(copy.service(), copy.id()));
   }
 
   private Listing convert(RemoteResponse response) {
-    JsonNode services = response.json("");
+    JsonNode services = response.json(version.isV3() ? "/data/pageItems" : "");
     if (!services.isArray()) {
       throw response.failure("an unexpected response: check the URL and the type");
+    }
+    if (version.isV3() && services.size() < response.json("/data/totalCount").asInt()) {
+      throw response.failure("an incomplete list");
     }
     var listing = new ListingBuilder();
     for (JsonNode json : services) {
@@ -73,7 +119,8 @@ final class NacosRemote implements RemoteRegistry {
       for (var cluster : json.path("clusterMap").properties()) {
         for (JsonNode host : cluster.getValue().path("hosts")) {
           if (host instanceof ObjectNode fields) {
-            fields.put("clusterName", cluster.getKey()).set("healthy", host.path("valid"));
+            fields.put("clusterName", cluster.getKey()).remove("instanceId");
+            fields.set("healthy", host.path(version.isV3() ? "healthy" : "valid"));
             listing.addAll(convert(service, fields));
           }
         }
@@ -90,18 +137,31 @@ final class NacosRemote implements RemoteRegistry {
         host.path("ip").asText() + ":" + host.path("port").asText(),
         () -> {
           Instance instance = NacosInstances.decode(fields, Safeguards.ALL).withOverride(Map.of());
-          // A copy carries its health only in the field "enabled".
+          // Nacos's own checks of a copy do not count. An edit can set its weight to 0.
           boolean usable =
               fields.flag("enabled", true)
-                  && (fields.flag("healthy", true) || OriginMark.of(instance) != null);
+                  && (OriginMark.of(instance) == null
+                      ? fields.flag("healthy", true)
+                      : host.path("weight").asDouble(1) > 0);
+          JsonNode checksum = host.path("metadata").path(CHECKSUM);
           return new RemoteInstance(
               service.storedName(),
               NacosInstances.id(fields),
               instance,
               usable ? Health.PASSING : Health.CRITICAL,
-              "");
+              checksum.isMissingNode() || checksum.asText().equals(checksum(host)) ? "" : EDITED);
         });
     return listing.build();
+  }
+
+  /** Returns a digest of the fields that an operator can edit. */
+  private static String checksum(JsonNode host) {
+    SortedMap<String, String> metadata = new TreeMap<>();
+    host.path("metadata").forEachEntry((key, value) -> metadata.put(key, value.asText()));
+    metadata.remove(CHECKSUM);
+    String fields =
+        host.path("weight").asDouble() + " " + host.path("enabled").asBoolean() + metadata;
+    return Sha256.hex(fields.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
   }
 
   @Override
@@ -109,30 +169,32 @@ final class NacosRemote implements RemoteRegistry {
     ServiceId service = ServiceId.of(namespace, copy.service());
     ObjectNode host = host(copy.service(), copy.instance());
     CopyWrites.requireRecognizable(convert(service, host), copy);
-    RemoteResponse current = server.send("GET", path("", copy), "");
+    RemoteResponse current = read(copy);
     if (!current.isMissing() && !isCopy(current, copy)) {
       return;
     }
     ObjectNode metadata =
-        host.withObjectProperty("metadata")
-            .put("preserved.heart.beat.timeout", Long.toString(leaseMillis))
-            .put("preserved.ip.delete.timeout", Long.toString(leaseMillis))
+        host.put("enabled", copy.health() != Health.CRITICAL)
+            .withObjectProperty("metadata")
+            .put(UNHEALTHY_AFTER, Long.toString(leaseMillis))
+            .put(REMOVED_AFTER, Long.toString(leaseMillis))
             .without("preserved.heart.beat.interval");
+    metadata.put(CHECKSUM, checksum(host));
     String form =
         RemoteServer.encode(
             "weight=%s&enabled=%s&metadata=%s&ephemeral=",
-            host.path("weight").asText(), copy.health() != Health.CRITICAL, metadata);
-    RemoteResponse response = server.sendForm("POST", path("", copy), form + true);
+            host.path("weight").asText(), host.path("enabled").asText(), metadata);
+    RemoteResponse response = server.sendForm("POST", path("client", "", copy), form + true);
     // Nacos rejects an ephemeral instance in a persistent service.
     if (response.status() == 400) {
-      response = server.sendForm("POST", path("", copy), form + false);
+      response = server.sendForm("POST", path("client", "", copy), form + false);
     }
     CopyWrites.requireAccepted(response);
   }
 
   @Override
   public void remove(RemoteInstance copy) {
-    RemoteResponse current = server.send("GET", path("", copy), "");
+    RemoteResponse current = read(copy);
     if (current.isMissing()) {
       return;
     }
@@ -144,6 +206,35 @@ final class NacosRemote implements RemoteRegistry {
       // Deleting a persistent instance could remove the original instead of the copy.
       delete(copy, true);
     }
+  }
+
+  /** Reads the instance under a copy's id. Its mark is its own, and not inherited from an edit. */
+  private RemoteResponse read(RemoteInstance copy) {
+    if (isEdited(copy)) {
+      removeMarkFromEdit(copy);
+      try {
+        Thread.sleep(REBUILD_MILLIS);
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+        throw new RemoteException("Interrupted");
+      }
+    }
+    return server.send("GET", path("admin", "", copy), "");
+  }
+
+  /**
+   * Removes the bridge's metadata entries from an operator's edit. The registered metadata and the
+   * rest of the edit stay. Nacos would create an edit if there were none, so call this only for an
+   * edited copy.
+   */
+  private void removeMarkFromEdit(RemoteInstance copy) {
+    ObjectNode keys = JsonNodeFactory.instance.objectNode();
+    List.of(OriginMark.KEY, CHECKSUM, UNHEALTHY_AFTER, REMOVED_AFTER)
+        .forEach(key -> keys.put(key, ""));
+    ObjectNode host = host(copy.service(), copy.instance()).retain("ip", "port", "clusterName");
+    String query = RemoteServer.encode("&instances=%s&metadata=%s", "[" + host + "]", keys);
+    CopyWrites.requireAccepted(
+        server.send("DELETE", path("admin", "/metadata/batch", copy) + query, ""));
   }
 
   /**
@@ -163,18 +254,25 @@ final class NacosRemote implements RemoteRegistry {
 
   private void delete(RemoteInstance copy, boolean ephemeral) {
     CopyWrites.requireAccepted(
-        server.send("DELETE", path("", copy) + "&ephemeral=" + ephemeral, ""));
+        server.send("DELETE", path("client", "", copy) + "&ephemeral=" + ephemeral, ""));
   }
 
   @Override
   public void renew(RemoteInstance copy) {
     // The heartbeat omits the instance's description, so it cannot bring back a removed copy.
-    CopyWrites.requireAccepted(server.send("PUT", path("/beat", copy), ""));
+    CopyWrites.requireAccepted(
+        version.isV3()
+            ? server.send("POST", path("client", "", copy) + "&heartBeat=true", "")
+            : server.send("PUT", path("client", "/beat", copy), ""));
+    // An edit changes the handle, so the bridge renews the copy at once.
+    if (isEdited(copy)) {
+      removeMarkFromEdit(copy);
+    }
   }
 
   /** Returns whether the response for a single instance shows this bridge's copy. */
   private boolean isCopy(RemoteResponse current, RemoteInstance copy) {
-    JsonNode host = CopyWrites.requireAccepted(current).json("");
+    JsonNode host = CopyWrites.requireAccepted(current).json(version.isV3() ? "/data" : "");
     return CopyWrites.contains(convert(ServiceId.of(namespace, copy.service()), host), copy);
   }
 
@@ -183,12 +281,22 @@ final class NacosRemote implements RemoteRegistry {
     return NacosInstances.encode(ServiceId.of(namespace, service), instance, true, false, true);
   }
 
-  private String path(String suffix, RemoteInstance copy) {
+  /**
+   * Returns the path and the query that address a copy.
+   *
+   * @param v3Api {@code client} or {@code admin}, for the part of the v3 API that has the route
+   */
+  private String path(String v3Api, String suffix, RemoteInstance copy) {
     ObjectNode host = host(copy.service(), copy.instance());
+    ServiceId service = ServiceId.of(namespace, copy.service());
     return RemoteServer.encode(
-        INSTANCE + suffix + "?namespaceId=%s&serviceName=%s&clusterName=%s&ip=%s&port=%s",
+        (version.isV3() ? "/v3/" + v3Api : "/v1")
+            + "/ns/instance"
+            + suffix
+            + "?namespaceId=%s&groupName=%s&serviceName=%s&clusterName=%s&ip=%s&port=%s",
         namespace,
-        host.path("serviceName").asText(),
+        service.group(),
+        version.isV3() ? service.name() : service.groupedName(),
         host.path("clusterName").asText(),
         host.path("ip").asText(),
         host.path("port").asText());

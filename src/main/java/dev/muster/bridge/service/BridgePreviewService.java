@@ -3,12 +3,15 @@ package dev.muster.bridge.service;
 import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.BridgeStatus;
 import dev.muster.bridge.engine.BridgeWriter;
+import dev.muster.bridge.engine.RemoteRegistry;
 import dev.muster.bridge.follow.FollowPlan;
 import dev.muster.bridge.follow.FollowStatus;
 import dev.muster.bridge.follow.FollowedServers;
 import dev.muster.bridge.follow.RemoteKeys;
 import dev.muster.bridge.remote.BridgeConnector;
+import dev.muster.bridge.service.BridgeView.BridgeProblem;
 import dev.muster.concurrent.Threads;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.discovery.instance.OriginMark;
@@ -67,7 +70,10 @@ public class BridgePreviewService {
   }
 
   public record BridgePreview(
-      long instances, List<KeyChange> changes, @Nullable FollowStatus config) {}
+      long instances,
+      List<BridgeProblem> problems,
+      List<KeyChange> changes,
+      @Nullable FollowStatus config) {}
 
   public record KeyChange(String item, String action) {}
 
@@ -109,18 +115,26 @@ public class BridgePreviewService {
     Bridge stored = key.findActive(state);
     String credential = writer.previewCredential(state, key, settings, given);
     try {
+      RemoteRegistry.Listing listing = connector.registry(settings, credential).list();
+      List<BridgeProblem> problems =
+          listing.problems().stream()
+              .filter(problem -> settings.imports() && settings.selects(problem.service()))
+              .limit(BridgeStatus.PROBLEMS_MAX)
+              .map(problem -> new BridgeProblem(problem.service(), problem.id(), problem.detail()))
+              .toList();
       long instances =
-          connector.registry(settings, credential).list().instances().stream()
+          listing.instances().stream()
               .filter(each -> settings.selects(each.service()))
               .filter(each -> OriginMark.of(each.instance()) == null)
               .count();
       if (settings.config() == null) {
-        return Versioned.at(state.revision(), new BridgePreview(instances, List.of(), null));
+        return Versioned.at(
+            state.revision(), new BridgePreview(instances, problems, List.of(), null));
       }
       FollowPlan.Target target =
           stored != null && stored.settings().hasSameRemote(settings)
-              ? FollowedServers.target(stored)
-              : new FollowPlan.Target(key.namespace(), key.name(), "none", 0);
+              ? FollowedServers.target(state, stored)
+              : new FollowPlan.Target(key.namespace(), key.name(), "none", 0, false);
       RemoteKeys keys = connector.keys(settings, credential);
       var plan =
           FollowPlan.of(
@@ -136,7 +150,8 @@ public class BridgePreviewService {
               .map(
                   step -> new KeyChange(step.item(), step.action().name().toLowerCase(Locale.ROOT)))
               .toList();
-      return Versioned.at(state.revision(), new BridgePreview(instances, changes, plan.preview()));
+      return Versioned.at(
+          state.revision(), new BridgePreview(instances, problems, changes, plan.preview()));
     } catch (RemoteException failure) {
       throw MusterException.field(
           "url", "Muster cannot read " + settings.url() + ": " + failure.getMessage() + ".");

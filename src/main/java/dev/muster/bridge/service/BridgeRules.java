@@ -6,9 +6,11 @@ import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.ConfigSettings;
 import dev.muster.config.DisplayText;
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.outbound.CaCertificates;
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.store.core.Limits;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates a bridge's settings. */
 public final class BridgeRules {
+  public static final int URLS_MAX = 8;
+  public static final int CA_CHARS_MAX = 65_536;
   public static final int SERVICES_MAX = 256;
   public static final int RETAIN_SECONDS_MIN = 1;
   public static final int RETAIN_SECONDS_MAX = 86_400;
@@ -31,9 +35,16 @@ public final class BridgeRules {
    */
   public static void check(
       BridgeSettings settings, @Nullable String credential, OutboundPolicy outbound) {
-    HttpUrl url = HttpUrl.parse(settings.url(), "credential");
-    if (url.uri().getRawQuery() != null || url.uri().getRawFragment() != null) {
-      throw invalidField("url", "must not have a query or a fragment");
+    Limits.requireAtMost("bridge.urls", settings.urls().size(), URLS_MAX, "URLs");
+    List<HttpUrl> urls =
+        settings.urls().stream().map(url -> HttpUrl.parse(url, "credential")).toList();
+    for (HttpUrl url : urls) {
+      if (url.uri().getRawQuery() != null || url.uri().getRawFragment() != null) {
+        throw invalidField("url", "must not have a query or a fragment");
+      }
+    }
+    if (!settings.caCertificate().isEmpty()) {
+      checkCertificates(settings.caCertificate(), urls);
     }
     Limits.requireBetween("bridge.services", settings.services().size(), 1, SERVICES_MAX, "names");
     for (String glob : settings.services()) {
@@ -58,7 +69,19 @@ public final class BridgeRules {
           "bridge.credential", credential.length(), CREDENTIAL_CHARS_MAX, "characters");
       DisplayText.requirePlain("credential", credential);
     }
-    outbound.checkHost("url", url.host());
+    urls.forEach(url -> outbound.checkHost("url", url.host()));
+  }
+
+  private static void checkCertificates(String pem, List<HttpUrl> urls) {
+    Limits.requireAtMost("bridge.caCertificate", pem.length(), CA_CHARS_MAX, "characters");
+    if (urls.stream().noneMatch(HttpUrl::isHttps)) {
+      throw invalidField("caCertificate", "applies only to an https:// URL");
+    }
+    try {
+      CaCertificates.check(pem);
+    } catch (IllegalArgumentException invalid) {
+      throw invalidField("caCertificate", String.valueOf(invalid.getMessage()));
+    }
   }
 
   /** Checks an optional setting that selects a part of the other registry. */

@@ -28,6 +28,7 @@ public record BridgeView(
     @Nullable String remoteNamespace,
     @Nullable String group,
     @Nullable ConfigSettings config,
+    @Nullable String caCertificate,
     boolean hasCredential,
     long revision,
     BridgeProgress status) {
@@ -67,6 +68,7 @@ public record BridgeView(
         orNull(settings.remoteNamespace()),
         orNull(settings.group()),
         settings.config(),
+        orNull(settings.caCertificate()),
         !bridge.definition().target().credential().isEmpty(),
         bridge.revision(),
         progress(call, state, bridge));

@@ -28,7 +28,8 @@ public enum Feature {
   CONCURRENT_WRITES(6),
   /**
    * Allows rollouts of whole changes, sources with several repositories, exclusions, a pinned
-   * commit or labels, and reports of values that need a restart.
+   * commit or labels, reports of values that need a restart, and bridges with several URLs, a
+   * private CA or the copies of a deleted bridge.
    */
   WHOLE_CHANGES(7),
   /** Entries carry the steady clock of a {@link Timeline}. Allows {@link Command.SetClock}. */

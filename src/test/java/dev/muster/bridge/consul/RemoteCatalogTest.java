@@ -15,9 +15,11 @@ import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundPolicy;
+import dev.muster.outbound.RecordingProxy;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.outbound.StubServer;
+import dev.muster.store.memory.Heap;
 import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -99,6 +102,115 @@ class RemoteCatalogTest {
       assertEquals(
           Set.copyOf(unreadable), names(listing.problems().stream().map(Problem::service)));
     }
+  }
+
+  @Test
+  @Tag("extended")
+  void aChangeAmongAThousandServicesTakesAFewRequests(@TempDir Path directory) throws IOException {
+    try (var consul = new ConsulAgent(directory);
+        var proxy = new RecordingProxy(consul.url(), "none");
+        var http = OutboundHttp.pooled(OutboundPolicy.of("127.0.0.1/32"))) {
+      IntStream.range(0, 1_000)
+          .forEach(i -> register(consul, "s" + i, 80, i % 3 == 0 ? "critical" : "passing"));
+      RemoteCatalog catalog = catalog(http, proxy.url());
+      assertEquals(1_000, Heap.FETCHES.call(catalog::list).instances().size());
+
+      register(consul, "s1", 81, "warning");
+      proxy.requests.clear();
+      Listing listing = Heap.FETCHES.call(catalog::list);
+      assertEquals(6, proxy.requests.size(), proxy.requests::toString);
+      assertEquals(81, listing.instances().get(1).instance().port());
+      proxy.requests.clear();
+      assertEquals(listing, catalog.list());
+      assertEquals(5, proxy.requests.size(), proxy.requests::toString);
+
+      // A few selected services are read one by one, with the same result.
+      var few =
+          new BridgeSettings(
+              BridgeSettings.Type.CONSUL,
+              consul.url(),
+              BridgeSettings.Direction.BOTH,
+              List.of("s0", "s1", "s10"),
+              300,
+              "",
+              "",
+              "",
+              null,
+              "");
+      assertEquals(
+          listing.instances().subList(0, 3),
+          new RemoteCatalog(RemoteServer.consul(http, consul.url(), ConsulAgent.TOKEN), few, false)
+              .list()
+              .instances());
+    }
+  }
+
+  @Test
+  @Tag("extended")
+  void reportsWhatATokenMayNotRead(@TempDir Path directory) throws IOException {
+    try (var consul = new ConsulAgent(directory);
+        var http = OutboundHttp.pooled(OutboundPolicy.of("127.0.0.1/32"))) {
+      register(consul, "cart", 80, "passing");
+      String services = "service_prefix \"\" { policy = \"read\" }\n";
+      String nodes = "node_prefix \"%s\" { policy = \"read\" }";
+      String policy =
+          consul.call("PUT", "/v1/acl/policy", "{\"Name\":\"p\"}").json().path("ID").asText();
+      String token =
+          consul
+              .call("PUT", "/v1/acl/token", "{\"Policies\":[{\"Name\":\"p\"}]}")
+              .json()
+              .path("SecretID")
+              .asText();
+      var catalog =
+          new RemoteCatalog(
+              RemoteServer.consul(http, consul.url(), token),
+              BridgeSettings.of(BridgeSettings.Type.CONSUL, consul.url()),
+              false);
+      Function<String, Listing> listWith =
+          rules -> {
+            consul.call(
+                "PUT",
+                "/v1/acl/policy/" + policy,
+                Json.encode(Map.of("Name", "p", "Rules", rules)));
+            return catalog.list();
+          };
+
+      assertThrows(RemoteException.class, () -> listWith.apply(""));
+      assertEquals(List.of("*"), problems(listWith.apply(nodes.formatted(""))));
+      assertThrows(RemoteException.class, () -> listWith.apply(services));
+      assertEquals(List.of("cart"), problems(listWith.apply(services + nodes.formatted("old"))));
+      Listing all = listWith.apply(services + nodes.formatted(""));
+      assertEquals(List.of(), all.problems());
+      assertEquals(1, all.instances().size());
+      assertThrows(RemoteException.class, () -> listWith.apply(services));
+      assertThrows(RemoteException.class, () -> listWith.apply(nodes.formatted("")));
+    }
+  }
+
+  private static List<String> problems(Listing listing) {
+    return listing.problems().stream().map(Problem::service).toList();
+  }
+
+  private static void register(ConsulAgent consul, String name, int port, String status) {
+    var service =
+        Map.of("Service", name, "Port", port, "Tags", List.of("t"), "Meta", Map.of("a", "b"));
+    var check = Map.of("CheckID", name, "Name", name, "ServiceID", name, "Status", status);
+    String node = "n" + name.charAt(name.length() - 1);
+    consul.call(
+        "PUT",
+        "/v1/catalog/register",
+        Json.encode(
+            Map.of(
+                "Node",
+                node,
+                "Address",
+                "h",
+                "NodeMeta",
+                Map.of("rack", "r"),
+                "Service",
+                service,
+                "Check",
+                check)));
   }
 
   private static Set<String> names(Stream<String> escaped) {

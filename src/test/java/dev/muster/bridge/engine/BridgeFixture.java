@@ -67,7 +67,11 @@ abstract class BridgeFixture {
   final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   final InstanceRegistry registry =
       new InstanceRegistry(
-          clientStore, new Sessions(store, heartbeats), heartbeats, AddressPolicy.of(List.of("10.0.0.0/8")), () -> 0);
+          clientStore,
+          new Sessions(store, heartbeats),
+          heartbeats,
+          AddressPolicy.of(List.of("10.0.0.0/8")),
+          () -> 0);
   final MemoryRegistry remote = new MemoryRegistry();
   final Map<String, MemoryRegistry> registries = new HashMap<>(Map.of(URL, remote));
 
@@ -124,7 +128,7 @@ abstract class BridgeFixture {
 
   static BridgeSettings settings(String url, Direction direction, String... services) {
     return new BridgeSettings(
-        DEFAULTS.type(), url, direction, List.of(services), 300, "", "", "", null);
+        DEFAULTS.type(), url, direction, List.of(services), 300, "", "", "", null, "");
   }
 
   void put(BridgeSettings settings) {

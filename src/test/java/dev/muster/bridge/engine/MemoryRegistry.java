@@ -22,6 +22,10 @@ final class MemoryRegistry implements RemoteRegistry {
   /** What {@link #list} returns instead of the current instances, unless it is null. */
   List<RemoteInstance> cached;
 
+  /** The health that an operator has set for all copies, or null. */
+  Health editedHealth;
+
+  List<Problem> problems = List.of();
   int writes;
   int renewals;
   private int failures;
@@ -51,7 +55,7 @@ final class MemoryRegistry implements RemoteRegistry {
     if (down) {
       throw new RemoteException("Connection refused, attempt " + ++failures);
     }
-    return new Listing(cached == null ? List.copyOf(instances.values()) : cached, List.of());
+    return new Listing(cached == null ? List.copyOf(instances.values()) : cached, problems);
   }
 
   @Override
@@ -66,7 +70,9 @@ final class MemoryRegistry implements RemoteRegistry {
         copy.service(),
         copy.id(),
         Instance.of(instance.address(), instance.port()).withMetadata(instance.metadata()),
-        copy.health() == Health.WARNING ? Health.PASSING : copy.health());
+        editedHealth != null
+            ? editedHealth
+            : copy.health() == Health.WARNING ? Health.PASSING : copy.health());
   }
 
   @Override

@@ -59,7 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FollowConsulTest {
   private static final String NS = "shop";
   private static final Precondition NONE = new Precondition.None();
-  private static final FollowPlan.Target TARGET = new FollowPlan.Target(NS, "old", "id", 1);
+  private static final FollowPlan.Target TARGET = new FollowPlan.Target(NS, "old", "id", 1, true);
   private static final ChangeRequests.Actor REVIEWER = new ChangeRequests.Actor("ann", any -> {});
 
   private static ConsulAgent consul;

@@ -125,7 +125,8 @@ class FollowSchedulerTest {
             "",
             "",
             "",
-            new ConfigSettings(List.of(), 1));
+            new ConfigSettings(List.of(), 1),
+            "");
     new BridgeWriter(store, new Credentials(secrets))
         .put(new BridgeKey(namespace, "old"), settings, null)
         .join();

@@ -2,6 +2,8 @@ package dev.muster.bridge.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,12 +14,16 @@ import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.discovery.instance.Port;
+import dev.muster.outbound.RecordingProxy;
 import dev.muster.outbound.RemoteException;
+import dev.muster.outbound.RemoteServer;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.arc.All;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
+import io.vertx.core.json.Json;
 import jakarta.inject.Inject;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -188,6 +194,59 @@ class RemoteRegistriesTest {
     registry.put(copy);
     registry.remove(listed);
     assertEquals(originals, registry.list().instances());
+  }
+
+  /** Opens Muster's Nacos API through a proxy that hides the other version. */
+  private RemoteRegistry openNacos(RecordingProxy proxy) {
+    var settings =
+        BridgeSettings.of(BridgeSettings.Type.NACOS, proxy.url() + "/ns/" + namespace + "/nacos");
+    return factories.stream()
+        .filter(factory -> factory.type() == settings.type())
+        .findFirst()
+        .orElseThrow()
+        .registry(settings, "");
+  }
+
+  @Test
+  void copiesInstancesWithNacos3() throws IOException {
+    try (var proxy = new RecordingProxy("http://127.0.0.1:" + RestAssured.port, "/v1/")) {
+      RemoteRegistry registry = openNacos(proxy);
+      assertEquals(List.of(), registry.list().instances());
+      for (Health health : List.of(Health.PASSING, Health.CRITICAL)) {
+        RemoteInstance copy = copy(registry, "SHOP@@cart", health);
+        registry.put(copy);
+        registry.renew(registry.list().instances().get(0));
+        assertEquals(summary(List.of(copy)), summary(registry.list().instances()));
+      }
+      registry.remove(registry.list().instances().get(0));
+      register(BridgeSettings.Type.NACOS);
+      assertEquals(open(BridgeSettings.Type.NACOS).list(), registry.list());
+      // Only the first listing tries v1, and no copy looks edited.
+      assertEquals(
+          1, proxy.requests.stream().filter(each -> each.matches(".*(/v1/|/batch).*")).count());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/v1/", "/v3/"})
+  void leavesANacosInstanceAloneThatInheritsTheEditOfACopy(String missing) throws IOException {
+    try (var proxy = new RecordingProxy("http://127.0.0.1:" + RestAssured.port, missing)) {
+      RemoteRegistry registry = openNacos(proxy);
+      registry.list();
+      registry.put(copy(registry, "cart", Health.PASSING));
+      // The console saves all metadata that it shows.
+      String instance = "/nacos/v1/ns/instance?serviceName=cart&ip=127.0.0.2&port=8080";
+      var shown = RestAssured.get("/ns/" + namespace + instance).jsonPath().getMap("metadata");
+      send("PUT", instance + RemoteServer.encode("&weight=7&metadata=%s", Json.encode(shown)), "");
+      register(BridgeSettings.Type.NACOS);
+      RemoteInstance disguised = registry.list().instances().get(0);
+      assertNotNull(OriginMark.of(disguised.instance()));
+
+      registry.remove(disguised);
+      Instance real = registry.list().instances().get(0).instance();
+      assertNull(OriginMark.of(real));
+      assertEquals(7, real.weight());
+    }
   }
 
   @Test

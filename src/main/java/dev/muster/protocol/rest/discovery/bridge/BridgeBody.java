@@ -32,7 +32,8 @@ public record BridgeBody(
     @Nullable String datacenter,
     @Nullable String remoteNamespace,
     @Nullable String group,
-    @Nullable BridgeConfigBody config) {
+    @Nullable BridgeConfigBody config,
+    @Nullable String caCertificate) {
 
   public record BridgeConfigBody(
       @Nullable List<@Nullable String> prefixes,
@@ -50,7 +51,7 @@ public record BridgeBody(
             required("type", type),
             BridgeSettings.Type.values(),
             BridgeSettings.Type::text),
-        required("url", url).replaceFirst("/$", ""),
+        required("url", url),
         direction == null
             ? Direction.BOTH
             : choice("direction", direction, Direction.values(), Direction::text),
@@ -66,7 +67,8 @@ public record BridgeBody(
                     ? List.of()
                     : requireNoNulls("config.prefixes", config.prefixes),
                 requireNonNullElse(
-                    config.intervalSeconds, ConfigSettings.INTERVAL_SECONDS_DEFAULT)));
+                    config.intervalSeconds, ConfigSettings.INTERVAL_SECONDS_DEFAULT)),
+        requireNonNullElse(caCertificate, ""));
   }
 
   private static String required(String field, @Nullable String value) {
