@@ -2,7 +2,6 @@ package dev.muster.boot;
 
 import dev.muster.protocol.nacos.NacosConfig;
 import dev.muster.protocol.nacos.NacosServer;
-import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
@@ -44,7 +43,6 @@ class NacosStartup {
   void start(
       @Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) StartupEvent event,
       NacosConfig nacos,
-      ReplicatedStore store,
       MeterRegistry registry)
       throws InterruptedException {
     if (!nacos.enabled()) {
@@ -56,7 +54,7 @@ class NacosStartup {
     int port = nacos.port().orElse(httpPort <= 0 ? 0 : httpPort + PORT_OFFSET);
     try {
       server
-          .listen(options(host, port), () -> store.status().ready())
+          .listen(options(host, port))
           .toCompletionStage()
           .toCompletableFuture()
           .get(LISTEN_SECONDS, TimeUnit.SECONDS);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -22,11 +23,15 @@ import org.junit.jupiter.api.io.TempDir;
  * reads are monotonic, and the history is linearizable.
  *
  * <p>Each fault is injected once, in an order set by {@code -Dmuster.seed}. With {@code -Psoak},
- * random faults follow for {@code -Dmuster.soak.minutes} (10).
+ * random faults, including the loss of the quorum, follow for {@code -Dmuster.soak.minutes} (10).
  */
 @Tag("extended")
 class ClusterIT {
   private static final int VIOLATIONS_SHOWN = 20;
+
+  /** Each waits for write timeouts. {@link QuorumLossIT} covers an outage in every run. */
+  private static final EnumSet<Fault> SOAK_ONLY =
+      EnumSet.of(Fault.KILL_MAJORITY, Fault.PAUSE_MAJORITY);
 
   private final long seed = Soak.SEED;
   private final Path logs = Path.of("target", "cluster-logs", "ClusterIT-" + seed);
@@ -35,7 +40,7 @@ class ClusterIT {
 
   @Test
   void guaranteesHoldUnderEachFault() throws Exception {
-    List<Fault> faults = Soak.shuffled(List.of(Fault.values()));
+    List<Fault> faults = Soak.shuffled(List.copyOf(EnumSet.complementOf(SOAK_ONLY)));
     run(
         nemesis -> {
           for (Fault fault : faults) {
@@ -53,6 +58,9 @@ class ClusterIT {
         System.nanoTime() + Duration.ofMinutes(Long.getLong("muster.soak.minutes", 10)).toNanos();
     run(
         nemesis -> {
+          for (Fault fault : SOAK_ONLY) {
+            nemesis.inject(fault);
+          }
           while (System.nanoTime() < end) {
             nemesis.inject(faults.get(random.nextInt(faults.size())));
           }

@@ -49,6 +49,8 @@ class CopiedDirectoryIT {
           MusterProcess.READY_WITHIN,
           () -> "B and C have tried to elect a leader",
           () -> c.output().contains("n2 cannot vote") || c.isReady());
+      // Unlike an empty member, B has a state to serve.
+      client.get(b.awaitStarted().uri(), "/api/v1/namespaces").expect(200);
       a.start();
       for (MusterProcess node : List.of(c, b, a)) {
         client.get(node.awaitReady().uri(), NAMESPACE + "?consistency=linearizable").expect(200);

@@ -206,10 +206,23 @@ public final class MusterProcess implements AutoCloseable {
     return this;
   }
 
+  /** Waits until the node serves HTTP, which needs no quorum. */
+  public MusterProcess awaitStarted() {
+    Await.until(
+        READY_WITHIN,
+        () -> name + " has started; its log ends with\n" + tail(),
+        () -> passes("started"));
+    return this;
+  }
+
   public boolean isReady() {
+    return passes("ready");
+  }
+
+  private boolean passes(String probe) {
     try {
       HttpRequest request =
-          HttpRequest.newBuilder(uri().resolve("/q/health/ready"))
+          HttpRequest.newBuilder(uri().resolve("/q/health/" + probe))
               .timeout(Duration.ofSeconds(2))
               .build();
       return HTTP.send(request, BodyHandlers.discarding()).statusCode() == 200;

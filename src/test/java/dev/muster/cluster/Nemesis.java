@@ -1,5 +1,7 @@
 package dev.muster.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +22,8 @@ final class Nemesis {
 
   private static final Duration WRITES_WITHIN = Duration.ofSeconds(60);
   private static final int SOME_WRITES = 50;
+  private static final String NAMESPACES = "/api/v1/namespaces";
+  private static final MusterClient CLIENT = new MusterClient(WRITES_WITHIN);
 
   /**
    * Exit code of a node that cannot read its log, see {@code dev.muster.store.raft.Halt.Reason}.
@@ -47,7 +51,9 @@ final class Nemesis {
     EMPTY_DATA,
     TORN_APPEND,
     TORN_RECORD,
-    FLIPPED_BIT
+    FLIPPED_BIT,
+    KILL_MAJORITY,
+    PAUSE_MAJORITY
   }
 
   /** Returns a log of the injected faults. */
@@ -72,6 +78,8 @@ final class Nemesis {
       case TORN_APPEND -> tearAppend(follower());
       case TORN_RECORD -> tearRecord(follower());
       case FLIPPED_BIT -> flipBit(follower());
+      case KILL_MAJORITY -> killMajority(anyNode());
+      case PAUSE_MAJORITY -> pauseMajority(anyNode());
     }
     cluster.nodes().forEach(MusterProcess::awaitReady);
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
@@ -81,10 +89,47 @@ final class Nemesis {
   }
 
   private MusterProcess follower() {
-    MusterProcess leader = cluster.leader();
-    List<MusterProcess> followers =
-        cluster.nodes().stream().filter(node -> node != leader).toList();
+    List<MusterProcess> followers = allBut(cluster.leader());
     return followers.get(random.nextInt(followers.size()));
+  }
+
+  private MusterProcess anyNode() {
+    return cluster.nodes().get(random.nextInt(cluster.nodes().size()));
+  }
+
+  private List<MusterProcess> allBut(MusterProcess node) {
+    return cluster.nodes().stream().filter(other -> other != node).toList();
+  }
+
+  /** Kills the other nodes, and restarts the survivor before they return. */
+  private void killMajority(MusterProcess survivor) throws IOException {
+    long revision = revisionOf(survivor);
+    allBut(survivor).forEach(MusterProcess::kill);
+    requireOnlyReads(survivor, revision);
+    survivor.kill();
+    survivor.start().awaitStarted();
+    requireOnlyReads(survivor, revision);
+    allBut(survivor).forEach(this::start);
+  }
+
+  private void pauseMajority(MusterProcess survivor) throws IOException {
+    long revision = revisionOf(survivor);
+    allBut(survivor).forEach(MusterProcess::pause);
+    try {
+      requireOnlyReads(survivor, revision);
+    } finally {
+      allBut(survivor).forEach(MusterProcess::resume);
+    }
+  }
+
+  private static long revisionOf(MusterProcess node) throws IOException {
+    return CLIENT.get(node.uri(), NAMESPACES).expect(200).revision();
+  }
+
+  /** Requires a node without a quorum to serve the state it had, and to acknowledge no write. */
+  private static void requireOnlyReads(MusterProcess node, long revision) throws IOException {
+    CLIENT.put(node.uri(), "/api/v1/tree/without-quorum", "").expect(503);
+    assertTrue(revisionOf(node) >= revision, () -> node.name() + " lost revision " + revision);
   }
 
   private void killAndRestart(MusterProcess node) {

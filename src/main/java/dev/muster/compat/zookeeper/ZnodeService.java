@@ -70,4 +70,9 @@ public final class ZnodeService {
   public ClusterStatus clusterStatus() {
     return store.status();
   }
+
+  /** See {@link ReplicatedStore#hasState}. */
+  public boolean hasState() {
+    return store.hasState();
+  }
 }

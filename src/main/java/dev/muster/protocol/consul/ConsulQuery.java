@@ -119,7 +119,7 @@ public record ConsulQuery(
    * it.
    */
   private <T> Uni<Versioned<T>> catchUp(Function<ReadOptions, Uni<Versioned<T>>> read) {
-    return read.apply(immediate(true))
+    return (stale ? replica.readLatest(read) : read.apply(immediate(true)))
         .flatMap(
             found ->
                 found.version() > index

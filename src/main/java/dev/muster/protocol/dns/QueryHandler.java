@@ -11,8 +11,8 @@ import org.xbill.DNS.Rcode;
 
 /**
  * Resolves queries from the local catalog, on a worker if that is slow. After a restart it returns
- * SERVFAIL until the node has caught up, so that resolvers try another node. From then on it needs
- * no quorum. Thread-safe.
+ * SERVFAIL while the node is catching up, so that resolvers try another node. It needs no quorum,
+ * unless the node has never had the cluster's state. Thread-safe.
  */
 final class QueryHandler {
   private static final Logger LOG = Logger.getLogger("muster");

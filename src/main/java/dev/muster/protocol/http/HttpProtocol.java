@@ -22,6 +22,11 @@ public interface HttpProtocol {
     return path.startsWith(basePath());
   }
 
+  /** Returns false for a route that describes this node, which a node without state also serves. */
+  default boolean needsState(String path) {
+    return true;
+  }
+
   /** Returns the largest Content-Length that the request may declare. */
   default int bodyBytesMax(HttpServerRequest request) {
     return RequestLimits.BODY_BYTES_MAX;

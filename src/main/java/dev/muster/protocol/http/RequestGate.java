@@ -1,6 +1,7 @@
 package dev.muster.protocol.http;
 
 import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -8,10 +9,12 @@ import dev.muster.service.Call;
 import dev.muster.service.Errors;
 import dev.muster.service.Policy;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.cluster.ReplicaStatus;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -22,6 +25,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -48,17 +52,20 @@ public class RequestGate {
   private final AuthenticationMode authenticationMode;
   private final Policy policy;
   private final TrustedProxies proxies;
+  private final ReplicaStatus replica;
 
   RequestGate(
       @All List<HttpProtocol> protocols,
       AuthenticationMode authenticationMode,
       Policy policy,
-      TrustedProxies proxies) {
+      TrustedProxies proxies,
+      ReplicaStatus replica) {
     this.protocols =
         protocols.stream().sorted(Comparator.comparing(HttpProtocol::basePath).reversed()).toList();
     this.authenticationMode = authenticationMode;
     this.policy = policy;
     this.proxies = proxies;
+    this.replica = replica;
   }
 
   void register(@Observes Filters filters) {
@@ -137,8 +144,7 @@ public class RequestGate {
       Origins.requireLocalHost(context.request());
     }
     Origins.requireSameOrigin(context);
-    protocol
-        .credentials(context)
+    credentials(context, protocol)
         .subscribe()
         .with(
             credentials -> {
@@ -152,6 +158,13 @@ public class RequestGate {
               }
             },
             failure -> reject(context, failure));
+  }
+
+  /** A node without state would deny valid credentials, and report that nothing exists. */
+  private Uni<Supplier<Identity>> credentials(RoutingContext context, HttpProtocol protocol) {
+    return replica.hasState() || !protocol.needsState(normalizedPath(context))
+        ? protocol.credentials(context)
+        : replica.awaitState().chain(() -> protocol.credentials(context));
   }
 
   private static boolean isPublic(HttpServerRequest request, String path) {

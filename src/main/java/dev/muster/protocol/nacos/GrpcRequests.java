@@ -18,6 +18,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Errors;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.discovery.Overridable;
 import dev.muster.service.namespace.DefaultNamespaces;
 import io.smallrye.mutiny.Uni;
@@ -50,6 +51,7 @@ class GrpcRequests {
 
   private final String defaultNamespace;
   private final Safeguards safeguards;
+  private final ReplicaStatus replica;
   private final DefaultNamespaces namespaces;
   private final ConfigOperations configs;
   private final NamingOperations naming;
@@ -66,12 +68,14 @@ class GrpcRequests {
 
   GrpcRequests(
       NacosConfig config,
+      ReplicaStatus replica,
       DefaultNamespaces namespaces,
       ConfigOperations configs,
       NamingOperations naming,
       InstanceWrites writes) {
     this.defaultNamespace = config.namespace();
     this.safeguards = config.safeguards();
+    this.replica = replica;
     this.namespaces = namespaces;
     this.configs = configs;
     this.naming = naming;
@@ -104,7 +108,7 @@ class GrpcRequests {
       NacosConnection connection,
       HttpServerRequest http,
       Buffer message,
-      BooleanSupplier nodeReady) {
+      BooleanSupplier acceptsClients) {
     connection.markActive();
     return Workers.run(
             message.length() > Workers.INLINE_BYTES_MAX, () -> NacosPayload.decode(message))
@@ -113,7 +117,8 @@ class GrpcRequests {
               Route route = routes.get(payload.type());
               return route != null && connection.isEstablished()
                   ? run(route, connection, http, payload)
-                  : Uni.createFrom().item(handleControlMessage(connection, payload, nodeReady));
+                  : Uni.createFrom()
+                      .item(handleControlMessage(connection, payload, acceptsClients));
             })
         .onFailure()
         .recoverWithItem(cause -> failure(ERROR, "", Errors.of(cause)));
@@ -121,10 +126,10 @@ class GrpcRequests {
 
   /** Responds to the messages that carry no credentials and disclose no data. */
   private static Buffer handleControlMessage(
-      NacosConnection connection, NacosPayload payload, BooleanSupplier nodeReady) {
+      NacosConnection connection, NacosPayload payload, BooleanSupplier acceptsClients) {
     String id = payload.requestId();
     if (payload.type().equals("ServerCheckRequest")) {
-      return nodeReady.getAsBoolean()
+      return acceptsClients.getAsBoolean()
           ? success(
               "ServerCheckResponse",
               id,
@@ -144,9 +149,13 @@ class GrpcRequests {
     Call call = connection.unauthenticatedCall();
     NacosFields fields = new NacosFields(payload.body(), defaultNamespace);
     String id = payload.requestId();
+    if (route.action != Action.READ) {
+      connection.suggestAnotherNodeIfInOutage();
+    }
     var result =
         Uni.createFrom()
             .voidItem()
+            .call(replica::awaitState)
             .invoke(() -> connection.authenticate(call, http, payload.accessToken()))
             .call(() -> ensureNamespace(call, fields))
             .chain(() -> route.handler.handle(new Request(connection, call, fields)));

@@ -52,6 +52,11 @@ class NacosAdapter extends HttpAdapter {
   }
 
   @Override
+  public boolean needsState(String path) {
+    return !path.endsWith("/liveness");
+  }
+
+  @Override
   public int bodyBytesMax(HttpServerRequest request) {
     return NacosHttp.CONFIG_FORM_BYTES_MAX;
   }

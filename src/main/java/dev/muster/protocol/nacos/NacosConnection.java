@@ -8,6 +8,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Policy;
 import dev.muster.service.Workers;
+import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.discovery.ConnectionLeases;
 import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.Heap;
@@ -84,10 +85,16 @@ final class NacosConnection {
   private long unreadyMillis;
   private boolean closed;
 
+  /**
+   * Whether the client was asked to reconnect, so that its instances must outlast this connection.
+   */
+  private boolean isMoving;
+
   /** The beans that every connection needs. */
   @Singleton
   record Dependencies(
       Policy policy,
+      ReplicaStatus replica,
       Authenticator authenticator,
       ConnectionLeases leases,
       ConfigOperations configs,
@@ -272,7 +279,7 @@ final class NacosConnection {
       if (idleMillis > IDLE_MILLIS_MAX) {
         onClientGone();
       } else if (closed
-          || unreadyMillis > UNREADY_MILLIS_MAX
+          || (unreadyMillis > UNREADY_MILLIS_MAX && !suggestAnotherNodeIfInOutage())
           || !lease.renew(this::authenticatedCall)) {
         reset();
       }
@@ -281,12 +288,29 @@ final class NacosConnection {
     }
   }
 
+  /**
+   * Asks the client to try its next server if this node has no quorum, and returns whether it did.
+   * The client keeps reading through this connection until it has a new one, which may again be to
+   * this node, and then repeats its pending requests there.
+   */
+  boolean suggestAnotherNodeIfInOutage() {
+    if (!dependencies.replica.isInOutage()) {
+      return false;
+    }
+    unreadyMillis = 0;
+    isMoving = true;
+    write(
+        NacosPayload.encode(
+            "ConnectResetRequest", Map.of("requestId", Long.toString(++lastPushId))));
+    return true;
+  }
+
   /** Closes the connection of a client that is gone, and removes its instances. */
   void onClientGone() {
-    if (!closed) {
+    if (!closed && !isMoving) {
       lease.end();
-      reset();
     }
+    reset();
   }
 
   /**

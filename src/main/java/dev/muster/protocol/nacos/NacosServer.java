@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Serves Nacos 2 and 3 clients on the gRPC port. */
@@ -79,9 +78,8 @@ public class NacosServer {
    * Listens on one event loop per processor.
    *
    * @param options the address and TLS settings
-   * @param ready whether this node is in touch with the cluster; if not, clients are sent elsewhere
    */
-  public Future<?> listen(HttpServerOptions options, BooleanSupplier ready) {
+  public Future<?> listen(HttpServerOptions options) {
     options
         .setUseAlpn(true)
         .setIdleTimeout(IDLE_SECONDS)
@@ -91,8 +89,7 @@ public class NacosServer {
     // Listeners cannot share a port that the kernel picks.
     int instances = options.getPort() == 0 ? 1 : Runtime.getRuntime().availableProcessors();
     return vertx.deployVerticle(
-        () -> new Listener(options, () -> !stopping && ready.getAsBoolean()),
-        new DeploymentOptions().setInstances(instances));
+        () -> new Listener(options), new DeploymentOptions().setInstances(instances));
   }
 
   public int port() {
@@ -118,6 +115,10 @@ public class NacosServer {
     forEachConnection(NacosConnection::reset);
   }
 
+  private boolean acceptsClients() {
+    return !stopping && dependencies.replica().acceptsReaders();
+  }
+
   /** Runs an action for every connection, on that connection's event loop. */
   void forEachConnection(Consumer<NacosConnection> action) {
     listeners.forEach(listener -> listener.forEach(action));
@@ -126,12 +127,10 @@ public class NacosServer {
   /** Serves the connections of one event loop. */
   private final class Listener extends AbstractVerticle {
     private final HttpServerOptions options;
-    private final BooleanSupplier ready;
     private final Map<HttpConnection, NacosConnection> connections = new HashMap<>();
 
-    Listener(HttpServerOptions options, BooleanSupplier ready) {
+    Listener(HttpServerOptions options) {
       this.options = options;
-      this.ready = ready;
     }
 
     @Override
@@ -152,7 +151,7 @@ public class NacosServer {
     }
 
     private void tick() {
-      boolean nodeReady = ready.getAsBoolean();
+      boolean nodeReady = !stopping && dependencies.replica().isReady();
       forEach(connection -> connection.tick(nodeReady));
     }
 
@@ -213,7 +212,8 @@ public class NacosServer {
       call.handler(
           message -> {
             call.handler(null);
-            Workers.resumeOnEventLoop(requests.handle(connection, http, message, ready))
+            Workers.resumeOnEventLoop(
+                    requests.handle(connection, http, message, NacosServer.this::acceptsClients))
                 .subscribe()
                 .with(
                     response -> {

@@ -38,6 +38,9 @@ public class RestProtocol implements HttpProtocol {
   private static final Set<String> SIGN_IN_PATHS =
       Set.of("/api/v1/access/session", SingleSignOn.PATH);
 
+  private static final Pattern NODE_STATUS =
+      Pattern.compile("/api/v1/cluster(/members|/nodes|/digest)?");
+
   /** Its signature authorizes a push notification. */
   private static final Pattern PUSH_WEBHOOK =
       Pattern.compile("/api/v1/namespaces/[^/]+/source/webhook");
@@ -53,6 +56,11 @@ public class RestProtocol implements HttpProtocol {
   @Override
   public String basePath() {
     return "/api/";
+  }
+
+  @Override
+  public boolean needsState(String path) {
+    return !NODE_STATUS.matcher(path).matches();
   }
 
   @Override

@@ -5,7 +5,6 @@ import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.config.effective.merge.SpringEnvironment;
 import dev.muster.config.item.Content;
-import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.http.CachingRenderer;
@@ -17,6 +16,7 @@ import dev.muster.protocol.http.adapter.SpringBootErrors;
 import dev.muster.service.Action;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Workers;
+import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.Renderer;
 import dev.muster.service.config.Tracking;
@@ -36,7 +36,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +51,7 @@ public class SpringAdapter extends HttpAdapter {
   private final FallbackService files;
   private final ResponseCache cache;
   private final Labels labels;
+  private final ReplicaStatus replica;
   private final Authenticator authenticator;
 
   SpringAdapter(
@@ -63,6 +63,7 @@ public class SpringAdapter extends HttpAdapter {
       ConfigServerSettings settings,
       CipherEndpoints cipherEndpoints,
       Labels labels,
+      ReplicaStatus replica,
       MonitorEndpoint monitor) {
     super("spring", "/spring/", config, support);
     this.settings = settings;
@@ -70,6 +71,7 @@ public class SpringAdapter extends HttpAdapter {
     this.files = files;
     this.cache = cache;
     this.labels = labels;
+    this.replica = replica;
     this.authenticator = support.authenticator();
     cipherEndpoints.addTo(routes);
     routes.post(MonitorEndpoint.PATH, Action.SOURCE_SYNC, monitor::handle);
@@ -185,7 +187,9 @@ public class SpringAdapter extends HttpAdapter {
       Renderer<EffectiveConfig, byte[]> renderer) {
     AppQuery query = new AppQuery(client, false, false);
     Tracking tracking = new Tracking("", !exchange.isHead());
-    return readLatest(
+    // These clients do not poll, and would keep a stale result.
+    return replica
+        .readLatest(
             options ->
                 configurations.resolve(exchange.call(), query, true, options, tracking, renderer))
         .map(result -> ok(type, Bytes.wrap(result.get().configuration())));
@@ -197,7 +201,8 @@ public class SpringAdapter extends HttpAdapter {
     boolean binary = exchange.header("Accept").startsWith(Content.TYPE_DEFAULT);
     boolean resolve = resolvesPlaceholders(exchange);
     List<String> searchPaths = Objects.requireNonNull(client.configServer()).searchPaths();
-    return readLatest(
+    return replica
+        .readLatest(
             options -> configurations.searchFolders(exchange.call(), client, searchPaths, options))
         .flatMap(
             folders ->
@@ -260,18 +265,6 @@ public class SpringAdapter extends HttpAdapter {
     exchange.identify(
         String.join(".", client.apps()), exchange.call().caller().address(), Map.of());
     return client;
-  }
-
-  /**
-   * Reads linearizably, because these clients do not poll and would keep a stale result. Without a
-   * quorum it reads locally, so that applications can still start.
-   */
-  private static <T> Uni<T> readLatest(Function<ReadOptions, Uni<T>> read) {
-    return read.apply(ReadOptions.LINEARIZABLE)
-        .onFailure(
-            failure ->
-                failure instanceof MusterException error && error.code() == ErrorCode.UNAVAILABLE)
-        .recoverWithUni(() -> read.apply(ReadOptions.LOCAL));
   }
 
   private static boolean resolvesPlaceholders(Exchange exchange) {

@@ -184,7 +184,8 @@ public final class ZooKeeperServer implements AutoCloseable {
       lastLeaderSeenMillis = now;
     }
     boolean isLeaderless = now - lastLeaderSeenMillis > ZooKeeperLimits.LEADERLESS_MILLIS_MAX;
-    serverContext.setReadOnly(isLeaderless && settings.readOnlyMode());
+    serverContext.setReadOnly(
+        isLeaderless && settings.readOnlyMode() && serverContext.znodes().hasState());
 
     for (ZooKeeperClientConnection connection : serverContext.connections()) {
       ZnodeSession session = connection.session();

@@ -20,9 +20,22 @@ public final class PublicCatalog {
     this.store = store;
   }
 
-  /** Completes when this node has applied every acknowledged write. Fails without a quorum. */
+  /**
+   * Completes when this node has applied every acknowledged write, or has an earlier state and no
+   * leader to catch up with. Otherwise it fails.
+   */
   public CompletableFuture<Void> catchUp() {
-    return store.linearizable().thenAccept(state -> {});
+    if (store.hasState() && store.status().lacksQuorum()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return store
+        .linearizable()
+        .thenAccept(state -> {})
+        .exceptionallyCompose(
+            failure ->
+                store.hasState() && store.status().leader() == null
+                    ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   public Snapshot snapshot() {

@@ -17,6 +17,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,15 +59,22 @@ public final class RaftChannel implements AutoCloseable {
   private final JChannel channel;
   private final GuardedRaft raft;
   private final DurableLog log;
+  private final boolean isCopyOfState;
   private final MemberResolver resolver;
   private final CompletableFuture<Void> removed = new CompletableFuture<>();
   private final Scheduler certificateTimer = new Scheduler("muster-certificates");
 
-  private RaftChannel(RaftConfig config, JChannel channel, GuardedRaft raft, DurableLog log) {
+  private RaftChannel(
+      RaftConfig config,
+      JChannel channel,
+      GuardedRaft raft,
+      DurableLog log,
+      boolean isCopyOfState) {
     this.config = config;
     this.channel = channel;
     this.raft = raft;
     this.log = log;
+    this.isCopyOfState = isCopyOfState;
     this.resolver = new MemberResolver(channel);
   }
 
@@ -88,7 +96,9 @@ public final class RaftChannel implements AutoCloseable {
         config.tls() == null ? null : ReloadingCredentials.of(config.tls());
     Configuration members = MembersFile.load(config);
     Path logDirectory = config.directory().resolve(LOG_DIRECTORY);
+    boolean isCopyOfState = false;
     if (DirectoryFingerprint.isCopy(config.directory())) {
+      isCopyOfState = !Files.exists(config.directory().resolve(Abstention.MARKER));
       Abstention.begin(config.directory());
       LOG.warnf(
           "%s: %s is a copy and may be outdated. This member does not vote until it has caught up"
@@ -104,7 +114,7 @@ public final class RaftChannel implements AutoCloseable {
       raft.machine(machine).halt(halt).listener(listener).abstention(abstention);
       raft.log(log);
       raft.maxLogSize(config.snapshotLogBytes());
-      RaftChannel raftChannel = new RaftChannel(config, channel, raft, log);
+      RaftChannel raftChannel = new RaftChannel(config, channel, raft, log, isCopyOfState);
       raft.configuration(members, raftChannel::onConfigurationCommitted).joining(config.join());
       if (credentials != null) {
         raftChannel.enableTls(credentials);
@@ -122,6 +132,11 @@ public final class RaftChannel implements AutoCloseable {
     if (committed.excludes(config.raftId())) {
       removed.complete(null);
     }
+  }
+
+  /** Returns whether this member has caught up, or started on a copy of a member that had. */
+  boolean hasState() {
+    return isCopyOfState || !status().abstaining();
   }
 
   /** Completes on the Raft thread when this node learns that it has been removed. */

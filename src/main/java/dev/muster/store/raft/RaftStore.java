@@ -254,6 +254,11 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
   }
 
   @Override
+  public boolean hasState() {
+    return raftChannel.hasState();
+  }
+
+  @Override
   public CompletableFuture<State> linearizable() {
     return readIndex.read();
   }

@@ -49,6 +49,11 @@ public record ClusterStatus(
     return voters().size() / 2 + 1;
   }
 
+  /** Returns whether this node has no leader, and reaches too few voters to elect one. */
+  public boolean lacksQuorum() {
+    return leader == null && reachableVoters() < quorum();
+  }
+
   /** Returns how many more voters can become unreachable before the quorum is lost. */
   public int failuresTolerated() {
     return Math.max(0, reachableVoters() - quorum());

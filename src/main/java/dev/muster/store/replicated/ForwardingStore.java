@@ -29,6 +29,11 @@ public abstract class ForwardingStore implements ReplicatedStore {
   }
 
   @Override
+  public boolean hasState() {
+    return delegate.hasState();
+  }
+
+  @Override
   public CompletableFuture<State> linearizable() {
     return delegate.linearizable();
   }

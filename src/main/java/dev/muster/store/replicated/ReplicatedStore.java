@@ -51,6 +51,14 @@ public interface ReplicatedStore {
   State local();
 
   /**
+   * Returns whether this node has caught up with the cluster since its disk was last empty. Until
+   * then, {@link #local} is empty or partial rather than stale, and must not be served.
+   */
+  default boolean hasState() {
+    return true;
+  }
+
+  /**
    * Returns a state that includes every write acknowledged by any node before this call. Writes
    * nothing to the log while the cluster is healthy, so the state's time may be old.
    */

@@ -186,7 +186,7 @@ class DnsServerTest extends DnsServerTestBase {
   }
 
   @Test
-  void failsUntilCaughtUpThenServesWithoutQuorum() throws Exception {
+  void failsWhileCatchingUpButNeedsNoQuorum() throws Exception {
     registerInstances(1);
     assertEquals(Rcode.NOERROR, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
     fixture.store.stall();
@@ -198,12 +198,11 @@ class DnsServerTest extends DnsServerTestBase {
       assertEquals(Rcode.SERVFAIL, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
       assertEquals(Rcode.REFUSED, sendUdp(query("example.", Type.A)).getRcode());
       fixture.store.failStalled(UnavailableException.Outcome.NOT_DONE);
-      assertEquals(Rcode.SERVFAIL, sendUdp(query("cart.shop.muster.", Type.A)).getRcode());
-      fixture.store.resume();
-      Await.that("the server retries catching up")
+      Await.that("the server gives up on finding a leader")
           .until(
               () -> sendUdp(query("cart.shop.muster.", Type.A)).getRcode(), equalTo(Rcode.NOERROR));
     } finally {
+      fixture.store.resume();
       port = first;
     }
   }

@@ -9,6 +9,8 @@ import dev.muster.access.identity.Identity;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.Errors;
+import dev.muster.service.cluster.ReplicaStatus;
+import dev.muster.store.replicated.LocalStore;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
@@ -63,7 +65,8 @@ public class UnreadableRequestsTest {
             List.of(new OpenProtocol("/ping"), new OpenProtocol("/body"), new OpenProtocol("/x")),
             AuthenticationMode.THIS_MACHINE,
             null,
-            new TrustedProxies(List.of()));
+            new TrustedProxies(List.of()),
+            new ReplicaStatus(new LocalStore(), System::nanoTime));
     gate.register(filters);
     gate.register(router);
     router.route().order(-1).handler(filters.getFilters().get(0).getHandler());

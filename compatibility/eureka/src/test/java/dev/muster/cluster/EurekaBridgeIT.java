@@ -117,7 +117,6 @@ class EurekaBridgeIT {
             false,
             "eureka.client.register-with-eureka=" + (port != 0),
             "eureka.client.fetch-registry=" + (port == 0),
-            
             "eureka.instance.instance-id=replica-" + port,
             "eureka.instance.non-secure-port=" + port));
   }

@@ -145,7 +145,8 @@ class EurekaIT {
             eureka_sd_configs: [{server: "%s", %s}]
             relabel_configs: [{action: drop, source_labels: [job]}]
         """
-                .formatted(node.resolve("/eureka"), String.join("", Tuning.of("refresh_interval: 1s"))));
+                .formatted(
+                    node.resolve("/eureka"), String.join("", Tuning.of("refresh_interval: 1s"))));
     Process prometheus =
         new ProcessBuilder(
                 "prometheus",
@@ -204,7 +205,7 @@ class EurekaIT {
 
   @Test
   @Order(Integer.MAX_VALUE)
-  void clientsSurviveTheLossOfTheLeader() throws Exception {
+  void clientsSurviveTheLossOfTheLeaderAndThenOfTheQuorum() throws Exception {
     register("old");
     awaitInstances(cart, "mail", "old");
     awaitInstances(pay, "mail", "old");
@@ -227,6 +228,15 @@ class EurekaIT {
         () -> instance("cart", "localhost:cart").status() == 200);
     pay.close();
     awaitInstances(cart, "pay");
+
+    cluster.nodes().stream()
+        .filter(other -> !other.uri().equals(node))
+        .forEach(MusterProcess::kill);
+    try (var late = SpringApps.client("late", urls("/eureka/"), false)) {
+      awaitInstances(late, "mail", "new");
+      cluster.start();
+      awaitInstances(cart, "late", "localhost:late");
+    }
   }
 
   private static String urls(String path) {

@@ -35,14 +35,15 @@ final class SpringApps {
         .properties(
             "spring.application.name=" + name,
             "eureka.client.jersey.enabled=" + jersey,
-            
             "eureka.instance.instance-id=localhost:" + name,
             "eureka.instance.metadata-map.team=shop")
- .properties(Tuning.of("eureka.client.registry-fetch-interval-seconds=1",
-            "eureka.client.instance-info-replication-interval-seconds=1",
-            "eureka.client.cache-refresh-executor-exponential-back-off-bound=2",
-            "eureka.client.heartbeat-executor-exponential-back-off-bound=2",
-            "eureka.instance.lease-renewal-interval-in-seconds=1"))
+        .properties(
+            Tuning.of(
+                "eureka.client.registry-fetch-interval-seconds=1",
+                "eureka.client.instance-info-replication-interval-seconds=1",
+                "eureka.client.cache-refresh-executor-exponential-back-off-bound=2",
+                "eureka.client.heartbeat-executor-exponential-back-off-bound=2",
+                "eureka.instance.lease-renewal-interval-in-seconds=1"))
         .properties(properties)
         .run();
   }

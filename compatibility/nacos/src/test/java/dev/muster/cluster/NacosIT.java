@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.alibaba.nacos.api.NacosFactory;
 import com.alibaba.nacos.api.config.ConfigService;
@@ -62,7 +63,13 @@ class NacosIT {
   private final List<AutoCloseable> clients = new ArrayList<>();
 
   @EnableAutoConfiguration
-  static class Shop {}
+  static class Shop {
+    /** Starts the application, and writes its value of {@code pool} to the first argument. */
+    public static void main(String[] arguments) throws IOException {
+      var app = new SpringApplicationBuilder(Shop.class).run(arguments);
+      Files.writeString(Path.of(arguments[0]), app.getEnvironment().getProperty("pool", "missing"));
+    }
+  }
 
   @BeforeAll
   static void start() {
@@ -236,7 +243,7 @@ class NacosIT {
   }
 
   @Test
-  @Order(Integer.MAX_VALUE)
+  @Order(Integer.MAX_VALUE - 1)
   void clientsOfAKilledLeaderKeepTheirInstancesAndWatches() throws Exception {
     MusterProcess leader = leader();
     NamingService naming = connectedTo(leader, () -> naming(cluster.nodes()));
@@ -260,6 +267,53 @@ class NacosIT {
     naming.registerInstance("stock", instance(2));
     awaitPush(pushes, 2);
     assertFalse(pushes.contains(List.<Integer>of()), pushes::toString);
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void applicationsStartWithoutAQuorum() throws Exception {
+    assumeTrue(cluster.nodes().size() > 1);
+    MusterProcess survivor = leader();
+    assertTrue(config(List.of(survivor), token).publishConfig("late.yaml", GROUP, "pool: 4"));
+    cluster.nodes().stream().filter(node -> node != survivor).forEach(MusterProcess::kill);
+    Path pool = data.resolve("pool");
+    // Spring Cloud Alibaba keeps its client in a static field, so this needs a new process.
+    var app =
+        new JavaProgram(
+            "late",
+            List.of(
+                "-DJM.LOG.PATH=target/nacos-logs/late",
+                "-DJM.SNAPSHOT.PATH=" + data.resolve("late")),
+            Shop.class,
+            pool.toString(),
+            "--spring.application.name=late",
+            "--server.address=127.0.0.1",
+            "--server.port=0",
+            "--spring.config.import=nacos:late.yaml",
+            "--spring.cloud.nacos.server-addr="
+                + settings(cluster.nodes(), token).get("serverAddr"),
+            "--spring.cloud.nacos.username=late",
+            "--spring.cloud.nacos.password=" + token,
+            "--spring.cloud.nacos.discovery.ip=127.0.0.1",
+            "--spring.cloud.nacos.discovery.fail-fast=false");
+    clients.add(app);
+
+    // To a client, another cluster looks like the majority on the other side of a partition.
+    try (var majority =
+        new MusterProcess("majority", data.resolve("majority"), Path.of("target", "muster"))) {
+      majority
+          .set("muster.access.tokens-on-loopback", "true")
+          .set("muster.access.first-token", token)
+          .start()
+          .awaitReady();
+      await("4", () -> Files.readString(pool));
+      NamingService moving = connectedTo(survivor, () -> naming(List.of(survivor, majority)));
+      moving.registerInstance("moving", instance(1));
+      assertEquals(1, moving.getAllInstances("moving", false).size());
+    }
+
+    cluster.start();
+    await(1, () -> instances("late").size());
   }
 
   /** Creates clients until one connects to this node, since each picks a node at random. */

@@ -202,7 +202,9 @@ class ConfigClientsIT implements ConfigServerComparisons, ApolloScenarios {
       awaitValue(apollo, "limit", "3");
     }
     muster.killLeader();
-    assertEquals(11, spring("/cart-prod.json", "*/*").expect(200).json().at("/shop/limit").asInt());
+    try (var late = springClient("--spring.profiles.active=prod")) {
+      assertEquals("11", late.getEnvironment().getProperty("shop.limit"));
+    }
   }
 
   static Response spring(String path, String type) throws IOException {

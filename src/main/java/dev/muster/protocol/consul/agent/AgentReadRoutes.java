@@ -60,15 +60,12 @@ class AgentReadRoutes implements ConsulRoutes {
   public void addTo(Routes routes) {
     routes
         .get("agent/self", Action.BROWSE, this::self)
-        .get("agent/members", Action.BROWSE, linearizableRead(this::members))
-        .get("agent/services", Action.BROWSE, linearizableRead(this::services))
-        .get("agent/checks", Action.BROWSE, linearizableRead(this::checks))
+        .get("agent/members", Action.BROWSE, latestRead(this::members))
+        .get("agent/services", Action.BROWSE, latestRead(this::services))
+        .get("agent/checks", Action.BROWSE, latestRead(this::checks))
         .get("agent/service/{*id}", Action.BROWSE, this::service)
-        .get("agent/health/service/id/{*id}", Action.BROWSE, linearizableRead(this::healthById))
-        .get(
-            "agent/health/service/name/{name}",
-            Action.BROWSE,
-            linearizableRead(this::healthByName));
+        .get("agent/health/service/id/{*id}", Action.BROWSE, latestRead(this::healthById))
+        .get("agent/health/service/name/{name}", Action.BROWSE, latestRead(this::healthByName));
   }
 
   private Uni<HttpResult> self(Exchange exchange) {
@@ -155,8 +152,9 @@ class AgentReadRoutes implements ConsulRoutes {
             Observation.of(view.version(), () -> hashedService(exchange, view))
                 .withFingerprint(() -> GoJson.encode(hashedService(exchange, view)))
                 .slowIf(view.isLarge());
-    return agents
-        .browse(exchange.call(), exchange.namespace(), ReadOptions.LINEARIZABLE, observe)
+    return replica
+        .readLatest(
+            options -> agents.browse(exchange.call(), exchange.namespace(), options, observe))
         .flatMap(
             first -> {
               if (!hashOf(first.get()).equals(exchange.parameter("hash", ""))) {
@@ -227,17 +225,19 @@ class AgentReadRoutes implements ConsulRoutes {
     return entries.stream().map(ServiceEntry::health).reduce(Health.PASSING, Health::worse);
   }
 
-  /** Reads linearizably, because a real agent always shows the client's own writes. */
-  private Routes.Handler linearizableRead(BiFunction<Exchange, NamespaceView, HttpResult> render) {
+  /** A real agent always shows the client's own writes, and responds without a leader. */
+  private Routes.Handler latestRead(BiFunction<Exchange, NamespaceView, HttpResult> render) {
     return exchange ->
-        agents
-            .browse(
-                exchange.call(),
-                exchange.namespace(),
-                ReadOptions.LINEARIZABLE,
-                view ->
-                    Observation.of(view.version(), () -> render.apply(exchange, view))
-                        .slowIf(view.isLarge() || exchange.has("filter")))
+        replica
+            .readLatest(
+                options ->
+                    agents.browse(
+                        exchange.call(),
+                        exchange.namespace(),
+                        options,
+                        view ->
+                            Observation.of(view.version(), () -> render.apply(exchange, view))
+                                .slowIf(view.isLarge() || exchange.has("filter"))))
             .map(Versioned::get);
   }
 
