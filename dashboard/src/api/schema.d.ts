@@ -3060,6 +3060,8 @@ export interface components {
              * @description The revision of the progress, which is also its ETag
              */
             revision: number;
+            /** @description Whether the next release of each published item is a rollback */
+            rolledBack: boolean;
             /** @description The rollout, as one of its items shows it; absent before it starts and after it ends */
             rollout?: components["schemas"]["RolloutSummary"];
             /** @description The request's state or, once it has started a rollout, one of `running`, `paused`, `halted`, `aborted` and `published` */

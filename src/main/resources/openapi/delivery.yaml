@@ -129,6 +129,7 @@ ChangeProgress:
   applications: The affected applications, while there is a rollout
   failures: The first 100 failures that clients have reported, while there is a rollout
   publishedRevision: The revision that published the whole change, to pass to `rollback`; absent until then
+  rolledBack: Whether the next release of each published item is a rollback
   revision: The revision of the progress, which is also its ETag
 
 CanaryApplication:

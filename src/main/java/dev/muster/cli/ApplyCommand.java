@@ -82,7 +82,7 @@ final class ApplyCommand implements Callable<Integer> {
       // An older server would ignore the file's secret flags. It rejects this parameter.
       request.param("review", "never");
     }
-    return PlanText.print(terminal, plan.send(connection.open(), request));
+    return plan.run(connection, terminal, request);
   }
 
   /** Adds the files in a folder, of the hidden ones only metadata, and counts the items. */

@@ -126,7 +126,8 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
             .json(request("GET", "history", item).param("limit", limit))
             .path("releases");
     terminal.result(
-        releases, Terminal.table(releases, "release", "at", "action", "author", "message"));
+        releases,
+        Terminal.table(releases, "release", "revision", "at", "action", "author", "message"));
   }
 
   @Command(description = "Publish an earlier release again.")
@@ -138,11 +139,22 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       throws IOException {
     if (plan.dryRun || plan.mayOpenRequest() || plan.hasCanaryOptions()) {
       ApiRequest request = request("POST", "rollback", item).param("release", release);
-      return PlanText.print(terminal, plan.send(connection.open(), attribution.applyTo(request)));
+      return plan.run(connection, terminal, attribution.applyTo(request));
     }
     ApiRequest request = request("POST", "history", item).param("rollback", release);
     printWritten(plan.send(connection.open(), attribution.applyTo(request)));
     return 0;
+  }
+
+  @Command(description = "Roll back everything that one revision published, in one transaction.")
+  int undo(
+      @Parameters(paramLabel = "REVISION", description = "As listed by 'config history'.")
+          long revision,
+      @Mixin PlanOptions plan,
+      @Mixin AttributionOptions attribution)
+      throws IOException {
+    ApiRequest request = connection.request("POST", "rollback").param("revision", revision);
+    return plan.run(connection, terminal, attribution.applyTo(request));
   }
 
   @Command(description = "Print an item now and whenever it changes.")

@@ -2,8 +2,10 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that turn a write into a dry run, a change request or a canary. */
@@ -37,6 +39,8 @@ final class PlanOptions {
   @Option(names = "--service", description = "Halt if this service's canaries turn unhealthy.")
   @Nullable String service;
 
+  @Mixin WaitOptions wait = new WaitOptions();
+
   /** Returns whether any of the options can lead to a change request. */
   boolean mayOpenRequest() {
     return review || reviewIfRequired || steps != null;
@@ -62,6 +66,18 @@ final class PlanOptions {
   /** Sends a write with these options. */
   JsonNode send(ApiClient api, ApiRequest request) {
     return sendReviewable(api, applyTo(request, dryRun));
+  }
+
+  /**
+   * Sends a write, prints its result, and waits for the change request that it opens if the options
+   * say so. Returns the exit code.
+   */
+  int run(ConnectionOptions connection, Terminal terminal, ApiRequest request) throws IOException {
+    JsonNode transfer = send(connection.open(), request);
+    int exitCode = PlanText.print(terminal, transfer);
+    return transfer.hasNonNull("request")
+        ? wait.forRequest(connection, terminal, transfer.path("request").asLong())
+        : exitCode;
   }
 
   /** Sends the write of a command that has {@code --review}, which a rejection then suggests. */

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "request",
-    description = "Review and publish change requests.",
+    description = "Review, publish, wait for and roll back change requests.",
     footer = "%nOpen a change request with --review on apply, promote or config rollback.")
 record RequestCommands(ConnectionOptions connection, Terminal terminal) {
   private static final String VERSION =
@@ -31,7 +31,8 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
                     connection.request("GET", "change-requests").param("open", all ? null : true));
     terminal.result(
         requests,
-        Terminal.table(requests, "number", "state", "version", "author", "modified", "message"));
+        Terminal.table(
+            requests, "number", "state", "outcome", "version", "author", "modified", "message"));
   }
 
   @Command(description = "Show a request's diffs, approvals and comments, and what blocks it.")
@@ -43,6 +44,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
             view.path("request"),
             "number",
             "state",
+            "outcome",
             "version",
             "author",
             "message",
@@ -51,6 +53,14 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
     view.path("request")
         .path("approvals")
         .forEach(each -> lines.add("Approved by " + each.path("by").asText()));
+    view.path("changes")
+        .valueStream()
+        .filter(change -> change.hasNonNull("rollout"))
+        .findFirst()
+        .ifPresent(change -> lines.add("canary: " + change.path("rollout")));
+    if (view.at("/request/outcome").asText().equals("rolling-out")) {
+      lines.add(ProgressText.of(progress(number)));
+    }
     view.path("changes").forEach(change -> lines.add(describe(change)));
     lines.addAll(PlanText.applications(view));
     if (!view.path("comments").isEmpty()) {
@@ -79,9 +89,6 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
       String name = field.asText();
       lines.add(
           "  " + name + " becomes " + change.path(name.equals("type") ? "contentType" : name));
-    }
-    if (change.hasNonNull("rollout")) {
-      lines.add("  canary: " + change.path("rollout"));
     }
     if (change.path("secret").asBoolean()) {
       lines.add("  The content is secret.");
@@ -131,7 +138,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   @Command(description = "Publish a request, or start its canary.")
-  void publish(
+  int publish(
       @Parameters(paramLabel = "NUMBER") long number,
       @Option(
               names = "--at",
@@ -140,11 +147,71 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
           @Nullable String at,
       @Option(names = "--force", description = "Publish during a freeze. Requires admin.")
           boolean force,
+      @Mixin WaitOptions wait,
       @Mixin AttributionOptions attribution)
       throws IOException {
-    send(
-        action("publish", number, attribution).param("at", at).param("force", force ? true : null),
-        at == null ? "Published" : "Scheduled");
+    JsonNode result =
+        connection
+            .open()
+            .json(
+                action("publish", number, attribution)
+                    .param("at", at)
+                    .param("force", force ? true : null));
+    terminal.result(
+        result,
+        (at == null ? publicationVerb(number) : "Scheduled") + " change request " + number + ".");
+    return wait.forRequest(connection, terminal, number);
+  }
+
+  /**
+   * Says whether a request reached all clients or started a canary, which its response does not.
+   */
+  private String publicationVerb(long number) throws IOException {
+    try {
+      return progress(number).path("state").asText().equals("published")
+          ? "Published"
+          : "Started the canary of";
+    } catch (CliException unreadable) {
+      // The write has succeeded. The server may be older, or the caller may lack read permission.
+      return "Published, or started the canary of,";
+    }
+  }
+
+  @Command(
+      name = "wait",
+      description =
+          "Wait until all clients get a request's change. Exits with 3 if it stops before that.")
+  int await(
+      @Parameters(paramLabel = "NUMBER") long number,
+      @Option(names = "--timeout", paramLabel = "SECONDS", description = WaitOptions.TIMEOUT)
+          @Nullable Integer timeoutSeconds)
+      throws IOException {
+    return new ChangeWait(connection, terminal, timeoutSeconds).forRequest(number);
+  }
+
+  @Command(description = "Roll back everything that a request published, in one transaction.")
+  int rollback(
+      @Parameters(paramLabel = "NUMBER") long number,
+      @Mixin PlanOptions plan,
+      @Mixin AttributionOptions attribution)
+      throws IOException {
+    JsonNode progress = progress(number);
+    if (progress.path("rolledBack").asBoolean()) {
+      throw new CliException("Change request " + number + " is already rolled back.");
+    }
+    if (!progress.hasNonNull("publishedRevision")) {
+      throw new CliException(
+          progress.hasNonNull("rollout")
+              ? "Change request %d is still a canary. Discard it with 'muster rollout abort %s'."
+                  .formatted(number, progress.at("/rollout/name").asText())
+              : "Change request %d is %s and has no recorded revision to roll back."
+                  .formatted(number, progress.path("state").asText()));
+    }
+    ApiRequest request =
+        connection
+            .request("POST", "rollback")
+            .param("revision", progress.path("publishedRevision"));
+    return plan.run(connection, terminal, attribution.applyTo(request));
   }
 
   @Command(description = "Withdraw a request.")
@@ -152,6 +219,10 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
       @Parameters(paramLabel = "NUMBER") long number, @Mixin AttributionOptions attribution)
       throws IOException {
     send(attribution.applyTo(request("DELETE", number)), "Withdrew");
+  }
+
+  private JsonNode progress(long number) throws IOException {
+    return connection.open().json(ChangeWait.progressRequest(connection, number).linearizable());
   }
 
   private ApiRequest request(String method, long number) {

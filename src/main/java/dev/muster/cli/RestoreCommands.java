@@ -52,8 +52,7 @@ record RestoreCommands(ConnectionOptions connection, Terminal terminal) {
                 .param("prefix", prefix)
                 .param("mode", prune ? "mirror" : "merge")
                 .body(BodyPublishers.ofByteArray(part.toByteArray()));
-    ApiClient api = connection.open();
-    var preview = api.send(plan.applyTo(request.get(), true));
+    var preview = connection.open().send(plan.applyTo(request.get(), true));
     int exitCode = PlanText.print(terminal, ApiClient.json(preview));
     if (plan.dryRun || (exitCode != 0 && !yes)) {
       return exitCode;
@@ -62,7 +61,7 @@ record RestoreCommands(ConnectionOptions connection, Terminal terminal) {
       terminal.note("Nothing was changed. Use --yes to apply without a prompt.");
       return Cli.EXIT_CHECK_FAILED;
     }
-    return PlanText.print(
-        terminal, plan.send(api, request.get().header("If-Match", ApiClient.etag(preview))));
+    return plan.run(
+        connection, terminal, request.get().header("If-Match", ApiClient.etag(preview)));
   }
 }

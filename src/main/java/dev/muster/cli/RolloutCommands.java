@@ -8,7 +8,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rollout", description = "Give new content to some clients first.")
+@Command(
+    name = "rollout",
+    description = "Give new content to some clients first.",
+    footer = "%nA command on an item of a change request acts on all of the request's items.")
 record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
   /** The clients that get the canary, and when the rollout halts. */
   static final class Targeting {
@@ -52,7 +55,8 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "List the rollouts in progress.")
   void list() throws IOException {
     JsonNode all = connection.open().list("rollouts", () -> connection.request("GET", "rollouts"));
-    terminal.result(all, Terminal.table(all, "name", "state", "percent", "nextAt", "why"));
+    terminal.result(
+        all, Terminal.table(all, "name", "request", "state", "percent", "nextAt", "why"));
   }
 
   @Command(description = "Show a rollout's progress. Exits with 3 if it is halted.")
@@ -65,6 +69,7 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
         Terminal.details(
                 rollout,
                 "name",
+                "request",
                 "state",
                 "why",
                 "percent",
@@ -75,22 +80,24 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
                 "addresses",
                 "service")
             + "\n"
-            + Terminal.details(status, "applied", "failed"));
+            + Terminal.details(status, "received", "applied", "restartRequired", "failed"));
     return rollout.path("state").asText().equals("halted") ? Cli.EXIT_CHECK_FAILED : 0;
   }
 
   @Command(description = "Start a rollout of a file as an item's new content.")
-  void start(
+  int start(
       @Parameters(paramLabel = "ITEM") String item,
       @Parameters(paramLabel = "FILE", description = "The content, or - for standard input.")
           String file,
       @Mixin Targeting targeting,
+      @Mixin WaitOptions wait,
       @Mixin AttributionOptions attribution)
       throws IOException {
     send(
         targeting.applyTo(request("PUT", item, attribution)).body(ConfigCommands.read(file)),
         "Started",
         item);
+    return wait.forRollout(connection, terminal, item);
   }
 
   @Command(description = "Change which clients get the canary.")
@@ -115,9 +122,13 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   @Command(description = "Continue a paused or halted rollout.")
-  void resume(@Parameters(paramLabel = "ITEM") String item, @Mixin AttributionOptions attribution)
+  int resume(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Mixin WaitOptions wait,
+      @Mixin AttributionOptions attribution)
       throws IOException {
     send(request("POST", item, attribution).param("state", "running"), "Resumed", item);
+    return wait.forRollout(connection, terminal, item);
   }
 
   @Command(description = "Publish the canary to all clients now.")

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -56,12 +57,21 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "Sync now. Exits with 3 if not all clients have the newest commit yet.")
   int sync(
       @Option(names = "--reapply", description = "Apply the commit even if it is not new.")
-          boolean reapply)
+          boolean reapply,
+      @Mixin WaitOptions wait)
       throws IOException {
     JsonNode source =
         connection
             .open()
             .json(connection.request("POST", "source", "sync").param("reapply", reapply));
+    if (wait.isRequested() && source.hasNonNull("request")) {
+      int exitCode = wait.forRequest(connection, terminal, source.path("request").asLong());
+      if (exitCode != 0) {
+        return exitCode;
+      }
+      // The request may have left out files that were stopped earlier.
+      source = connection.open().json(connection.request("GET", "source").linearizable());
+    }
     print(source);
     return source.path("state").asText().equals("synced") ? 0 : Cli.EXIT_CHECK_FAILED;
   }

@@ -49,7 +49,10 @@ abstract class CliFixture {
   }
 
   Run run(ByteArrayOutputStream out, String... arguments) {
-    var err = new ByteArrayOutputStream();
+    return run(out, new ByteArrayOutputStream(), arguments);
+  }
+
+  Run run(ByteArrayOutputStream out, ByteArrayOutputStream err, String... arguments) {
     int exit =
         new Cli(
                 environment,

@@ -4,6 +4,8 @@ import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.controller.CanaryProgress.CanaryFailure;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.rollout.ChangeRollout;
@@ -30,6 +32,7 @@ import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports how far a change has come, from its review to its publication. */
@@ -55,6 +58,7 @@ public class ChangeProgressQueries {
       List<CanaryApplication> applications,
       List<CanaryFailure> failures,
       @Nullable Long publishedRevision,
+      boolean rolledBack,
       long revision) {}
 
   /** The canary's clients and instances in one application. */
@@ -95,11 +99,15 @@ public class ChangeProgressQueries {
           public Observation<ChangeProgress> observe(State state) {
             ChangeRequest request = ChangeRequestQueries.require(call, state, namespace, number);
             List<Rollout> parts = parts(state, namespace, request);
+            long ownRevision =
+                Math.max(
+                    request.node().stat().subtreeRevision(),
+                    rollbackRevision(state, namespace, request));
             long version =
                 canary.stream()
                     .filter(each -> !parts.isEmpty() || each.equals(Rollouts.path(namespace)))
                     .mapToLong(state.tree()::subtreeRevision)
-                    .reduce(request.node().stat().subtreeRevision(), Math::max);
+                    .reduce(ownRevision, Math::max);
             return Observation.of(
                     version, () -> progress(state, namespace, request, parts, version))
                 .slowIf(true);
@@ -112,7 +120,9 @@ public class ChangeProgressQueries {
 
           @Override
           public List<WatchPoint> dependencies() {
-            return canary.stream().map(WatchPoint::subtree).toList();
+            return Stream.concat(canary.stream(), Stream.of(Releases.path(namespace)))
+                .map(WatchPoint::subtree)
+                .toList();
           }
         };
     return call.perform(Action.BROWSE, Addresses.configs(namespace))
@@ -142,6 +152,7 @@ public class ChangeProgressQueries {
           List.of(),
           List.of(),
           published == 0 ? null : published,
+          rollbackRevision(state, namespace, request) != 0,
           version);
     }
     var rollout = new ChangeRollout(namespace, parts);
@@ -156,7 +167,28 @@ public class ChangeProgressQueries {
             .toList(),
         CanaryProgress.failures(state, rollout).stream().limit(FAILURES_MAX).toList(),
         null,
+        false,
         version);
+  }
+
+  /** Returns the revision by which all published items had been rolled back, or 0 if one stands. */
+  private static long rollbackRevision(State state, String namespace, ChangeRequest request) {
+    long published = request.publishedRevision();
+    if (published == 0) {
+      return 0;
+    }
+    long revision = 0;
+    for (String item : request.itemNames().toList()) {
+      Release own = Releases.createdBy(state, namespace, item, published);
+      if (own != null) {
+        Release next = Releases.find(state, namespace, item, own.number() + 1);
+        if (next == null || !next.isRollback()) {
+          return 0;
+        }
+        revision = Math.max(revision, next.revision());
+      }
+    }
+    return revision;
   }
 
   /** Items with rollouts of their own leave no outcome, only releases. */
