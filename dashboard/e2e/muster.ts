@@ -7,7 +7,7 @@ import { join, resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
 /** The server built by `./mvnw package`, unless `MUSTER_JAR` is set. */
-const JAR =
+export const JAR =
   process.env.MUSTER_JAR ??
   resolve(import.meta.dirname, "../../target/quarkus-app/quarkus-run.jar");
 export const JAVA = process.env.JAVA_HOME ? join(process.env.JAVA_HOME, "bin/java") : "java";

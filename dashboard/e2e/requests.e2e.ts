@@ -211,11 +211,12 @@ test("an approved request starts a canary rollout", async () => {
   await approve(page);
   await browser.checkAccessibility("request-rollout");
   await page.getByRole("button", { name: "Publish", exact: true }).click();
-  await page.getByText("published", { exact: true }).waitFor();
+  await page.getByText("rolling out", { exact: true }).waitFor();
   expect(await published("pool.yaml")).toContain("size: 8");
   await page.getByRole("link", { name: "pool.yaml" }).click();
   await page.getByRole("tab", { name: /Rollout/ }).click();
-  await page.getByText("clients matching zone=a").waitFor();
+  await page.getByText("Percentage of clients matching zone=a").waitFor();
+  await page.getByRole("link", { name: /^change request \d/ }).waitFor();
   browser.expectNoErrors();
 });
 

@@ -3,8 +3,9 @@ import { beforeAll, expect, test } from "vitest";
 import type { BrowserWindow } from "./browser";
 import { confirmDialog, write } from "./editing";
 import { TestEnvironment } from "./environment";
+import { startCommand, startGitServer } from "./pipeline/programs";
 
-const env = TestEnvironment.create();
+const env = TestEnvironment.create(1, "-Dmuster.outbound.allow=127.0.0.1/32");
 const START = "Start canary";
 
 beforeAll(async () => {
@@ -63,6 +64,7 @@ test("a canary is started, halted by a failure and promoted", async () => {
     .getByRole("link", { name })
     .click();
   await page.getByRole("button", { name: "Promote" }).click();
+  await confirmDialog(page, "Promote");
   await expect.poll(() => published(name)).toContain("pool: 16");
   browser.expectNoErrors();
 });
@@ -124,10 +126,165 @@ test("a rollout is paused, resumed and aborted", async () => {
   await page.getByText("Next step: 100% in").waitFor();
 
   await page.getByRole("button", { name: "Abort" }).click();
+  await confirmDialog(page, "Abort");
   await page.getByText(`Aborted the rollout of ${name}`).waitFor();
   await page.getByRole("tab", { name: /Rollout/ }).waitFor({ state: "detached" });
   await expect(env.muster.call("GET", rollout)).rejects.toThrow("unknown-rollout");
   expect(await published(name)).toContain("pool: 8");
+  browser.expectNoErrors();
+});
+
+function production(method: string, path: string, body?: unknown, client?: string) {
+  const headers: Record<string, string> = client === undefined ? {} : { "Muster-Client": client };
+  return env.muster.call(method, `namespaces/production${path}`, body, headers);
+}
+
+/**
+ * Registers instances of an application, each of which loads its configuration, until some of them
+ * are canaries. The server chooses canaries by a hash that differs in each run.
+ */
+async function startInstances(application: string, canaryCount: number): Promise<string[]> {
+  const canaries: string[] = [];
+  for (let count = 1; canaries.length < canaryCount && count < 200; count++) {
+    const id = `${application}-${count}`;
+    const instance = { address: `10.0.${application.length}.${count}`, port: 80, ttlSeconds: 600 };
+    await production("PUT", `/services/${application}/instances/${id}`, instance);
+    await production("GET", `/effective/${application}`, undefined, id);
+    if ((await production("GET", `/rollouts/cart.yaml?client=${id}`)).given) canaries.push(id);
+  }
+  return canaries;
+}
+
+async function reportCanary(client: string, item: string, result = ""): Promise<void> {
+  const revision = String((await production("GET", `/reports/${item}`)).ofRollout);
+  await production("PUT", `/reports/${item}?revision=${revision}${result}`, undefined, client);
+}
+
+test("a commit halts, is retried, published and rolled back on one page", async () => {
+  const git = await startGitServer();
+  const before = {
+    "cart.yaml": "db:\n  pool: 16\n  timeout: 5s\n",
+    "payment.yaml": "provider:\n  retries: 3\n",
+    "legacy.yaml": "enabled: false\n",
+  };
+  await git.pushFiles(before, "Add the shop");
+  await production("PUT", "", { appNamedLayers: true });
+  const source = { url: git.url, ref: "main", intervalSeconds: 1 };
+  await production("PUT", "/source", source);
+  await expect.poll(() => production("GET", "/configs/cart.yaml")).toBe(before["cart.yaml"]);
+  await production("PUT", "/source", { ...source, rollout: { steps: "25:30m,50:1h,100" } });
+  await production("PUT", "", { approvals: 1 });
+  const commit = await git.pushFiles(
+    {
+      "cart.yaml": "db:\n  pool: 0\n  timeout: 2s\n",
+      "payment.yaml": "provider:\n  retries: 5\n",
+      "search.yaml": "index:\n  shards: 4\n",
+      "legacy.yaml": null,
+    },
+    "Tighten the database limits for the sale",
+  );
+  await expect
+    .poll(() => production("POST", "/change-requests/1?action=approve&version=1&author=Bob"))
+    .toBeDefined();
+  const pipeline = startCommand(env.muster.url, "source", "sync", "--wait", "-n", "production");
+
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const click = (name: string) => page.getByRole("button", { name, exact: true }).click();
+  const stage = (name: string) => page.getByRole("listitem", { name }).waitFor();
+  const application = (name: string) =>
+    page
+      .getByRole("list", { name: "Canary progress" })
+      .getByRole("listitem")
+      .filter({ hasText: name });
+  await browser.go("/ns/production/changes/1");
+  await page.getByRole("link", { name: `Commit ${commit.slice(0, 10)}` }).waitFor();
+  await page.getByText("4 items by Ann").waitFor();
+  await click("Publish");
+  await stage("Canary 25%: current");
+  await application("cart").getByText("not tried").waitFor();
+  expect(await page.getByText("published", { exact: true }).count()).toBe(0);
+
+  for (const id of await startInstances("payment", 3)) await reportCanary(id, "payment.yaml");
+  for (const id of await startInstances("search", 2))
+    await reportCanary(id, "search.yaml", "&restart=true");
+  const [broken = ""] = await startInstances("cart", 2);
+  await application("payment").getByText("3 applied").waitFor();
+  await application("search").getByText("2 waiting for a restart").waitFor();
+  await browser.checkAccessibility("change-running");
+  await expect.poll(() => pipeline.output).toContain("payment: 3 applied");
+
+  const reason = "db.pool must be at least 1";
+  await reportCanary(broken, "cart.yaml", `&failed=${encodeURIComponent(reason)}`);
+  await stage("Canary 25%: failed");
+  await page.getByRole("row", { name: `${broken} cart.yaml ${reason}` }).waitFor();
+  await application("cart").getByText("failing").waitFor();
+  await page.getByText("+  pool: 0").waitFor();
+  await browser.checkAccessibility("change-halted");
+  await expect.poll(() => pipeline.exitCode).toBe(3);
+  expect(pipeline.output).toMatch(new RegExp(`${broken} +cart.yaml +${reason}`));
+
+  // The overview and the list of open requests each show the change once.
+  await browser.go("/");
+  await page.getByText("Change request 1 in production: rollout halted").waitFor();
+  await browser.go("/ns/production/changes");
+  await page
+    .getByRole("row", { name: /Tighten.*halted/ })
+    .getByRole("link")
+    .click();
+  await click("Retry");
+  await stage("Canary 25%: current");
+  await production("PUT", "", { approvals: 0 });
+  await click("Promote");
+  await stage("All clients: done");
+  expect(await production("GET", "/configs/search.yaml")).toContain("shards");
+  await page.getByText("+  pool: 0").waitFor();
+
+  await click("Roll back");
+  await page.getByRole("list", { name: "Warnings" }).getByText(/Git/).waitFor();
+  await confirmDialog(page, "Roll back");
+  await page.getByText("rolled back", { exact: true }).waitFor();
+  for (const [item, content] of Object.entries(before)) {
+    expect(await production("GET", `/configs/${item}`)).toBe(content);
+  }
+  await expect(production("GET", "/configs/search.yaml")).rejects.toThrow("404");
+  browser.expectNoErrors();
+});
+
+test("the canary of a new item is aborted, and another is published untried", async () => {
+  const name = "fresh.yaml";
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const click = (name: string) => page.getByRole("button", { name, exact: true }).click();
+  const startCanary = async () => {
+    await browser.go(`/ns/shop/configs/${name}?new=true`);
+    await prepareCanary(browser, name, "pool: 1\n");
+    await confirmDialog(page, "Request change");
+    await click("Publish");
+    await page.getByText("rolling out", { exact: true }).waitFor();
+  };
+  await startCanary();
+  await browser.go(`/ns/shop/configs/${name}?tab=rollout`);
+  await page.getByText("Does not exist").waitFor();
+  await page.getByRole("link", { name: /^change request \d/ }).click();
+  await click("Abort");
+  await confirmDialog(page, "Abort");
+  await page.getByText("aborted", { exact: true }).waitFor();
+  expect(await page.getByRole("button", { name: "Roll back" }).count()).toBe(0);
+  await expect(published(name)).rejects.toThrow("404");
+
+  await startCanary();
+  await click("Promote");
+  await page.getByText("no client had tried the canary").waitFor();
+  expect(await published(name)).toContain("pool: 1");
+
+  await browser.go("/events?tab=configs&namespace=shop");
+  await page
+    .getByRole("row", { name })
+    .getByRole("button", { name: /Roll back revision/ })
+    .click();
+  await confirmDialog(page, "Roll back");
+  await expect(published(name)).rejects.toThrow("404");
   browser.expectNoErrors();
 });
 

@@ -10,7 +10,7 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { expect, onTestFinished } from "vitest";
-import { freePort, JAVA } from "../muster";
+import { freePort, JAR, JAVA } from "../muster";
 
 const CLIENT = resolve(import.meta.dirname, "../../../clients/java/target/classes");
 
@@ -19,6 +19,19 @@ function start(command: string, args: readonly string[]) {
   const child = spawn(command, args, { stdio: ["pipe", "pipe", "inherit"] });
   onTestFinished(() => void child.kill("SIGKILL"));
   return child;
+}
+
+/** Starts a `muster` command. The result collects its output and, at the end, its exit code. */
+export function startCommand(server: string, ...args: string[]) {
+  const jvm = ["-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", JAR];
+  const child = spawn(JAVA, [...jvm, ...args, "--url", server]);
+  onTestFinished(() => void child.kill("SIGKILL"));
+  const run: { output: string; exitCode?: number | null } = { output: "" };
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on("data", (chunk) => (run.output += String(chunk)));
+  }
+  child.on("close", (code) => (run.exitCode = code));
+  return run;
 }
 
 /** Starts `git daemon` with an empty repository, and returns its URL and a function that pushes. */
@@ -41,16 +54,21 @@ export async function startGitServer() {
     "--enable=receive-pack",
   ]);
   await expect.poll(() => git("ls-remote", url)).toBe("");
+  /** Commits and pushes files, and returns the commit's ID. Null deletes a file. */
+  const pushFiles = async (files: Record<string, string | null>, message: string) => {
+    for (const [file, content] of Object.entries(files)) {
+      await (content === null ? rm(join(folder, file)) : writeFile(join(folder, file), content));
+      await git("add", file);
+    }
+    await git("-c", "user.name=Ann", "-c", "user.email=ann@example.com", "commit", "-m", message);
+    await git("push", url, "main");
+    return git("rev-parse", "HEAD");
+  };
   return {
     url,
-    /** Commits a file, pushes it and returns the commit's ID. */
-    async push(file: string, content: string, message: string): Promise<string> {
-      await writeFile(join(folder, file), content);
-      await git("add", file);
-      await git("-c", "user.name=Ann", "-c", "user.email=ann@example.com", "commit", "-m", message);
-      await git("push", url, "main");
-      return git("rev-parse", "HEAD");
-    },
+    pushFiles,
+    push: (file: string, content: string, message: string) =>
+      pushFiles({ [file]: content }, message),
   };
 }
 

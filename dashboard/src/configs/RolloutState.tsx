@@ -44,7 +44,7 @@ export function RolloutLink({ namespace, name }: { namespace: string; name: stri
   const rollout = useRollouts(namespace)?.get(name);
   return (
     rollout && (
-      <Link className="config-rollout" to={rolloutAddress(namespace, name)}>
+      <Link className="config-rollout" to={rolloutAddress(namespace, name, rollout.request)}>
         <RolloutState rollout={rollout} prefix="rollout " />
       </Link>
     )
@@ -53,9 +53,11 @@ export function RolloutLink({ namespace, name }: { namespace: string; name: stri
 
 /** Counts the rollouts inside a collapsed folder. */
 export function FolderRollouts({ namespace, folder }: { namespace: string; folder: string }) {
-  const inside = [...(useRollouts(namespace)?.values() ?? [])].filter(({ name }) =>
+  const items = [...(useRollouts(namespace)?.values() ?? [])].filter(({ name }) =>
     name.startsWith(prefixOf(folder)),
   );
+  // The items of one change request share a rollout.
+  const inside = [...new Map(items.map((each) => [each.request ?? each.name, each])).values()];
   if (inside.length === 0) return null;
   const halted = inside.filter(({ state }) => state === "halted").length;
   return (

@@ -172,10 +172,15 @@ export function useLatestRelease(
 
 const ROLLOUTS_MAX = 10_000;
 
+/** The prefix of the keys of all queries about a namespace's rollouts. */
+export function rolloutsKey(namespace: string) {
+  return ["configs", "rollouts", namespace] as const;
+}
+
 /** Returns the rollouts of a namespace by item name, or undefined while they load. */
 export function useRollouts(namespace: string): ReadonlyMap<string, RolloutSummary> | undefined {
   return useQuery({
-    queryKey: ["configs", "rollouts", namespace],
+    queryKey: rolloutsKey(namespace),
     queryFn: async ({ signal }) => {
       const options = { path: { namespace }, signal, max: ROLLOUTS_MAX };
       const found = await getAll("namespaces/{namespace}/rollouts", "rollouts", options);

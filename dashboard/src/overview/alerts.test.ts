@@ -184,6 +184,16 @@ test("links to stalled rollouts and missed change requests", () => {
   ]);
 });
 
+test("reports a halted change once, and links to its request", () => {
+  const items = ["a.yaml", "b.yaml"].map((name) => ({
+    namespace: "shop",
+    rollout: { ...rolloutOf(name, "halted").rollout, request: 7 },
+  }));
+  expect(configAlerts(items).map(({ title, link }) => [title, link?.to])).toEqual([
+    ["Change request 7 in shop: rollout halted", "/ns/shop/changes/7"],
+  ]);
+});
+
 test("lists the first halted rollouts and counts the rest", () => {
   const rollouts = ["a", "b", "c", "d", "e"].map((name) => rolloutOf(name, "halted"));
   const alertTitles = configAlerts(rollouts).map(({ title }) => title);

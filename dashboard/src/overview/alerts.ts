@@ -65,8 +65,10 @@ export function configAlerts(
   requests: readonly MissedRequest[] = [],
   sources: readonly FailedSource[] = [],
 ): Alert[] {
-  const halted = rollouts.filter(isHalted).map(haltedAlert);
-  const paused = rollouts.filter((rollout) => !isHalted(rollout)).map(pausedAlert);
+  // The list has an entry for each item of a change.
+  const changes = [...new Map(rollouts.map((each) => [subjectOf(each), each])).values()];
+  const halted = changes.filter(isHalted).map(haltedAlert);
+  const paused = changes.filter((rollout) => !isHalted(rollout)).map(pausedAlert);
   return [
     ...truncate(halted, "more halted rollout"),
     ...truncate(sources.map(sourceAlert), "more failed Git source"),
@@ -261,22 +263,38 @@ function isHalted({ rollout }: StalledRollout): boolean {
   return rollout.state === "halted";
 }
 
-/** A rollout is paused by a user, or because its next step was blocked. */
-function pausedAlert({ namespace, rollout: { name, why } }: StalledRollout): Alert {
+function subjectOf({ namespace, rollout: { name, request } }: StalledRollout): string {
+  return request === undefined
+    ? `${namespace}/${name}`
+    : `Change request ${request} in ${namespace}`;
+}
+
+function rolloutLink({ namespace, rollout: { name, request } }: StalledRollout) {
   return {
-    severity: "info",
-    title: `${namespace}/${name}: rollout paused`,
-    advice: withReason("Resume or abort it.", why),
-    link: { name, to: rolloutAddress(namespace, name) },
+    name: request === undefined ? name : `Request ${request}`,
+    to: rolloutAddress(namespace, name, request),
   };
 }
 
-function haltedAlert({ namespace, rollout: { name, why } }: StalledRollout): Alert {
+/** A rollout is paused by a user, or because its next step was blocked or no client tried it. */
+function pausedAlert(stalled: StalledRollout): Alert {
+  return {
+    severity: "info",
+    title: `${subjectOf(stalled)}: rollout paused`,
+    advice: withReason("Resume or abort it.", stalled.rollout.why),
+    link: rolloutLink(stalled),
+  };
+}
+
+function haltedAlert(stalled: StalledRollout): Alert {
   return {
     severity: "warning",
-    title: `${namespace}/${name}: rollout halted`,
-    advice: withReason("Clients are back on the current release. Retry or abort the rollout.", why),
-    link: { name, to: rolloutAddress(namespace, name) },
+    title: `${subjectOf(stalled)}: rollout halted`,
+    advice: withReason(
+      "Clients are back on the current release. Retry or abort the rollout.",
+      stalled.rollout.why,
+    ),
+    link: rolloutLink(stalled),
   };
 }
 

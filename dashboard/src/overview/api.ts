@@ -20,7 +20,9 @@ const SHOWN_MAX = 100;
 const CHANGES_MAX = 8;
 const HOSTS_MAX = 1_000;
 const ZONES_MAX = 10_000;
-/** The maximum number of stalled rollouts, missed requests or failed sources to read. */
+/** Rollouts are listed by item, and one change can have 1,000 items. */
+const ROLLOUT_ITEMS_MAX = 10_000;
+/** The maximum number of missed requests or failed sources to read. */
 const STALLED_MAX = 1_000;
 /** These queries are polled so that the alert for a failed query clears by itself. */
 const POLL_MILLIS = 15_000;
@@ -89,7 +91,7 @@ export function useStalledRollouts() {
     queryKey: ["overview", "rollouts"],
     queryFn: async ({ signal }) => {
       const pages = (["halted", "paused"] as const).map((state) =>
-        getAll("rollouts", "rollouts", { signal, query: { state }, max: STALLED_MAX }),
+        getAll("rollouts", "rollouts", { signal, query: { state }, max: ROLLOUT_ITEMS_MAX }),
       );
       return (await Promise.all(pages)).flatMap(({ entries }) => entries);
     },

@@ -6,9 +6,11 @@ export function itemAddress(namespace: string, name: string, line?: number): str
   return line ? `${page}?line=${line}` : page;
 }
 
-/** Returns the URL of an item's rollout tab. */
-export function rolloutAddress(namespace: string, name: string): string {
-  return `${itemAddress(namespace, name)}?tab=rollout`;
+/** Returns the URL of the page that controls a rollout: its change request's, or the item's tab. */
+export function rolloutAddress(namespace: string, name: string, request?: number): string {
+  return request === undefined
+    ? `${itemAddress(namespace, name)}?tab=rollout`
+    : requestAddress(namespace, request);
 }
 
 /** Returns the page URL of a service. */

@@ -104,9 +104,9 @@ export function useRequestWrites(namespace: string) {
 }
 
 function toProposedChange(change: RequestedItem): ProposedChange {
-  const { item, base } = change;
-  if (change.delete) return { item, base, delete: true };
-  const { contentType, content, contentBase64, owner, description, labels, rollout } = change;
+  const { item, base, rollout } = change;
+  if (change.delete) return { item, base, delete: true, rollout };
+  const { contentType, content, contentBase64, owner, description, labels } = change;
   return { item, base, contentType, content, contentBase64, owner, description, labels, rollout };
 }
 

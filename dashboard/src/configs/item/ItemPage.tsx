@@ -93,7 +93,7 @@ function ItemTabs({ id, releases }: { id: ItemId; releases: readonly Release[] }
   const tabs: [string, ReactNode, ReactNode][] = [
     ["content", "Content", <ContentTab id={id} releases={releases} />],
   ];
-  if (newest && rollout) {
+  if (rollout) {
     const title = (
       <>
         Rollout <RolloutState rollout={rollout.rollout} />

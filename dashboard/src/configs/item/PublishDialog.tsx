@@ -43,7 +43,6 @@ export function PublishDialog({
   const requiresReview = useApprovals(id.namespace) > 0;
   /** The change request to add the change to. */
   const [selected, setSelected] = useState<number>();
-  const request = selected ?? (requiresReview ? NEW_REQUEST : undefined);
   /** The canary's target, or undefined to publish to all clients. */
   const [canary, setCanary] = useState<CanaryTarget>();
   const [fieldError, setFieldError] = useState<FieldError>();
@@ -52,6 +51,9 @@ export function PublishDialog({
   const { data, isPlaceholderData } = useDraftPreview(id, draft);
   const changes = isPlaceholderData ? undefined : data;
   const isNew = draft.base.revision === 0;
+  // The canary of a new item starts from a change request.
+  const needsRequest = requiresReview || (isNew && canary !== undefined);
+  const request = selected ?? (needsRequest ? NEW_REQUEST : undefined);
 
   const requestChange = (into: number) =>
     propose(
@@ -130,17 +132,15 @@ export function PublishDialog({
           onChange={(_, checked) => setSecret(checked)}
         />
       )}
-      {!isNew && (
-        <CanaryFields
-          target={canary}
-          fieldError={fieldError}
-          isChangeRequest={request !== undefined}
-          onChange={(target) => {
-            setCanary(target);
-            setFieldError(undefined);
-          }}
-        />
-      )}
+      <CanaryFields
+        target={canary}
+        fieldError={fieldError}
+        isChangeRequest={request !== undefined}
+        onChange={(target) => {
+          setCanary(target);
+          setFieldError(undefined);
+        }}
+      />
       {(canary === undefined || canary.by === "steps") && (
         <RequestPicker
           id={id}

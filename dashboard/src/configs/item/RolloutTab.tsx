@@ -1,19 +1,18 @@
-import { Alert, Button, Progress } from "@patternfly/react-core";
-import { useMutation } from "@tanstack/react-query";
+import { Alert, Progress } from "@patternfly/react-core";
+import { Link } from "react-router";
+import { requestAddress } from "../../ui/addresses";
 import { CodeDiff } from "../../ui/code/Code";
-import { ProblemAlert } from "../../ui/Loaded";
-import { notify } from "../../ui/notices";
 import { formatCount, formatNumber } from "../../ui/numbers";
 import { RelativeTime } from "../../ui/time";
 import { languageOf } from "../formats";
 import { useCanPublish } from "../permissions";
-import { useApprovals } from "../../api/namespaces";
+import { RolloutActions } from "../RolloutActions";
 import { explicitTargets, RolloutState } from "../RolloutState";
-import { useContent, type Release } from "./api";
+import { hasContent, useContent, type Release } from "./api";
 import type { ItemId } from "../../api/items";
 import { TargetingTest } from "./TargetingTest";
 import { Secret } from "./Secret";
-import { useFailures, useRolloutWrites, type Rollout } from "./rollout";
+import { useFailures, type Rollout } from "./rollout";
 
 /** Shows a canary rollout's progress and failures, with the actions that control it. */
 export function RolloutTab({
@@ -22,30 +21,12 @@ export function RolloutTab({
   detail,
 }: {
   id: ItemId;
-  newest: Release;
+  /** Undefined if the rollout creates the item. */
+  newest: Release | undefined;
   detail: Rollout;
 }) {
-  const { rollout, applied, failed } = detail;
-  const { change, drop } = useRolloutWrites(id);
+  const { rollout, received, applied, restartRequired, failed } = detail;
   const canPublish = useCanPublish(id);
-  // Approvals cover the planned steps, so a reviewed rollout cannot be promoted early.
-  const requiresReview = useApprovals(id.namespace) > 0;
-  const mutation = useMutation({ mutationFn: (work: () => Promise<void>) => work() });
-  const button = (
-    text: string,
-    variant: "primary" | "secondary" | "link",
-    work: () => Promise<void>,
-  ) =>
-    canPublish && (
-      <Button
-        variant={variant}
-        isDisabled={mutation.isPending}
-        onClick={() => mutation.mutate(work)}
-      >
-        {text}
-      </Button>
-    );
-  const isRunning = rollout.state === "running";
   const isHalted = rollout.state === "halted";
   return (
     <div className="item-stack">
@@ -56,21 +37,19 @@ export function RolloutTab({
           {rollout.author !== "" && ` by ${rollout.author}`}
         </span>
         <span className="muster-spacer" />
-        {button("Abort", isHalted ? "primary" : "link", async () => {
-          await drop();
-          notify(`Aborted the rollout of ${id.name}`);
-        })}
-        {button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", "secondary", () =>
-          change({ state: isRunning ? "paused" : "running" }),
+        {rollout.request === undefined ? (
+          canPublish && <RolloutActions namespace={id.namespace} rollout={rollout} />
+        ) : (
+          <span>
+            Part of{" "}
+            <Link to={requestAddress(id.namespace, rollout.request)}>
+              change request {rollout.request}
+            </Link>
+            , which rolls out as a whole
+          </span>
         )}
-        {!requiresReview &&
-          button("Promote", isHalted ? "link" : "primary", async () => {
-            await change({ promote: true });
-            notify(`Published ${id.name}`);
-          })}
       </div>
       {rollout.message !== "" && <p className="muster-message">{rollout.message}</p>}
-      {mutation.isError && <ProblemAlert problem={mutation.error} />}
       {rollout.why !== undefined && (
         <Alert
           isInline
@@ -92,7 +71,10 @@ export function RolloutTab({
         </p>
       )}
       <p>
-        {formatCount(applied, "client")} applied the canary, {formatNumber(failed)} failed.{" "}
+        {formatCount(applied, "client")} applied the canary,{" "}
+        {received > 0 && `${formatNumber(received)} received it without a report, `}
+        {restartRequired > 0 && `${formatNumber(restartRequired)} need a restart, `}
+        {formatNumber(failed)} failed.{" "}
         {rollout.next !== undefined && rollout.nextAt !== undefined && (
           <>
             Next step: {rollout.next}% <RelativeTime at={rollout.nextAt} />.
@@ -101,20 +83,30 @@ export function RolloutTab({
       </p>
       <Failures id={id} detail={detail} />
       <TargetingTest id={id} />
-      <Secret id={id} isSecret={newest.secret === true}>
+      <Secret id={id} isSecret={newest?.secret === true}>
         <CanaryDiff id={id} newest={newest} detail={detail} />
       </Secret>
     </div>
   );
 }
 
-function CanaryDiff({ id, newest, detail }: { id: ItemId; newest: Release; detail: Rollout }) {
+function CanaryDiff({
+  id,
+  newest,
+  detail,
+}: {
+  id: ItemId;
+  newest: Release | undefined;
+  detail: Rollout;
+}) {
   const published = useContent(id, newest).data;
-  if (published?.text === undefined || detail.content === undefined) return null;
+  const isDeletion = detail.rollout.delete;
+  const canary = isDeletion ? "" : detail.content;
+  if (published?.text === undefined || canary === undefined) return null;
   return (
     <CodeDiff
-      before={{ title: "Published", text: published.text }}
-      after={{ title: "Canary", text: detail.content }}
+      before={{ title: hasContent(newest) ? "Published" : "Does not exist", text: published.text }}
+      after={{ title: isDeletion ? "Canary: deleted" : "Canary", text: canary }}
       language={languageOf(detail.rollout.contentType, id.name)}
     />
   );

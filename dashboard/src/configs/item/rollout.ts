@@ -1,9 +1,10 @@
-import { queryOptions, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { ApiProblem, call, get, type Query, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
 import type { CanaryTarget } from "../../ui/plan/canary";
 import { showWarnings } from "../../ui/warnings";
 import { itemPath, segmentOf, type ItemId } from "../../api/items";
+import { rolloutsKey } from "../api";
 import { encode } from "./content";
 import type { Draft } from "./drafts";
 
@@ -29,9 +30,10 @@ function watchesOf({ namespace, name }: ItemId) {
   );
 }
 
-function rolloutQuery(id: ItemId) {
-  return queryOptions({
-    queryKey: ["configs", "rollout", id.namespace, id.name],
+/** Fetches an item's rollout, or null if it has none. */
+export function useRollout(id: ItemId) {
+  return useQuery({
+    queryKey: [...rolloutsKey(id.namespace), id.name],
     queryFn: async ({ signal }) => {
       try {
         return await get(ROLLOUT, { path: itemPath(id), signal });
@@ -42,11 +44,6 @@ function rolloutQuery(id: ItemId) {
     },
     meta: { watches: watchesOf(id) },
   });
-}
-
-/** Fetches an item's rollout, or null if it has none. */
-export function useRollout(id: ItemId) {
-  return useQuery(rolloutQuery(id));
 }
 
 /** Checks whether a client would receive the canary. Disabled while all fields are empty. */
@@ -94,7 +91,7 @@ export function useRolloutWrites(id: ItemId) {
   const write = async (sent: Promise<{ data: unknown }>) => {
     const { data } = await sent;
     showWarnings(data);
-    await client.invalidateQueries({ queryKey: rolloutQuery(id).queryKey });
+    await client.invalidateQueries({ queryKey: rolloutsKey(id.namespace) });
   };
   return {
     /** Starts a canary rollout of the draft. */

@@ -46,7 +46,8 @@ export function RequestActions({
   const publish = (force: boolean) => () =>
     mutation.mutate(async () => {
       await advance(number, { action: "publish", version, force: force || undefined });
-      notify(`Change request ${number} published`);
+      const isCanary = detail.changes.some(({ rollout }) => rollout);
+      notify(`Change request ${number} ${isCanary ? "started its canary" : "published"}`);
     });
   return (
     <>

@@ -1,44 +1,81 @@
-import { Alert } from "@patternfly/react-core";
+import { Alert, Button } from "@patternfly/react-core";
+import { useState } from "react";
 import { useParams } from "react-router";
-import { Loaded } from "../../ui/Loaded";
-import { Screen } from "../../ui/Screen";
-import { RelativeTime } from "../../ui/time";
-import { displayName, useRequest, type Request } from "./api";
+import { resourceIn, usePermissions } from "../../api/permissions";
 import type { RequestDetail } from "../../ui/changeRequests";
+import { Loaded, ProblemAlert } from "../../ui/Loaded";
+import { RollBackChangeDialog } from "../../ui/plan/RollBackChangeDialog";
+import { Screen } from "../../ui/Screen";
+import { RolloutActions } from "../RolloutActions";
+import { commitOf, useProgress, useRequest, type Progress, type Request } from "./api";
+import { ApplicationProgress } from "./ApplicationProgress";
+import { CanaryStatus } from "./CanaryStatus";
 import { Comments } from "./Comments";
 import { RequestActions } from "./RequestActions";
-import { RequestPlan } from "./RequestPlan";
+import { RequestPlan, RolloutPlan } from "./RequestPlan";
 import { RequestState } from "./RequestState";
+import { RequestSummary } from "./RequestSummary";
 import "./requests.css";
+import { stagesOf } from "./stages";
+import { StageTrack } from "./StageTrack";
 
-const DAY_AND_TIME = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short" });
-
-/** A change request with its diffs, approvals, comments and actions. */
+/** A change from its proposal to its publication: diffs, approvals, canary progress and actions. */
 export function RequestPage() {
   const { namespace = "", number = "" } = useParams();
   const detail = useRequest(namespace, number);
+  const progress = useProgress(namespace, detail.data?.request);
   return (
     <Screen
       title={`Change request ${number}`}
       breadcrumbs={[["Change requests", `/ns/${encodeURIComponent(namespace)}/changes`]]}
-      labels={detail.data && <RequestState request={detail.data.request} />}
+      labels={
+        detail.data && (
+          <RequestState
+            request={withOutcome(detail.data.request, progress.data)}
+            rollout={progress.data?.rollout}
+          />
+        )
+      }
     >
+      {progress.isError && (
+        <ProblemAlert
+          title="Failed to load the change's progress"
+          problem={progress.error}
+          onRetry={() => void progress.refetch()}
+        />
+      )}
       <Loaded query={detail}>
-        {(loaded) => <RequestView namespace={namespace} detail={loaded} />}
+        {(loaded) => <RequestView detail={loaded} progress={progress.data} />}
       </Loaded>
     </Screen>
   );
 }
 
-function RequestView({ namespace, detail }: { namespace: string; detail: RequestDetail }) {
-  const { request, why } = detail;
+/**
+ * Adds the outcomes that only the progress knows: a rollback, and the end of a canary that started
+ * before the cluster's upgrade.
+ */
+function withOutcome(request: Request, progress: Progress | undefined): Request {
+  if (progress?.rolledBack) return { ...request, outcome: "rolled-back" };
+  if (progress?.rollout) return { ...request, outcome: "rolling-out" };
+  return progress?.state === "aborted" ? { ...request, outcome: "aborted" } : request;
+}
+
+function RequestView({ detail, progress }: { detail: RequestDetail; progress?: Progress }) {
+  const { namespace, request, why } = detail;
   const hasEnded = request.state !== "open" && request.state !== "scheduled";
+  const rollout = progress?.rollout;
+  const plan = detail.changes.find((change) => change.rollout)?.rollout;
   return (
     <div className="request-stack">
       <div className="request-bar">
-        <Summary request={request} />
+        <RequestSummary namespace={namespace} request={request} />
         {!hasEnded && <RequestActions namespace={namespace} detail={detail} />}
+        {progress && <PublishedActions detail={detail} progress={progress} />}
       </div>
+      <StageTrack
+        stages={stagesOf(withOutcome(request, progress), rollout?.steps ?? plan?.steps, rollout)}
+      />
       {request.missed !== undefined && (
         <Alert isInline component="p" variant="danger" title="Scheduled publication failed">
           {request.missed}
@@ -49,32 +86,38 @@ function RequestView({ namespace, detail }: { namespace: string; detail: Request
           {why}
         </Alert>
       )}
+      {progress && <CanaryStatus progress={progress} isFromGit={commitOf(request) !== undefined} />}
+      {progress?.rollout && <ApplicationProgress progress={progress} />}
+      {plan && !hasEnded && <RolloutPlan rollout={plan} />}
       <RequestPlan detail={detail} hasEnded={hasEnded} />
       <Comments comments={detail.comments} />
     </div>
   );
 }
 
-function Summary({ request }: { request: Request }) {
+/** Controls the canary while it lasts, and offers the rollback once all clients have the change. */
+function PublishedActions({ detail, progress }: { detail: RequestDetail; progress: Progress }) {
+  const { namespace, number, rollout, publishedRevision } = progress;
+  const { can } = usePermissions();
+  const [isRollingBack, setRollingBack] = useState(false);
+  if (!detail.changes.every(({ item }) => can("publish", resourceIn(namespace, "configs", item)))) {
+    return null;
+  }
+  if (rollout) return <RolloutActions namespace={namespace} rollout={rollout} />;
+  if (publishedRevision === undefined || progress.rolledBack) return null;
   return (
-    <div className="request-summary">
-      {request.message !== "" && <p className="muster-message">{request.message}</p>}
-      <p className="muster-subtle">
-        Version {request.version} · {request.author !== "" && <>by {request.author} </>}
-        <RelativeTime at={request.created} />
-        {request.approvals.map(({ by, at }) => (
-          <span key={by}>
-            {" "}
-            · approved by <b>{displayName(by)}</b> <RelativeTime at={at} />
-          </span>
-        ))}
-        {request.state === "scheduled" && request.at !== undefined && (
-          <>
-            {" "}
-            · scheduled for <b>{DAY_AND_TIME.format(new Date(request.at))}</b>
-          </>
-        )}
-      </p>
-    </div>
+    <>
+      <Button variant="secondary" onClick={() => setRollingBack(true)}>
+        Roll back
+      </Button>
+      {isRollingBack && (
+        <RollBackChangeDialog
+          namespace={namespace}
+          revision={publishedRevision}
+          subject={`change request ${number}`}
+          onClose={() => setRollingBack(false)}
+        />
+      )}
+    </>
   );
 }

@@ -2,14 +2,14 @@ import { Alert, Button } from "@patternfly/react-core";
 import type { RequestDetail, RequestedItem } from "../../ui/changeRequests";
 import { PlanView } from "../../ui/plan/PlanView";
 
-/** The changes of a request, and their effect if it were published now. */
+/** The changes of a request, and their effect on applications. */
 export function RequestPlan({ detail, hasEnded }: { detail: RequestDetail; hasEnded: boolean }) {
   const items = detail.changes.map((change) => ({
     name: change.item,
     action: change.delete ? "delete" : change.base === 0 ? "create" : "replace",
     isBlocked: change.moved || change.problem !== undefined,
-    // The server discards the contents of a closed request.
-    content: hasEnded ? undefined : change,
+    // The server discards the contents of a closed request, and may keep its diffs.
+    content: hasEnded && change.unified === undefined && !change.secret ? undefined : change,
     metadata: change.metadata,
     notes: <Notes change={change} />,
   }));
@@ -18,7 +18,7 @@ export function RequestPlan({ detail, hasEnded }: { detail: RequestDetail; hasEn
 }
 
 function Notes({ change }: { change: RequestedItem }) {
-  const { moved, problem, problems, rollback, rollout, content, contentBase64 } = change;
+  const { moved, problem, problems, rollback, content, contentBase64 } = change;
   return (
     <>
       {moved ? (
@@ -41,7 +41,6 @@ function Notes({ change }: { change: RequestedItem }) {
         )
       )}
       {rollback !== undefined && <p>Rolls back to release {rollback}.</p>}
-      {rollout && <RolloutPlan rollout={rollout} />}
       {(content ?? contentBase64) !== undefined && (
         <Button variant="link" isInline onClick={() => download(change)}>
           Download proposed content
@@ -51,8 +50,8 @@ function Notes({ change }: { change: RequestedItem }) {
   );
 }
 
-/** The rollout plan, which is approved along with the content. */
-function RolloutPlan({
+/** The rollout plan of the whole change, which is approved along with the content. */
+export function RolloutPlan({
   rollout: { steps, where, failures, service },
 }: {
   rollout: NonNullable<RequestedItem["rollout"]>;

@@ -9,6 +9,7 @@ import { EmptyHelp } from "../../ui/EmptyHelp";
 import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { VirtualTable, type Column } from "../../ui/VirtualTable";
+import { useRollouts } from "../api";
 import "../configs.css";
 import { displayName, useRequests, type Request } from "./api";
 import { RequestState } from "./RequestState";
@@ -18,6 +19,11 @@ export function RequestsPage() {
   const { namespace = "" } = useParams();
   const [stateFilter, setStateFilter] = useUrlState("shown", "open");
   const requests = useRequests(namespace, stateFilter === "open");
+  const rollouts = useRollouts(namespace);
+  const rolloutOf = useMemo(
+    () => new Map([...(rollouts?.values() ?? [])].map((rollout) => [rollout.request, rollout])),
+    [rollouts],
+  );
   const columns = useMemo<Column<Request>[]>(
     () => [
       {
@@ -38,7 +44,9 @@ export function RequestsPage() {
       {
         name: "State",
         width: "minmax(7rem, 14rem)",
-        cell: (request) => <RequestState request={request} />,
+        cell: (request) => (
+          <RequestState request={request} rollout={rolloutOf.get(request.number)} />
+        ),
       },
       {
         name: "Approved by",
@@ -54,7 +62,7 @@ export function RequestsPage() {
         cell: ({ modified }) => <RelativeTime at={modified} />,
       },
     ],
-    [namespace],
+    [namespace, rolloutOf],
   );
   return (
     <Screen

@@ -1,10 +1,14 @@
 import { useQuery } from "@tanstack/react-query";
 import { get, type Schemas } from "../../api/http";
 import { useMe } from "../../api/me";
+import { pollEvery } from "../../api/queries";
 import { AUTHOR, useStored } from "../../ui/stored";
 import { getRequest, requestsKey } from "../../ui/changeRequests";
+import { rolloutsKey } from "../api";
 
 export type Request = Schemas["RequestSummary"];
+
+export type Progress = Schemas["ChangeProgress"];
 
 /** Only the newest requests are listed. */
 const REQUESTS_MAX = 500;
@@ -15,19 +19,37 @@ export const FROZEN = "frozen";
 /** The end of a freeze produces no event, so a request that it blocks is polled. */
 const FROZEN_POLL_MILLIS = 15_000;
 
+/** An instance counts as failed after some time in the critical state, which produces no event. */
+const PROGRESS_POLL_MILLIS = 5_000;
+
+/** The maker of the requests that a Git source opens. */
+const GIT_SOURCE = "git:source";
+
 /** The server adds this prefix to the author name that an unauthenticated user supplies. */
 const UNVERIFIED = "said:";
 
-/** The change requests of a namespace, newest first. */
+/**
+ * The change requests of a namespace, newest first. With `open`, lists those that need attention:
+ * the open and scheduled ones, and those that are rolling out, which the server counts as closed.
+ */
 export function useRequests(namespace: string, open: boolean) {
   return useQuery({
     queryKey: [...requestsKey(namespace), { open }],
-    queryFn: ({ signal }) =>
-      get("namespaces/{namespace}/change-requests", {
-        path: { namespace },
-        signal,
-        query: { limit: REQUESTS_MAX, open: open || undefined },
-      }),
+    queryFn: async ({ signal }) => {
+      const list = (query: { open?: true }) =>
+        get("namespaces/{namespace}/change-requests", {
+          path: { namespace },
+          signal,
+          query: { limit: REQUESTS_MAX, ...query },
+        });
+      if (!open) return list({});
+      const [page, all] = await Promise.all([list({ open }), list({})]);
+      const rollingOut = all.requests.filter(({ outcome }) => outcome === "rolling-out");
+      const byNumber = new Map(
+        [...page.requests, ...rollingOut].map((each) => [each.number, each]),
+      );
+      return { ...page, requests: [...byNumber.values()].sort((a, b) => b.number - a.number) };
+    },
     meta: { watches: [`/muster/change-requests/${namespace}`] },
   });
 }
@@ -48,6 +70,35 @@ export function useRequest(namespace: string, number: string) {
       ],
     },
   });
+}
+
+/** The canary progress and the outcome of a request. Disabled until the request is published. */
+export function useProgress(namespace: string, request: Request | undefined) {
+  const number = String(request?.number);
+  const isRollingOut = request?.outcome === "rolling-out";
+  return useQuery({
+    queryKey: [...rolloutsKey(namespace), { number }],
+    queryFn: ({ signal }) =>
+      get("namespaces/{namespace}/change-requests/{number}/progress", {
+        path: { namespace, number },
+        signal,
+      }),
+    enabled: request?.state === "published",
+    refetchInterval: isRollingOut && pollEvery(PROGRESS_POLL_MILLIS),
+    meta: {
+      watches: [
+        `/muster/change-requests/${namespace}`,
+        `/muster/rollouts/${namespace}`,
+        isRollingOut ? `/muster/deliveries/${namespace}` : `/config/${namespace}`,
+      ],
+    },
+  });
+}
+
+/** The commit that a Git source proposed with this request; undefined for any other request. */
+export function commitOf({ makers, message }: Request) {
+  const [, subject = "", id] = /^(.*) \(commit ([0-9a-f]+)\)$/s.exec(message) ?? [];
+  return makers.includes(GIT_SOURCE) && id !== undefined ? { id, subject } : undefined;
 }
 
 /** The name that the server records for the user's reviews; undefined if there is none yet. */

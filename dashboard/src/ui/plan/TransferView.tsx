@@ -15,13 +15,13 @@ export function TransferView({ transfer }: { transfer: Transfer }) {
       isBlocked: blocked.has(step.name),
       content: step,
       metadata: step.metadata,
-      notes: step.canary && <p>Starts as a canary.</p>,
     }));
   return (
     <>
       <p role="status">
         {formatNumber(created)} new · {formatNumber(replaced)} replaced · {formatNumber(deleted)}{" "}
         deleted · {formatNumber(unchanged)} unchanged
+        {steps.some(({ canary }) => canary) && " · Starts as a canary"}
       </p>
       {skipped.length > 0 && (
         <Alert

@@ -4,7 +4,8 @@ import { AUTHOR } from "../stored";
 
 export type Transfer = Schemas["Transfer"];
 
-type PlanRoute = `namespaces/{namespace}/${"import" | "copy" | "promote" | "rollback/{item}"}`;
+type PlanRoute =
+  `namespaces/{namespace}/${"import" | "copy" | "promote" | "rollback" | "rollback/{item}"}`;
 
 /** A POST that supports dry runs and reviews. The namespace in its path is the one that changes. */
 export type PlanRequest = {

@@ -1,0 +1,89 @@
+import { Label, type LabelProps } from "@patternfly/react-core";
+import { Link } from "react-router";
+import { serviceAddress } from "../../ui/addresses";
+import { formatCount, formatNumber } from "../../ui/numbers";
+import type { Progress } from "./api";
+
+type Application = Progress["applications"][number];
+
+/** The server's name for the clients that belong to no known application. */
+const OTHERS = "application";
+
+/** Shows how each application's clients and instances fare with a canary, failing ones first. */
+export function ApplicationProgress({ progress }: { progress: Progress }) {
+  const applications = progress.applications
+    .filter((application) => application.name !== OTHERS || clientCount(application) > 0)
+    .sort((one, other) => Number(isFailing(other)) - Number(isFailing(one)));
+  if (applications.length === 0) {
+    return <p className="muster-subtle">No client has received the canary.</p>;
+  }
+  return (
+    <ul className="request-applications" aria-label="Canary progress">
+      {applications.map((application) => (
+        <Entry key={application.name} namespace={progress.namespace} application={application} />
+      ))}
+    </ul>
+  );
+}
+
+function clientCount({ received, applied, restartRequired, failed }: Application): number {
+  return received + applied + restartRequired + failed;
+}
+
+function isFailing({ failed, failedCanaries }: Application): boolean {
+  return failed + failedCanaries > 0;
+}
+
+/** Returns the strongest claim that the application's reports support. */
+function verdictOf(application: Application): [string, LabelProps["color"]] {
+  const { received, restartRequired, healthyCanaries } = application;
+  if (isFailing(application)) return ["failing", "red"];
+  if (clientCount(application) === 0) return ["not tried", "grey"];
+  if (restartRequired > 0) return ["needs restart", "orange"];
+  if (received === 0) return ["applied", "green"];
+  return healthyCanaries > 0 ? ["healthy", "green"] : ["received", "blue"];
+}
+
+function Entry({ namespace, application }: { namespace: string; application: Application }) {
+  const { name, received, applied, restartRequired, failed } = application;
+  const { instances, healthyCanaries, failedCanaries } = application;
+  const [verdict, color] = verdictOf(application);
+  const withoutCanary = instances - clientCount(application);
+  const results = (
+    [
+      ["applied", applied, "applied"],
+      ["restart", restartRequired, "waiting for a restart"],
+      ["failed", failed, "failed"],
+      ["received", received, "received without a report"],
+    ] as const
+  ).filter(([, count]) => count > 0);
+  return (
+    <li>
+      <div className="request-application">
+        <b>{name === OTHERS ? "Other clients" : name}</b>
+        <Label isCompact color={color}>
+          {verdict}
+        </Label>
+      </div>
+      <div className="request-results" aria-hidden>
+        {results.map(([kind, count]) => (
+          <span key={kind} className={`request-${kind}`} style={{ flexGrow: count }} />
+        ))}
+        {withoutCanary > 0 && <span style={{ flexGrow: withoutCanary }} />}
+      </div>
+      <p>
+        {results.map(([, count, text]) => `${formatNumber(count)} ${text}`).join(" · ") ||
+          "No client has received it"}
+      </p>
+      {instances > 0 && (
+        <p className="muster-subtle">
+          <Link to={serviceAddress(namespace, name)}>{formatCount(instances, "instance")}</Link>
+          {healthyCanaries > 0 &&
+            ` · ${formatCount(healthyCanaries, "healthy canary", "healthy canaries")}`}
+          {failedCanaries > 0 &&
+            ` · ${formatCount(failedCanaries, "failed canary", "failed canaries")}`}
+        </p>
+      )}
+    </li>
+  );
+}

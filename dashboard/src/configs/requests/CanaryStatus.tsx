@@ -1,0 +1,69 @@
+import { Alert } from "@patternfly/react-core";
+import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
+import { Link } from "react-router";
+import { itemAddress } from "../../ui/addresses";
+import type { Progress } from "./api";
+
+/** Says why a canary stopped or how it ended, and lists the clients that failed to apply it. */
+export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFromGit: boolean }) {
+  const { state, rollout, untried, failures } = progress;
+  const failed = failures.length > 0 && <Failures progress={progress} />;
+  const alert = (variant: "danger" | "warning" | "info", title: string, text?: string) => (
+    <Alert isInline component="p" variant={variant} title={title} className="request-status">
+      {text && <p>{text}</p>}
+      {failed}
+    </Alert>
+  );
+  if (progress.rolledBack) return alert("info", "This change was published and then rolled back.");
+  // The reason for a halt may only quote a failure that the table lists.
+  const why = failures.some(({ reason }) => rollout?.why?.endsWith(reason))
+    ? undefined
+    : rollout?.why;
+  switch (state) {
+    case "halted":
+      return alert("danger", "Halted. All clients get the published configuration again.", why);
+    case "paused":
+      return alert("warning", "Paused. Canary clients keep the change.", why);
+    case "aborted":
+      return alert(
+        "info",
+        "Aborted. Nothing was published.",
+        isFromGit ? "These files are held back until a commit changes them again." : undefined,
+      );
+    case "running":
+      return failed && alert("warning", "Some clients failed to apply the change.");
+    default:
+      return untried && alert("warning", "Published although no client had tried the canary.");
+  }
+}
+
+function Failures({ progress: { namespace, failures } }: { progress: Progress }) {
+  return (
+    <div className="request-failures" role="region" aria-label="Failures" tabIndex={0}>
+      <Table aria-label="Failed clients" variant="compact" borders={false}>
+        <Thead>
+          <Tr>
+            <Th>Client</Th>
+            <Th>File</Th>
+            <Th>Reason</Th>
+          </Tr>
+        </Thead>
+        <Tbody>
+          {failures.map(({ client, item, reason }, index) => (
+            <Tr key={index}>
+              <Td dataLabel="Client" width={20} modifier="breakWord">
+                {client}
+              </Td>
+              <Td dataLabel="File" width={25} modifier="breakWord">
+                {item && <Link to={itemAddress(namespace, item)}>{item}</Link>}
+              </Td>
+              <Td dataLabel="Reason" modifier="breakWord" className="muster-mono">
+                {reason}
+              </Td>
+            </Tr>
+          ))}
+        </Tbody>
+      </Table>
+    </div>
+  );
+}
