@@ -105,6 +105,11 @@ record EurekaComparison(HttpClient http, String eureka, String muster) {
             "PAY/i-1")) {
       write("DELETE", "apps/" + path, "");
     }
+    // This instance comes and goes without a read in between.
+    for (String base : List.of(eureka, muster)) {
+      send(base, "POST", "apps/CART", CART.formatted("brief", "UP", 50), JSON);
+      send(base, "DELETE", "apps/CART/brief", "", JSON);
+    }
     compareReads("apps/delta", "apps/PAY");
   }
 
