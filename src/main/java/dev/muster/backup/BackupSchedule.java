@@ -94,7 +94,7 @@ public final class BackupSchedule {
       LOG.infof("Saved revision %d to %s", backup.state().revision(), file);
       lastSuccess = now;
       due = now.plus(options.interval);
-      // // Ignore files dated in the future, which must not displace the backup that was just
+      // Ignore files dated in the future, which must not displace the backup that was just
       // saved.
       NavigableMap<Instant, Path> saved = scan().headMap(now, true);
       while (saved.size() > options.keep) {
