@@ -2946,14 +2946,14 @@ export interface components {
             name: string;
             /**
              * Format: int32
+             * @description The number of its canary clients that use the change only after a restart
+             */
+            needsRestart: number;
+            /**
+             * Format: int32
              * @description The number of its canary clients that have not reported a result for every item
              */
             received: number;
-            /**
-             * Format: int32
-             * @description The number of its canary clients that use the change only after a restart
-             */
-            restartRequired: number;
         };
         CanaryFailure: {
             /** @description The client's name */
@@ -6277,14 +6277,14 @@ export interface components {
             namespace: string;
             /**
              * Format: int32
+             * @description The number of clients that found the canary content valid, but use it only after a restart
+             */
+            needsRestart: number;
+            /**
+             * Format: int32
              * @description The number of clients that received the canary content and have not reported a result
              */
             received: number;
-            /**
-             * Format: int32
-             * @description The number of clients that found the canary content valid, but use it only after a restart
-             */
-            restartRequired: number;
             /**
              * Format: int64
              * @description The revision that last modified the rollout, for `If-Match`

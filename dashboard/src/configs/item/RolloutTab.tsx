@@ -25,7 +25,7 @@ export function RolloutTab({
   newest: Release | undefined;
   detail: Rollout;
 }) {
-  const { rollout, received, applied, restartRequired, failed } = detail;
+  const { rollout, received, applied, needsRestart, failed } = detail;
   const canPublish = useCanPublish(id);
   const isHalted = rollout.state === "halted";
   return (
@@ -73,7 +73,7 @@ export function RolloutTab({
       <p>
         {formatCount(applied, "client")} applied the canary,{" "}
         {received > 0 && `${formatNumber(received)} received it without a report, `}
-        {restartRequired > 0 && `${formatNumber(restartRequired)} need a restart, `}
+        {needsRestart > 0 && `${formatNumber(needsRestart)} need a restart, `}
         {formatNumber(failed)} failed.{" "}
         {rollout.next !== undefined && rollout.nextAt !== undefined && (
           <>

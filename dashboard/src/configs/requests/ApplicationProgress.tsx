@@ -26,8 +26,8 @@ export function ApplicationProgress({ progress }: { progress: Progress }) {
   );
 }
 
-function clientCount({ received, applied, restartRequired, failed }: Application): number {
-  return received + applied + restartRequired + failed;
+function clientCount({ received, applied, needsRestart, failed }: Application): number {
+  return received + applied + needsRestart + failed;
 }
 
 function isFailing({ failed, failedCanaries }: Application): boolean {
@@ -36,23 +36,23 @@ function isFailing({ failed, failedCanaries }: Application): boolean {
 
 /** Returns the strongest claim that the application's reports support. */
 function verdictOf(application: Application): [string, LabelProps["color"]] {
-  const { received, restartRequired, healthyCanaries } = application;
+  const { received, needsRestart, healthyCanaries } = application;
   if (isFailing(application)) return ["failing", "red"];
   if (clientCount(application) === 0) return ["not tried", "grey"];
-  if (restartRequired > 0) return ["needs restart", "orange"];
+  if (needsRestart > 0) return ["needs restart", "orange"];
   if (received === 0) return ["applied", "green"];
   return healthyCanaries > 0 ? ["healthy", "green"] : ["received", "blue"];
 }
 
 function Entry({ namespace, application }: { namespace: string; application: Application }) {
-  const { name, received, applied, restartRequired, failed } = application;
+  const { name, received, applied, needsRestart, failed } = application;
   const { instances, healthyCanaries, failedCanaries } = application;
   const [verdict, color] = verdictOf(application);
   const withoutCanary = instances - clientCount(application);
   const results = (
     [
       ["applied", applied, "applied"],
-      ["restart", restartRequired, "waiting for a restart"],
+      ["restart", needsRestart, "waiting for a restart"],
       ["failed", failed, "failed"],
       ["received", received, "received without a report"],
     ] as const

@@ -113,7 +113,7 @@ RolloutDetail, NamespacedRollout:
 RolloutDetail:
   received: The number of clients that received the canary content and have not reported a result
   applied: The number of clients that reported using the canary content
-  restartRequired: The number of clients that found the canary content valid, but use it only after a restart
+  needsRestart: The number of clients that found the canary content valid, but use it only after a restart
   failed: The number of clients that reported a failure with the canary content
   content: The canary content, if it is valid UTF-8; absent for a secret that the caller may not reveal
   contentBase64: The canary content in base64, instead of `content`, if it is not valid UTF-8
@@ -137,7 +137,7 @@ CanaryApplication:
   items: The changed items that the application is known to read
   received: The number of its canary clients that have not reported a result for every item
   applied: The number of its canary clients that reported using the change
-  restartRequired: The number of its canary clients that use the change only after a restart
+  needsRestart: The number of its canary clients that use the change only after a restart
   failed: The number of its canary clients that reported a failure
   instances: The number of instances of the service with this name
   healthyCanaries: The number of those instances that run the canary and are healthy

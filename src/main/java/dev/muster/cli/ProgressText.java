@@ -87,7 +87,7 @@ final class ProgressText {
         Stream.of(
                 Map.entry("received", "received without a report"),
                 Map.entry("applied", "applied"),
-                Map.entry("restartRequired", "waiting for a restart"),
+                Map.entry("needsRestart", "waiting for a restart"),
                 Map.entry("failed", "failed"),
                 Map.entry("healthyCanaries", "healthy"),
                 Map.entry("failedCanaries", "unhealthy"))

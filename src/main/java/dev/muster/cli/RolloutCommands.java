@@ -80,7 +80,7 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
                 "addresses",
                 "service")
             + "\n"
-            + Terminal.details(status, "received", "applied", "restartRequired", "failed"));
+            + Terminal.details(status, "received", "applied", "needsRestart", "failed"));
     return rollout.path("state").asText().equals("halted") ? Cli.EXIT_CHECK_FAILED : 0;
   }
 

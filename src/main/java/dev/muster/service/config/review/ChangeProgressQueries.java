@@ -67,7 +67,7 @@ public class ChangeProgressQueries {
       List<String> items,
       int received,
       int applied,
-      int restartRequired,
+      int needsRestart,
       int failed,
       int instances,
       int healthyCanaries,

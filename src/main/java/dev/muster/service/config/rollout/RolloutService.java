@@ -88,7 +88,7 @@ public class RolloutService {
       RolloutSummary rollout,
       int received,
       int applied,
-      int restartRequired,
+      int needsRestart,
       int failed,
       @Nullable String content,
       @Nullable String contentBase64,

@@ -127,7 +127,7 @@ class WholeChangeTest {
         .body("untried", equalTo(false))
         .body(cart + ".items", contains("application.yml", "cart-prod.yml", "cart.yml"))
         .body(cart + ".applied", equalTo(0))
-        .body(cart + ".restartRequired", equalTo(1));
+        .body(cart + ".needsRestart", equalTo(1));
     given()
         .header("Muster-Client", CANARY)
         .put(url + "/reports/cart-prod.yml?failed=no&revision=" + revision)
