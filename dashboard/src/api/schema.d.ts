@@ -6014,7 +6014,7 @@ export interface components {
             username?: string;
         };
         RequestComment: {
-            /** @description The action that the comment came with: `comment`, `approve`, `unapprove` or `reject` */
+            /** @description The action that the comment came with: `comment`, `approve`, `unapprove`, `reject`, or `commits` for a Git source's list of the commits in a version */
             action: string;
             /** @description When the comment was made (RFC 3339) */
             at: string;

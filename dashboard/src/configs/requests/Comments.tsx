@@ -7,6 +7,7 @@ const VERBS: Readonly<Record<string, string>> = {
   approve: "approved",
   unapprove: "withdrew their approval of",
   reject: "rejected",
+  commits: "listed the commits of",
 };
 
 /** Shows the comments on a change request. A node on an older version omits the field. */

@@ -77,7 +77,7 @@ RequestComment:
   by: The commenter's identity; `said:NAME` if the node has no authentication
   at: When the comment was made (RFC 3339)
   version: The version of the request that the comment refers to
-  action: "The action that the comment came with: `comment`, `approve`, `unapprove` or `reject`"
+  action: "The action that the comment came with: `comment`, `approve`, `unapprove`, `reject`, or `commits` for a Git source's list of the commits in a version"
   message: The comment's text
 
 RequestDetail, NamespacedRequest:

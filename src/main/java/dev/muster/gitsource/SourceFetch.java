@@ -14,9 +14,12 @@ import dev.muster.store.leader.GuardedStore.ObsoleteSyncException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,11 @@ final class SourceFetch implements AutoCloseable {
   private final SourceSettings settings;
   private final boolean isLabel;
   private final Source credentialHolder;
+
+  /** The repositories whose download is more than one commit away from the current one. */
+  private final Set<SourceRepository> farAhead = new HashSet<>();
+
+  private final Map<String, Commit> current;
   private GitClient.@Nullable Download download;
 
   /**
@@ -51,6 +59,7 @@ final class SourceFetch implements AutoCloseable {
       throw new ObsoleteSyncException();
     }
     this.credentialHolder = holder;
+    this.current = SourceFiles.parts(SourceProgress.of(state, source).current());
   }
 
   /**
@@ -100,6 +109,10 @@ final class SourceFetch implements AutoCloseable {
       if (download == null) {
         return false;
       }
+      Commit before = current.get(repository.name());
+      if (before != null && !download.directlyFollows(before.id())) {
+        farAhead.add(repository);
+      }
       into.put(
           repository.name(),
           download.checkout(repository.folder(), new Exclusions(repository.exclude())));
@@ -119,6 +132,26 @@ final class SourceFetch implements AutoCloseable {
           "Together, the repositories have more than %d files or %d bytes. Set 'folder' or 'exclude'."
               .formatted(TransferLimits.FILES_MAX, TransferLimits.CONTENTS_BYTES_MAX));
     }
+  }
+
+  /**
+   * Returns the commits that lead from the current one to a fetched one. Downloads up to {@code
+   * depth} generations of a repository's history if it has gained more than one.
+   */
+  List<Commit> commitsUpTo(Commit fetched, int depth) throws IOException {
+    List<Commit> commits = new ArrayList<>();
+    for (SourceRepository repository : settings.allRepositories()) {
+      Commit before = current.get(repository.name());
+      Commit after = SourceFiles.parts(fetched).get(repository.name());
+      if (before != null && after != null && farAhead.contains(repository)) {
+        close();
+        download = git.fetch(remote(repository), repository.ref(), after.id(), null, depth);
+        commits.addAll(Objects.requireNonNull(download).commitsSince(before.id()));
+      } else if (after != null && (before == null || !before.id().equals(after.id()))) {
+        commits.add(after);
+      }
+    }
+    return commits;
   }
 
   /** Lists the branches and tags of each repository, by its name. */

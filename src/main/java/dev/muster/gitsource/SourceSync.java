@@ -55,6 +55,9 @@ final class SourceSync {
   private final String namespace;
   private @Nullable Commit fetched;
 
+  /** The request that this sync has opened or updated. */
+  private @Nullable Proposal proposed;
+
   /**
    * Prepares a sync.
    *
@@ -79,7 +82,11 @@ final class SourceSync {
     SourceProgress progress = progress(store.local());
     record(progress.source(), progress.status(), List.of());
     try {
-      Heap.FETCHES.run(() -> fetchAndApply(progress));
+      var fetch = new SourceFetch(git, secrets, store.local(), atStart);
+      Heap.FETCHES.run(() -> fetchAndApply(fetch, progress));
+      if (proposed != null) {
+        RequestCommits.add(store, fetch, namespace, proposed);
+      }
     } catch (IOException | RuntimeException thrown) {
       if (thrown instanceof RuntimeException unchecked && GuardedStore.isInterruption(unchecked)) {
         throw unchecked;
@@ -96,12 +103,12 @@ final class SourceSync {
     return SourceProgress.of(state, source);
   }
 
-  private void fetchAndApply(SourceProgress before) throws IOException {
+  private void fetchAndApply(SourceFetch fetch, SourceProgress before) throws IOException {
     Commit latest = before.status().latest();
     // A trigger may come from new settings, under which the same commit has other files.
     boolean isRoutine =
         !atStart.isTriggered() && before.status().failure() == null && !mustReapply(before);
-    try (var fetch = new SourceFetch(git, secrets, store.local(), atStart)) {
+    try (fetch) {
       new LabelNamespaces(store, before.source()).update(fetch);
       SourceFiles files = fetch.files(latest, isRoutine);
       if (files != null) {
@@ -171,6 +178,7 @@ final class SourceSync {
             .run(request -> alongside(progress, plan, checkout.commit(), open, request))
             .join();
     WriteResult.Rejected.throwIfPresent(outcome.rejection());
+    proposed = outcome.request() == 0 ? null : new Proposal(checkout.commit(), outcome.request());
     if (plan.publishesOwnRequest()) {
       publish(outcome.request());
     }

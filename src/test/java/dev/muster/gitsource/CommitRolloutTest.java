@@ -9,6 +9,7 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.discovery.instance.Health;
 import dev.muster.gitsource.SourceProgress.Phase;
+import dev.muster.gitsource.git.TestRepository;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,25 @@ class CommitRolloutTest extends CanaryFixture {
             NS, "application.yml", plan -> plan.withStatus(RolloutStatus.RUNNING, ""), NONE));
     advance(0);
     assertEquals("0", values("cart", true).get("pool"));
+  }
+
+  @Test
+  void theRequestListsTheCommitsOfAPush() {
+    followWithCanary("", "cart.yml", "pool: 1");
+    push("cart.yml", "pool: 2");
+    assertEquals(List.of(), ChangeRequest.find(store.local(), NS, 1).comments());
+    repository.git("branch", "side", "HEAD~1");
+    promote();
+    repository.git("checkout", "-q", "side");
+    String side = repository.commit("Add a fee", "pay.yml", "fee: 1");
+    repository.git("checkout", "-q", "main");
+    repository.git("merge", "-q", "-m", "Merge the fee", "side");
+    String merge = repository.git("rev-parse", "HEAD");
+    poll();
+    assertEquals(
+        "%1$.10s Merge the fee (%2$s)\n%3$.10s Add a fee (%2$s)"
+            .formatted(merge, TestRepository.AUTHOR, side),
+        ChangeRequest.find(store.local(), NS, 2).comments().get(0).message());
   }
 
   @Test

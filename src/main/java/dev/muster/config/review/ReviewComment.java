@@ -12,7 +12,8 @@ import java.util.List;
  * older members preserve that data but would read child nodes as items.
  *
  * @param version the version of the request that the comment refers to
- * @param action {@code comment}, {@code approve}, {@code unapprove} or {@code reject}
+ * @param action {@code comment}, {@code approve}, {@code unapprove}, {@code reject} or, from a Git
+ *     source, {@code commits}
  */
 public record ReviewComment(String by, long atMillis, long version, String action, String message) {
   /** The encoded size of all comments on a request, not counting the reason for a rejection. */

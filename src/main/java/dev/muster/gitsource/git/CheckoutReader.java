@@ -1,6 +1,5 @@
 package dev.muster.gitsource.git;
 
-import dev.muster.config.DisplayText;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.config.transfer.archive.DirectoryArchive;
 import dev.muster.gitsource.git.Checkout.Link;
@@ -25,17 +24,13 @@ import org.eclipse.jgit.lib.FileMode;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectLoader;
 import org.eclipse.jgit.lib.ObjectReader;
-import org.eclipse.jgit.lib.PersonIdent;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevWalk;
 import org.jspecify.annotations.Nullable;
 
 /** Unpacks one folder of a commit. Each instance reads one {@link Checkout}. */
 final class CheckoutReader {
-  /** At three bytes each, this many characters fit into a release's author. */
-  private static final int AUTHOR_CHARS_MAX = 80;
 
-  private static final int SUBJECT_CHARS_MAX = 200;
   private static final int LFS_POINTER_BYTES_MAX = 1_024;
   private static final Pattern LFS_POINTER =
       Pattern.compile("version https://(git-lfs|hawser)\\.github\\.com/spec/v1\r?\n");
@@ -195,21 +190,13 @@ final class CheckoutReader {
   }
 
   private Commit describe(List<String> refNames) {
-    PersonIdent author = commit.getAuthorIdent();
-    String name = author == null ? "" : author.getName() + " <" + author.getEmailAddress() + ">";
+
     // The folder's own id covers neither the exclusions nor the targets of links.
     boolean isPlain = exclusions.isEmpty() && links.isEmpty();
     ObjectId contents =
         isPlain
             ? top.id()
             : ObjectId.fromRaw(digest.digest(Constants.encode(exclusions.toString())));
-    return new Commit(
-        commit.name(),
-        contents.name(),
-        DisplayText.oneLine(name, AUTHOR_CHARS_MAX),
-        DisplayText.oneLine(commit.getShortMessage(), SUBJECT_CHARS_MAX),
-        commit.getCommitTime() * 1_000L,
-        refNames,
-        null);
+    return Commit.of(commit, contents.name(), refNames);
   }
 }

@@ -1,7 +1,10 @@
 package dev.muster.gitsource.git;
 
+import dev.muster.config.DisplayText;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.jgit.lib.PersonIdent;
+import org.eclipse.jgit.revwalk.RevCommit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,24 @@ public record Commit(
     long timeMillis,
     @Nullable List<String> refNames,
     @Nullable Map<String, Commit> parts) {
+  /** At three bytes each, this many characters fit into a release's author. */
+  private static final int AUTHOR_CHARS_MAX = 80;
+
+  private static final int SUBJECT_CHARS_MAX = 200;
+
+  static Commit of(RevCommit commit, String tree, List<String> refNames) {
+    PersonIdent author = commit.getAuthorIdent();
+    String name = author == null ? "" : author.getName() + " <" + author.getEmailAddress() + ">";
+    return new Commit(
+        commit.name(),
+        tree,
+        DisplayText.oneLine(name, AUTHOR_CHARS_MAX),
+        DisplayText.oneLine(commit.getShortMessage(), SUBJECT_CHARS_MAX),
+        commit.getCommitTime() * 1_000L,
+        refNames,
+        null);
+  }
+
   public boolean hasFilesOf(@Nullable Commit other) {
     return other != null && tree.equals(other.tree);
   }

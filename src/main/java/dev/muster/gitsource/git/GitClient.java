@@ -8,8 +8,11 @@ import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +29,8 @@ import org.eclipse.jgit.lib.ObjectIdRef;
 import org.eclipse.jgit.lib.ObjectReader;
 import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.revwalk.RevWalk;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches the newest commit of a branch or tag into memory. Thread-safe. Its methods block. */
@@ -81,6 +86,40 @@ public final class GitClient {
       }
     }
 
+    /** Returns whether the commit is the given one, or its only parent is. */
+    public boolean directlyFollows(String id) throws IOException {
+      try (RevWalk walk = new RevWalk(repository)) {
+        RevCommit tip = walk.parseCommit(ref.getObjectId());
+        return tip.name().equals(id)
+            || (tip.getParentCount() == 1 && tip.getParent(0).name().equals(id));
+      }
+    }
+
+    /** Returns the downloaded commits that an earlier one does not include, nearest first. */
+    public List<Commit> commitsSince(String id) throws IOException {
+      try (RevWalk walk = new RevWalk(repository)) {
+        Set<RevCommit> commits = ancestry(walk, ref.getObjectId());
+        commits.removeAll(ancestry(walk, ObjectId.fromString(id)));
+        return commits.stream()
+            .map(commit -> Commit.of(commit, commit.getTree().name(), refNames))
+            .toList();
+      }
+    }
+
+    /** Returns a commit and its ancestors, as far as they have been downloaded. */
+    private static Set<RevCommit> ancestry(RevWalk walk, ObjectId start) throws IOException {
+      Set<RevCommit> found = new LinkedHashSet<>();
+      Deque<ObjectId> next = new ArrayDeque<>(List.of(start));
+      while (!next.isEmpty()) {
+        ObjectId id = next.removeFirst();
+        RevCommit commit = walk.getObjectReader().has(id) ? walk.parseCommit(id) : null;
+        if (commit != null && found.add(commit)) {
+          next.addAll(List.of(commit.getParents()));
+        }
+      }
+      return found;
+    }
+
     @Override
     public void close() {
       repository.close();
@@ -100,12 +139,19 @@ public final class GitClient {
    */
   public @Nullable Download fetch(Remote remote, String refName, String pin, @Nullable Commit known)
       throws IOException {
+    return fetch(remote, refName, pin, known, 1);
+  }
+
+  /** Like {@link #fetch(Remote, String, String, Commit)}, with this many generations of commits. */
+  public @Nullable Download fetch(
+      Remote remote, String refName, String pin, @Nullable Commit known, int depth)
+      throws IOException {
     var budget = new FetchBudget(policy, limits, unpacking);
     var repository = new MemoryRepository(limits, budget);
     Download download = null;
     Channel channel = channel(remote, budget);
     try (channel;
-        var connection = new UploadPackConnection(repository, remote.url())) {
+        var connection = new UploadPackConnection(repository, remote.url(), depth)) {
       channel.open();
       connection.listRefs(channel, refName, MAIN);
       Ref tip = find(connection, refName).orElseThrow(() -> new MissingRefException(refName));
@@ -147,7 +193,7 @@ public final class GitClient {
     try (budget;
         var repository = new MemoryRepository(limits, budget);
         channel;
-        var connection = new UploadPackConnection(repository, remote.url())) {
+        var connection = new UploadPackConnection(repository, remote.url(), 1)) {
       channel.open();
       connection.listRefs(
           channel, followed, "refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*");

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs JGit's fetch protocol, in the version that the server chooses, over a {@link Channel}. */
 final class UploadPackConnection extends BasePackFetchConnection {
-  UploadPackConnection(Repository repository, GitUrl url) {
-    super(new ShallowFetch(repository, url));
+  UploadPackConnection(Repository repository, GitUrl url, int depth) {
+    super(new ShallowFetch(repository, url, depth));
     statelessRPC = url.isHttp();
   }
 
@@ -36,9 +36,9 @@ final class UploadPackConnection extends BasePackFetchConnection {
 
   /** Only carries the options of the fetch. */
   private static final class ShallowFetch extends Transport implements PackTransport {
-    ShallowFetch(Repository repository, GitUrl url) {
+    ShallowFetch(Repository repository, GitUrl url, int depth) {
       super(repository, new URIish().setPath(url.path()));
-      setDepth(1);
+      setDepth(depth);
       setFetchThin(false);
     }
 
