@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Await;
 import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterProcess;
+import dev.muster.store.core.Timeline;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -71,7 +72,9 @@ public final class BridgeBench {
       Idle idle = measure(size);
       double perInstance = idle.musterMillis / size;
       firstPerInstance = firstPerInstance == 0 ? perInstance : firstPerInstance;
-      if (empty.entries + idle.entries + idle.consulWrites > 0) {
+      // An idle leader records the time with an empty entry.
+      long clockEntries = IDLE.toMillis() / Timeline.IDLE_MILLIS_MAX + 1;
+      if (Math.max(empty.entries, idle.entries) > clockEntries || idle.consulWrites > 0) {
         throw new AssertionError("The idle bridge has written");
       }
       if (perInstance > TOLERANCE * firstPerInstance) {

@@ -20,6 +20,7 @@ import dev.muster.store.memory.Heap;
 import dev.muster.store.raft.tls.TestAuthority;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.NetServer;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -181,9 +182,29 @@ class GitClientTest {
       assertFails("certification path", remote(url), "main");
       GitUrl otherName = GitUrl.parse(url.replace("localhost", "127.0.0.1"));
       assertFails("subject alternative", new Remote(otherName, "", "", "", ca), "main");
-      assertFails("does not use TLS", remote(plain.url("shop").replace("http:", "https:")), "main");
+
       server.redirect = plain.url("");
       assertFails("from HTTPS to HTTP", trusting, "main");
+    }
+  }
+
+  /** An HTTP server would wait for a line break, which a random handshake may not contain. */
+  @Test
+  void reportsAServerWithoutTls() {
+    NetServer plain =
+        vertx
+            .createNetServer()
+            .connectHandler(
+                socket -> socket.handler(hello -> socket.write("HTTP/1.1 400 Bad Request\r\n\r\n")))
+            .listen(0, "127.0.0.1")
+            .toCompletionStage()
+            .toCompletableFuture()
+            .join();
+    try {
+      assertFails(
+          "does not use TLS", remote("https://127.0.0.1:" + plain.actualPort() + "/shop"), "main");
+    } finally {
+      plain.close();
     }
   }
 
