@@ -67,6 +67,9 @@ class SourceCommandsTest extends CliFixture {
     leader.shutdownNow();
     given().delete(api("/source"));
     daemon.close();
+    store
+        .submit(new Command.Transact(List.of(), List.of(new Change.Delete(LeaderTerm.PATH))))
+        .join();
   }
 
   @Test

@@ -235,6 +235,7 @@ class ConsulKvTest {
     assertEquals(keys, api.json("kv/big?keys").getList("").size());
     api.delete("kv/big?recurse");
     assertEquals("[]", api.get("kv/?keys"));
+    api.rest("DELETE", "?force=true", ""); // Other tests search the history of all namespaces.
   }
 
   @Test
