@@ -30,10 +30,7 @@ class DubboIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final List<String> OPTIONS =
       List.of(
-          "-Xmx256m",
-          
-          "-DDUBBO_IP_TO_BIND=provider.test",
-          "-DDUBBO_IP_TO_REGISTRY=provider.test");
+          "-Xmx256m", "-DDUBBO_IP_TO_BIND=provider.test", "-DDUBBO_IP_TO_REGISTRY=provider.test");
 
   @TempDir Path data;
 

@@ -1,6 +1,5 @@
 package dev.muster.cluster;
 
-import java.util.HashMap;
 import java.util.Map;
 import org.apache.dubbo.config.ApplicationConfig;
 import org.apache.dubbo.config.ProtocolConfig;
@@ -10,7 +9,6 @@ import org.apache.dubbo.config.bootstrap.DubboBootstrap;
 
 /** Serves the greeter. Arguments: {@code NAME PORT REGISTRY MODE}. */
 final class Provider {
-  
 
   /** Padding that, with the method names, makes the provider's znode name about 3.5 KiB long. */
   private static final String LONG_TEXT = "findOrdersOfCustomer,".repeat(70);
@@ -48,7 +46,7 @@ final class Provider {
   static RegistryConfig registry(String address, String mode) {
     RegistryConfig registry = new RegistryConfig(address);
     registry.setRegisterMode(mode);
-    
+
     return registry;
   }
 }

@@ -42,7 +42,7 @@ final class ResourceManagers implements AutoCloseable {
     shared.setBoolean(YarnConfiguration.RECOVERY_ENABLED, true);
     shared.set(YarnConfiguration.RM_STORE, ZKRMStateStore.class.getName());
     shared.set(YarnConfiguration.RM_SCHEDULER, FifoScheduler.class.getName());
-    
+
     for (String id : IDS) {
       for (String address : ADDRESSES) {
         shared.set(address + "." + id, "127.0.0.1:" + Ports.free());

@@ -17,7 +17,7 @@ import org.apache.hadoop.hbase.regionserver.HRegionServer;
 
 /** Runs HBase masters and region servers as separate processes that share a local directory. */
 final class HBaseCluster implements AutoCloseable {
-  
+
   private static final String HOST = "127.0.0.1";
 
   private final Path data;
@@ -27,7 +27,7 @@ final class HBaseCluster implements AutoCloseable {
   HBaseCluster(String zooKeeper, Path data) {
     this.data = data;
     shared.set(HConstants.ZOOKEEPER_QUORUM, zooKeeper);
-    
+
     shared.setBoolean(HConstants.CLUSTER_DISTRIBUTED, true);
     shared.set(HConstants.HBASE_DIR, data.resolve("hbase").toUri().toString());
     shared.set("hbase.tmp.dir", data.resolve("tmp").toString());
