@@ -100,9 +100,9 @@ test("shows elections and semaphores, and saves their settings", async () => {
 
   await browser.go("/ns/shop/coordination/semaphores");
   await page.getByRole("button", { name: "New semaphore" }).click();
-  await page.getByLabel("Name").fill("pool");
+  await page.getByLabel("Name", { exact: true }).fill("pool");
   await page.getByText("This name is already in use.").waitFor();
-  await page.getByLabel("Name").fill("unused");
+  await page.getByLabel("Name", { exact: true }).fill("unused");
   await page.getByRole("button", { name: "Create" }).click();
   await page.getByText("1 of 1 permit free").waitFor();
   await page.getByRole("button", { name: "Delete" }).click();
