@@ -15,11 +15,11 @@ const env = TestEnvironment.create(
 );
 let base = "";
 
-// Starts nginx with docs/nginx.conf, without TLS.
+// Starts nginx with docs/operations/nginx.conf, without TLS.
 beforeAll(async () => {
   const folder = await mkdtemp(join(tmpdir(), "muster-nginx-"));
   const address = `127.0.0.1:${await freePort()}`;
-  const site = (await readFile(join(ROOT, "docs/nginx.conf"), "utf8"))
+  const site = (await readFile(join(ROOT, "docs/operations/nginx.conf"), "utf8"))
     .replace(/(\s*server [^;{]+;)+/, `server ${new URL(env.url).host};`)
     .replace("443 ssl", address)
     .replaceAll(/ssl_certificate.*/g, "");

@@ -1,4 +1,4 @@
-# A three-member Muster cluster. See docs/kubernetes.md.
+# A three-member Muster cluster. See docs/operations/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -4,7 +4,7 @@ metadata:
   name: muster
 spec:
   serviceName: muster-members
-  # Must match the length of MUSTER_CLUSTER_MEMBERS. To change it, see docs/kubernetes.md.
+  # Must match the length of MUSTER_CLUSTER_MEMBERS. To change it, see docs/operations/kubernetes.md.
   replicas: 3
   # The first start of a cluster needs all of its members at once.
   podManagementPolicy: Parallel
@@ -121,7 +121,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # The heap is 75% of this and limits the data size: see "Memory" in docs/operations.md.
+          # The heap is 75% of this and limits the data size: see "Memory" in docs/operations/cluster.md.
           resources:
             requests:
               cpu: 500m

@@ -995,7 +995,7 @@ export interface paths {
         };
         /**
          * Get an application's effective configuration
-         * @description Merges the application's layers and resolves references. Supports long polling. A client that sends `Muster-Client` takes part in rollouts. See docs/effective-configuration.md.
+         * @description Merges the application's layers and resolves references. Supports long polling. A client that sends `Muster-Client` takes part in rollouts. See docs/guides/effective-configuration.md.
          */
         get: operations["getEffective"];
         put?: never;
@@ -3073,7 +3073,7 @@ export interface components {
             /** @description The changes to publish together, to at most 32 items */
             changes: components["schemas"]["ProposedChange"][];
         };
-        /** @description See docs/health-checks.md */
+        /** @description See docs/guides/health-checks.md */
         Check: components["schemas"]["HttpCheck"] | components["schemas"]["TcpCheck"] | components["schemas"]["GrpcCheck"];
         CheckedJournal: {
             /** @description What is wrong with the log; absent if it is intact */
@@ -5605,7 +5605,7 @@ export interface components {
             /** @description The unpublished changes to preview, up to 60 */
             changes?: components["schemas"]["ItemChange"][];
         };
-        /** @description RFC 9457; `code` is stable, see docs/errors.md */
+        /** @description RFC 9457; `code` is stable, see docs/reference/errors.md */
         Problem: {
             /**
              * @description The stable error code, for programs to match on

@@ -81,7 +81,7 @@ function describeVerdict(verdict: Verdict, { nodes, silentNodes }: AllNodes): st
     case "agree":
       return `${names} have the same state${unresponsive}`;
     case "differ":
-      return `State mismatch: see docs/operations.md for recovery${unresponsive}`;
+      return `State mismatch: see docs/operations/cluster.md for recovery${unresponsive}`;
     case "other positions":
       return `Inconclusive: writes are in progress and members responded at different log indexes${unresponsive}`;
     case "alone":

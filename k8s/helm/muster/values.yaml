@@ -1,7 +1,7 @@
-# docs/kubernetes.md explains these values. The defaults match k8s/base.
+# docs/operations/kubernetes.md explains these values. The defaults match k8s/base.
 
 image:
-  # There is no published image: see docs/images.md.
+  # There is no published image: see docs/tutorial/images.md.
   repository: muster
   # Defaults to the chart's appVersion.
   tag: ""
@@ -93,7 +93,7 @@ tolerations: []
 priorityClassName: ""
 podAnnotations: {}
 
-# Any other setting of docs/configuration.md, as container environment variables, and the files that it needs.
+# Any other setting of docs/reference/configuration.md, as container environment variables, and the files that it needs.
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []

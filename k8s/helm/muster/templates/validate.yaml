@@ -18,6 +18,6 @@
 {{- fail "replicas cannot change to or from 1. Install another release and restore a backup into it." }}
 {{- end }}
 {{- if and (gt $wanted $installed) (not $.Values.join) }}
-{{- fail "Raising replicas requires join=true. Then add and promote each new member: see docs/kubernetes.md." }}
+{{- fail "Raising replicas requires join=true. Then add and promote each new member: see docs/operations/kubernetes.md." }}
 {{- end }}
 {{- end }}

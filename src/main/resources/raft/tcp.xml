@@ -1,5 +1,5 @@
 <!--
-  A cluster with known member addresses (docs/raft.md). FD_SOCK2 and CLIENT are omitted: both listen on all addresses without TLS.
+  A cluster with known member addresses (docs/internals/raft.md). FD_SOCK2 and CLIENT are omitted: both listen on all addresses without TLS.
   RaftChannel enables TLS by setting the transport's socket factory.
 -->
 <config xmlns="urn:org:jgroups">

@@ -2,8 +2,11 @@ package dev.muster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,16 +18,50 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that every relative link in the documentation points to an existing file and heading. */
+/** Checks that links in the manual, and references to it from other files, lead somewhere. */
 public class DocumentationLinksTest {
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.+?) *$");
+  private static final Pattern PAGE = Pattern.compile("\\b(docs/[\\w/-]+\\.md(#[\\w-]+)?)");
+  private static final Set<String> BUILD_OUTPUT = Set.of("target", "node_modules");
+  private static final List<String> FOLDERS =
+      List.of(".ci", "clients", "compatibility", "dashboard/src", "docs", "examples", "k8s", "src");
 
   @Test
   void noLinkIsBroken() throws IOException {
-    assertLinksResolve(pages());
+    assertLinksResolve(files().stream().filter(path -> path.toString().endsWith(".md")).toList());
+  }
+
+  @Test
+  void sourcesAndManifestsNameExistingPages() throws IOException {
+    List<String> broken = new ArrayList<>();
+    int references = 0;
+    for (Path file : files()) {
+      for (String page : all(PAGE, Files.readString(file, StandardCharsets.ISO_8859_1))) {
+        references++;
+        if (!resolves(Path.of("README.md"), page)) {
+          broken.add(file + ": " + page);
+        }
+      }
+    }
+    assertNotEquals(0, references);
+    assertEquals(List.of(), broken);
+  }
+
+  /** Messages, the OpenAPI document and the chart of version 0.2.0 name these pages. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "access", "audit", "backup", "configuration", "effective-configuration", "errors",
+        "git-sources", "health-checks", "kubernetes", "migrate-zookeeper", "operations", "raft",
+        "secrets"
+      })
+  void releasedPathsStillExist(String page) {
+    assertTrue(Files.exists(Path.of("docs", page + ".md")));
   }
 
   public static void assertLinksResolve(List<Path> pages) throws IOException {
@@ -40,10 +77,27 @@ public class DocumentationLinksTest {
     assertEquals(List.of(), broken);
   }
 
-  private static List<Path> pages() throws IOException {
-    try (Stream<Path> top = Files.list(Path.of(""));
-        Stream<Path> docs = Files.walk(Path.of("docs"))) {
-      return Stream.concat(top, docs).filter(path -> path.toString().endsWith(".md")).toList();
+  /** Returns the top-level files and everything in the source folders, without build output. */
+  private static List<Path> files() throws IOException {
+    List<Path> files = new ArrayList<>();
+    try (Stream<Path> top = Files.list(Path.of(""))) {
+      top.filter(Files::isRegularFile).forEach(files::add);
+    }
+    for (String folder : FOLDERS) {
+      collect(Path.of(folder), files);
+    }
+    return files;
+  }
+
+  private static void collect(Path path, List<Path> files) throws IOException {
+    if (Files.isRegularFile(path)) {
+      files.add(path);
+    } else if (Files.isDirectory(path) && !BUILD_OUTPUT.contains(path.getFileName().toString())) {
+      try (Stream<Path> children = Files.list(path)) {
+        for (Path child : children.toList()) {
+          collect(child, files);
+        }
+      }
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** The node's settings and their defaults. See {@code docs/configuration.md}. */
+/** The node's settings and their defaults. See {@code docs/reference/configuration.md}. */
 @ConfigMapping(prefix = "muster")
 public interface MusterConfig {
   Node node();

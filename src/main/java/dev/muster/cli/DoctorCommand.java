@@ -90,7 +90,7 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
         "consistency",
         consistent,
         "fail",
-        "Members hold different data at the same log position. See docs/operations.md.");
+        "Members hold different data at the same log position. See docs/operations/cluster.md.");
     List<String> full =
         names(
             nodes,
@@ -124,7 +124,7 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
         "secrets",
         keyless.isEmpty(),
         "fail",
-        "Missing or wrong master keys: " + String.join(", ", keyless) + ". See docs/secrets.md.");
+        "Missing or wrong master keys: " + String.join(", ", keyless) + ". See docs/guides/secrets.md.");
     return checks;
   }
 

@@ -74,7 +74,7 @@ record MigrateCommands(ConnectionOptions connection, Terminal terminal) {
     var migration = new Migration("spring", connection, terminal, options);
     migration.compareImported(
         "Config Server cannot list its files. Make the namespace follow their Git repository"
-            + " (docs/git-sources.md), or run in a checkout: "
+            + " (docs/guides/git-sources.md), or run in a checkout: "
             + migration.command("apply . --invalid=keep"),
         (old, credentials, muster) ->
             SpringReader.plan(old, credentials, muster, null, List.of(), List.of()));
@@ -115,7 +115,7 @@ record MigrateCommands(ConnectionOptions connection, Terminal terminal) {
                 + " muster restore cluster zk.backup --data-dir DIR",
             "muster zookeeper verify " + from + " MUSTER:2181",
             "Stop ZooKeeper, and start the clients with Muster's addresses."
-                + " See docs/migrate-zookeeper.md."));
+                + " See docs/guides/migrate-zookeeper.md."));
   }
 
   private static ObjectNode spec() {

@@ -18,7 +18,7 @@ final class ServerCommand implements Runnable {
   @Option(
       names = "-D",
       paramLabel = "NAME=VALUE",
-      description = "Any setting from docs/configuration.md.")
+      description = "Any setting from docs/reference/configuration.md.")
   Map<String, String> settings = new HashMap<>();
 
   private final Runnable server;

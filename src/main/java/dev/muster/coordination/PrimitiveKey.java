@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * after it becomes empty.
  *
  * <p>A write is guarded by the revision of the primitive's whole subtree. See {@code
- * docs/decisions/0010-coordination.md}.
+ * docs/internals/decisions/0010-coordination.md}.
  */
 public record PrimitiveKey(String namespace, String collection, String name) {
   public static final Path ROOT = NamespaceNodes.COORDINATION;

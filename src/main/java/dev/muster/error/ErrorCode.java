@@ -2,7 +2,7 @@ package dev.muster.error;
 
 import java.util.Locale;
 
-/** Stable error codes with their HTTP status, documented in {@code docs/errors.md}. */
+/** Stable error codes with their HTTP status, documented in {@code docs/reference/errors.md}. */
 public enum ErrorCode {
   // The path
   INVALID_PERCENT_ENCODING(400, "Malformed percent-encoding in the path"),

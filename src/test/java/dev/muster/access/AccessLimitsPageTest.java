@@ -7,14 +7,14 @@ import dev.muster.LimitsPage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks {@code docs/limits.md} against the constants in the code. */
+/** Checks {@code docs/reference/limits.md} against the constants in the code. */
 class AccessLimitsPageTest {
   private static final long HOUR_MILLIS = 3_600_000;
   private static final long DAY_SECONDS = 86_400;
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTable("limits.md", "Access control", rows());
+    LimitsPage.assertTable("reference/limits.md", "Access control", rows());
   }
 
   private static List<String> rows() {

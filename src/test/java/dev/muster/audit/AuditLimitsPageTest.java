@@ -12,7 +12,7 @@ class AuditLimitsPageTest {
   @Test
   void documentsLimits() {
     LimitsPage.assertTable(
-        "limits.md",
+        "reference/limits.md",
         "Audit log, per node",
         List.of(
             row("Text field (truncated)", number(AuditLimits.TEXT_CHARS_MAX) + " characters"),

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 /**
  * Measures server CPU per client during a canary, which should not depend on the fleet's size.
  * Every size serves the same total number of clients, after an unreported warm-up. Arguments: the
- * fleet sizes, by default 1,000, 2,500 and 10,000. See {@code docs/performance.md}.
+ * fleet sizes, by default 1,000, 2,500 and 10,000. See {@code docs/reference/performance.md}.
  */
 public final class CanaryBench {
   private static final String NAMESPACE = "/api/v1/namespaces/bench";

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Compares three Muster nodes with three servers of Consul and of ZooKeeper, one cluster at a time.
  * The argument {@code consul} or {@code zookeeper} selects one peer, and {@code release JAR}
- * compares with another build of Muster. See docs/performance.md.
+ * compares with another build of Muster. See docs/reference/performance.md.
  */
 public final class ComparisonBench {
   static final String[] JVM = System.getProperty("bench.jvm", "-Xmx2g").split(" +");

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Measures locks and elections. The arguments {@code uncontended handover failover} select the
  * measurements (default: all), {@code one} or {@code three} the cluster size, and {@code quick}
- * short rounds. See {@code docs/performance.md}.
+ * short rounds. See {@code docs/reference/performance.md}.
  */
 public final class CoordinationBench {
   private static final Set<String> ALL = Set.of("uncontended", "handover", "failover");

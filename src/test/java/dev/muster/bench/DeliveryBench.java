@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /**
  * Measures the latency from a publish to a thousand clients on three nodes, one of which is paused
  * for a while. Arguments: clients, publishes, publishes per second. See {@code
- * docs/performance.md}.
+ * docs/reference/performance.md}.
  */
 public final class DeliveryBench {
   private DeliveryBench() {}

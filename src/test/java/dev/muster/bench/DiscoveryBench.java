@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Measures service discovery. The arguments {@code register heartbeats queries polls gone million}
  * select the measurements (default: all), {@code one} or {@code three} the cluster size, and {@code
- * quick} short rounds. See {@code docs/performance.md}.
+ * quick} short rounds. See {@code docs/reference/performance.md}.
  */
 public final class DiscoveryBench {
   private static final Set<String> ALL =

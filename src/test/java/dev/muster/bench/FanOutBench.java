@@ -14,7 +14,7 @@ import java.util.Map;
 /**
  * Measures how delivery time and memory grow with the number of clients that wait on one node. The
  * arguments {@code rest consul consul_prefix apollo nacos} select protocols. See
- * docs/performance.md.
+ * docs/reference/performance.md.
  */
 public final class FanOutBench {
   private static final List<Integer> CLIENTS = List.of(1_000, 2_500, 5_000, 10_000);

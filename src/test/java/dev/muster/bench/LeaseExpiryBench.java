@@ -24,7 +24,7 @@ import java.util.function.ToDoubleFunction;
 /**
  * Measures how the simultaneous expiry of 100,000 leases affects config writes on three nodes. Each
  * round compares the latency of a steady write load before and during the expiry. See {@code
- * docs/performance.md}.
+ * docs/reference/performance.md}.
  */
 public final class LeaseExpiryBench {
   private static final int TTL_SECONDS = 30;

@@ -24,7 +24,7 @@ import java.util.function.ToDoubleFunction;
  * Measures one node and three nodes over HTTP, including the client's overhead. The arguments
  * {@code writes reads effective parked publish failover start} select the measurements (default:
  * all), {@code one} or {@code three} the cluster size, and {@code quick} short rounds. See {@code
- * docs/performance.md}.
+ * docs/reference/performance.md}.
  */
 public final class LoadBench {
   private static final String NAMESPACE = "/api/v1/namespaces/bench";

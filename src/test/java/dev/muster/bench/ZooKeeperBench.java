@@ -25,7 +25,7 @@ import org.apache.zookeeper.ZooKeeper;
  *
  * <p>The lower-case names of {@link Work} and {@code watches} select the measurements (default:
  * all). {@code one} uses one node instead of three, {@code alone} measures only Muster, and {@code
- * quick} shortens the rounds. See {@code docs/performance.md}.
+ * quick} shortens the rounds. See {@code docs/reference/performance.md}.
  */
 public final class ZooKeeperBench {
   private static final int CONNECTIONS = 4;

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A real nginx that runs {@code docs/nginx.conf}, with gzip on and default buffer sizes. */
+/** A real nginx that runs {@code docs/operations/nginx.conf}, with gzip on and default buffer sizes. */
 final class Nginx implements AutoCloseable {
   /** The address that nginx connects from, which differs from the test client's. */
   static final String ADDRESS = "127.0.0.2";
@@ -23,7 +23,7 @@ final class Nginx implements AutoCloseable {
             .map(node -> "server " + node.uri().getAuthority() + ";")
             .collect(Collectors.joining());
     String site =
-        Files.readString(Path.of("docs/nginx.conf"))
+        Files.readString(Path.of("docs/operations/nginx.conf"))
             .replaceFirst("(\\s*server [^;{]+;)+", servers)
             .replace("listen 443", "listen 127.0.0.1:" + port);
     Files.createDirectories(directory);

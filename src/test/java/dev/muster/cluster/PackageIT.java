@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Unpacks the release archive outside the checkout and follows docs/cli.md with it. */
+/** Unpacks the release archive outside the checkout and follows docs/reference/cli.md with it. */
 @Tag("extended")
 class PackageIT {
   @TempDir Path directory;

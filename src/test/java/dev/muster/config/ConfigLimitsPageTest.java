@@ -8,7 +8,7 @@ import dev.muster.format.FormatLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks {@code docs/limits.md} against the constants in the code. */
+/** Checks {@code docs/reference/limits.md} against the constants in the code. */
 class ConfigLimitsPageTest {
   private static List<String> rows() {
     return List.of(
@@ -84,6 +84,6 @@ class ConfigLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTable("limits.md", "Configuration", rows());
+    LimitsPage.assertTable("reference/limits.md", "Configuration", rows());
   }
 }

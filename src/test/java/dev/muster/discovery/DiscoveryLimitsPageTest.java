@@ -12,7 +12,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks {@code docs/limits.md} against the constants in the code. */
+/** Checks {@code docs/reference/limits.md} against the constants in the code. */
 class DiscoveryLimitsPageTest {
   private static List<String> rows() {
     return List.of(
@@ -105,7 +105,7 @@ class DiscoveryLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTable("limits.md", "Services", rows());
+    LimitsPage.assertTable("reference/limits.md", "Services", rows());
   }
 
   private static String characters(long value) {

@@ -139,7 +139,7 @@ class KubernetesIT {
 
   @Test
   void documentedPodSignsInWithItsToken() throws Exception {
-    String page = Files.readString(Path.of("docs", "kubernetes.md"));
+    String page = Files.readString(Path.of("docs/operations/kubernetes.md"));
     int start = page.indexOf("apiVersion: v1\nkind: Pod");
     Path pod =
         Files.writeString(

@@ -104,9 +104,9 @@ class ManifestsTest {
   @ValueSource(
       strings = {"base", "overlays/dev", "overlays/full", "overlays/production", "overlays/tls"})
   void environmentUsesDocumentedSettings(String folder) throws Exception {
-    Set<String> known = variables(Path.of("docs", "configuration.md"));
-    known.addAll(variables(Path.of("docs", "zookeeper.md")));
-    known.addAll(variables(Path.of("docs", "backup.md")));
+    Set<String> known = variables(Path.of("docs/reference/configuration.md"));
+    known.addAll(variables(Path.of("docs/guides/zookeeper.md")));
+    known.addAll(variables(Path.of("docs/operations/backup.md")));
     for (String name : Manifests.of(folder).environment("muster-0", "10.0.0.1").keySet()) {
       assertTrue(known.contains(name), () -> name + " is none of " + known);
     }

@@ -34,18 +34,18 @@ class ErrorsTest {
 
   @Test
   void documentsExactlyTheErrorCodes() throws IOException {
-    String document = Files.readString(Path.of("docs/errors.md"));
+    String document = Files.readString(Path.of("docs/reference/errors.md"));
     for (ErrorCode code : ErrorCode.values()) {
       assertTrue(
           document.contains("| `" + code.text() + "` | " + code.status()),
-          "docs/errors.md lacks a row for " + code.text() + " with " + code.status());
+          "docs/reference/errors.md lacks a row for " + code.text() + " with " + code.status());
     }
     Matcher rows = Pattern.compile("(?m)^\\| `([a-z0-9-]+)` \\|").matcher(document);
     int count = 0;
     while (rows.find()) {
       count++;
     }
-    assertEquals(ErrorCode.values().length, count, "rows in docs/errors.md");
+    assertEquals(ErrorCode.values().length, count, "rows in docs/reference/errors.md");
   }
 
   @Test

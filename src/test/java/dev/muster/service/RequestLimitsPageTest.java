@@ -11,7 +11,7 @@ import dev.muster.config.delivery.Watchlist;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks {@code docs/limits.md} against the constants in the code. */
+/** Checks {@code docs/reference/limits.md} against the constants in the code. */
 class RequestLimitsPageTest {
   private static List<String> rows() {
     return List.of(
@@ -44,6 +44,6 @@ class RequestLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTable("limits.md", "REST API", rows());
+    LimitsPage.assertTable("reference/limits.md", "REST API", rows());
   }
 }

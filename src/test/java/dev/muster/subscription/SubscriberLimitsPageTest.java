@@ -7,7 +7,7 @@ import dev.muster.LimitsPage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks {@code docs/limits.md} against the constants in the code. */
+/** Checks {@code docs/reference/limits.md} against the constants in the code. */
 class SubscriberLimitsPageTest {
   private static List<String> rows() {
     return List.of(
@@ -33,6 +33,6 @@ class SubscriberLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTable("limits.md", "Subscribers, per node", rows());
+    LimitsPage.assertTable("reference/limits.md", "Subscribers, per node", rows());
   }
 }

@@ -13,7 +13,7 @@ class WebhookLimitsPageTest {
   @Test
   void documentsTheLimits() {
     assertTable(
-        "limits.md",
+        "reference/limits.md",
         "Webhooks",
         List.of(
             row("Webhooks per namespace", "%,d", WebhookWriter.PER_NAMESPACE_MAX),

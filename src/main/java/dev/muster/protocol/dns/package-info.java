@@ -1,5 +1,5 @@
 /**
- * An authoritative DNS server that answers from this node's local state. See {@code docs/dns.md}
+ * An authoritative DNS server that answers from this node's local state. See {@code docs/guides/dns.md}
  * for the naming scheme.
  */
 @NullMarked

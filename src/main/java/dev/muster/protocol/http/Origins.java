@@ -41,7 +41,7 @@ final class Origins {
               "Host '"
                   + host
                   + "' is not allowed. With authentication disabled, use this node's IP address"
-                  + " or localhost. See docs/access.md.")
+                  + " or localhost. See docs/operations/access.md.")
           .with("header", "Host");
     }
   }

@@ -106,7 +106,7 @@ public class SingleSignOn {
     if (!enabled) {
       throw new MusterException(
           ErrorCode.NOT_FOUND,
-          "Single sign-on is not configured on this node. See docs/access.md.");
+          "Single sign-on is not configured on this node. See docs/operations/access.md.");
     }
     return authenticate(context)
         .onFailure(AuthenticationFailedException.class)

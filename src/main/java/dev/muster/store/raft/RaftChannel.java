@@ -102,7 +102,7 @@ public final class RaftChannel implements AutoCloseable {
       Abstention.begin(config.directory());
       LOG.warnf(
           "%s: %s is a copy and may be outdated. This member does not vote until it has caught up"
-              + " or all members are running. See docs/backup.md.",
+              + " or all members are running. See docs/operations/backup.md.",
           config.raftId(), config.directory());
     }
     Abstention abstention = Abstention.load(config.directory(), logDirectory);
@@ -211,7 +211,7 @@ public final class RaftChannel implements AutoCloseable {
    * Restores the state machine from the log and joins a JGroups view, possibly alone.
    *
    * <p>Retries while {@code NO_DUPES} rejects the member because its previous process is still in
-   * the view (fault 10 in docs/raft.md).
+   * the view (fault 10 in docs/internals/raft.md).
    */
   public void connect() throws Exception {
     long deadlineNanos = System.nanoTime() + REJOIN_NANOS_MAX;

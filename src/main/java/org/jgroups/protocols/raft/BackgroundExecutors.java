@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Runs work that must not block the Raft thread (fault 11 in docs/raft.md): writing and
+ * Runs work that must not block the Raft thread (fault 11 in docs/internals/raft.md): writing and
  * transferring snapshots, and notifying the listener. One thread per kind keeps tasks in order.
  */
 @NullMarked

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The leader's view of a follower, like etcd's {@code tracker.Progress}. The window bounds the
  * memory and flow control credits that a hung follower can hold, so that it cannot stall the others
- * (fault 8 in docs/raft.md). Confined to the Raft thread.
+ * (fault 8 in docs/internals/raft.md). Confined to the Raft thread.
  */
 @NullMarked
 final class FollowerProgress {

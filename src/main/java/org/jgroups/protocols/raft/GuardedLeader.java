@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replicates the log to each follower through its own window ({@link FollowerProgress}), and
  * commits the entries that a majority has stored. Confined to the Raft thread. The numbered faults
- * are listed in docs/raft.md.
+ * are listed in docs/internals/raft.md.
  */
 @NullMarked
 final class GuardedLeader extends RaftImpl {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Routes all work through the {@link RaftInbox} to the Raft thread, and halts the process if that
  * thread throws. Disables the superclass's other paths to the log. The numbered faults are listed
- * in docs/raft.md.
+ * in docs/internals/raft.md.
  */
 @NullMarked
 abstract class SingleThreadedRaft extends RAFT {

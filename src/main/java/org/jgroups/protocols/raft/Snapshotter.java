@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes this member's snapshots. The Raft thread captures the immutable state, a background thread
- * writes it, and the Raft thread then compacts the log (faults 3 and 11 in docs/raft.md).
+ * writes it, and the Raft thread then compacts the log (faults 3 and 11 in docs/internals/raft.md).
  *
  * <p>A snapshot is due when the log has grown by the configured limit or half the last snapshot,
  * whichever is larger. That avoids constantly rewriting a large state, yet bounds the replay at a

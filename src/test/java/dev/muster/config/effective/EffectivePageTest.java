@@ -10,11 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Checks the limits in {@code docs/effective-configuration.md} against {@link EffectiveLimits}. */
+/** Checks the limits in {@code docs/guides/effective-configuration.md} against {@link EffectiveLimits}. */
 class EffectivePageTest {
   @Test
   void documentsLimits() throws IOException {
-    String page = Files.readString(Path.of("docs", "effective-configuration.md"));
+    String page = Files.readString(Path.of("docs/guides/effective-configuration.md"));
     for (String row :
         new String[] {
           "| requested profiles and labels | %s and %s, names and values of %s characters |"

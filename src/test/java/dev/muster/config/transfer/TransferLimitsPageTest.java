@@ -6,7 +6,7 @@ import dev.muster.LimitsPage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks {@code docs/limits.md} against the constants in the code. */
+/** Checks {@code docs/reference/limits.md} against the constants in the code. */
 class TransferLimitsPageTest {
   private static List<String> rows() {
     return List.of(
@@ -24,6 +24,6 @@ class TransferLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTable("limits.md", "Import or export", rows());
+    LimitsPage.assertTable("reference/limits.md", "Import or export", rows());
   }
 }

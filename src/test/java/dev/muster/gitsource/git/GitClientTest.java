@@ -317,7 +317,7 @@ class GitClientTest {
   @Test
   void documentsLimits() {
     LimitsPage.assertTable(
-        "git-sources.md",
+        "guides/git-sources.md",
         "Git source",
         List.of(
             row("Download of one commit", mebibytes(GitLimits.DOWNLOAD_BYTES_MAX)),

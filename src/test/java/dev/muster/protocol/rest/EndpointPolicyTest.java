@@ -264,9 +264,9 @@ class EndpointPolicyTest {
                 (required, methods) ->
                     rows.add(
                         "| `%s %s` | %s |".formatted(String.join(", ", methods), path, required))));
-    assertTable("access.md", "Requires", rows);
-    assertTable("audit.md", "Action", audited.values());
-    assertTable("audit.md", "Action if denied", auditedIfDenied.values());
+    assertTable("operations/access.md", "Requires", rows);
+    assertTable("operations/audit.md", "Action", audited.values());
+    assertTable("operations/audit.md", "Action if denied", auditedIfDenied.values());
   }
 
   private static void assertTable(String page, String column, Collection<String> rows)

@@ -7,7 +7,7 @@ import dev.muster.LimitsPage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks the table of tree limits in {@code docs/limits.md} against the constants in the code. */
+/** Checks the table of tree limits in {@code docs/reference/limits.md} against the constants in the code. */
 class DataModelPageTest {
 
   private static List<String> rows() {
@@ -43,7 +43,7 @@ class DataModelPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTable("limits.md", "Tree", rows());
+    LimitsPage.assertTable("reference/limits.md", "Tree", rows());
   }
 
   private static String bytes(long value) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the safety rules of membership changes, and shows where unmodified ("stock") jgroups-raft
- * breaks them (fault 13 in docs/raft.md).
+ * breaks them (fault 13 in docs/internals/raft.md).
  */
 class ReconfigurationTest {
   private static final List<String> FOUNDERS = List.of("a", "b", "c");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Shows why GuardedRaft overrides the threading and lifecycle methods of unmodified ("stock")
- * jgroups-raft (faults 10, 11 and 14 in docs/raft.md).
+ * jgroups-raft (faults 10, 11 and 14 in docs/internals/raft.md).
  */
 class StockThreadingTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");

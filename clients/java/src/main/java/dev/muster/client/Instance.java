@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /**
  * An instance of a service. The servers validate the fields against the limits in
- * docs/service-discovery.md.
+ * docs/guides/service-discovery.md.
  *
  * @param id identifies the instance in its service; registering the same id replaces it
  * @param address the IP address or hostname that consumers connect to

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request that Muster rejected or could not complete. Branch on {@link #code()}, which is either
- * a server error code (such as {@code revision-conflict}; see docs/errors.md) or one of the
+ * a server error code (such as {@code revision-conflict}; see docs/reference/errors.md) or one of the
  * client's own. The constants cover the client's codes and the common server codes.
  */
 public final class MusterException extends RuntimeException {

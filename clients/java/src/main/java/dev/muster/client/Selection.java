@@ -45,7 +45,7 @@ public final class Selection {
 
   /**
    * Requires a match with a selector, such as {@code version in (2.0, 2.1), !tag.canary}. See
-   * docs/service-discovery.md.
+   * docs/guides/service-discovery.md.
    */
   public Selection where(String selector) {
     return with("where", selector);

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Moves a Kafka cluster from ZooKeeper to Muster with the commands in docs/migrate-zookeeper.md.
+ * Moves a Kafka cluster from ZooKeeper to Muster with the commands in docs/guides/migrate-zookeeper.md.
  */
 class KafkaMigrationIT {
   /** Long enough that the killed brokers' sessions outlast the test. */

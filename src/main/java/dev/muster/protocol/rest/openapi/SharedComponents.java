@@ -107,7 +107,7 @@ final class SharedComponents {
     List<Object> codes = Arrays.stream(ErrorCode.values()).<Object>map(ErrorCode::text).toList();
     return OASFactory.createSchema()
         .addType(SchemaType.OBJECT)
-        .description("RFC 9457; `code` is stable, see docs/errors.md")
+        .description("RFC 9457; `code` is stable, see docs/reference/errors.md")
         .addProperty("type", string())
         .addProperty("title", string())
         .addProperty("status", integer())

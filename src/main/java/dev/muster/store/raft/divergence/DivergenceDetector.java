@@ -175,7 +175,7 @@ public final class DivergenceDetector {
               Halt.Reason.DISPUTED,
               ("State diverged at or before entry %d, and no majority agrees: %s. This node (%s)"
                       + " leaves its data unchanged. Back up every node's data directory first,"
-                      + " then see \"When no majority agrees\" in docs/raft.md")
+                      + " then see \"When no majority agrees\" in docs/internals/raft.md")
                   .formatted(current.position(), current, self));
       case RIGHT, OPEN -> null;
     };

@@ -1,4 +1,4 @@
-/** GraalVM substitutions for JGroups code that links absent libraries (docs/native.md). */
+/** GraalVM substitutions for JGroups code that links absent libraries (docs/tutorial/native.md). */
 @NullMarked
 package dev.muster.store.raft.nativeimage;
 

@@ -10,7 +10,7 @@ public interface Halt {
   /** Logs the message and exits with the reason's code. */
   void halt(Reason reason, String message, Throwable cause);
 
-  /** The exit codes are documented in {@code docs/operations.md}. */
+  /** The exit codes are documented in {@code docs/operations/cluster.md}. */
   enum Reason {
     /** An unexpected exception on the Raft thread. */
     BUG(70),

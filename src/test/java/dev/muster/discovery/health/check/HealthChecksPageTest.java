@@ -7,7 +7,7 @@ import dev.muster.outbound.AllowList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks {@code docs/limits.md} against the constants in the code. */
+/** Checks {@code docs/reference/limits.md} against the constants in the code. */
 class HealthChecksPageTest {
   private static List<String> rows() {
     return List.of(
@@ -47,6 +47,6 @@ class HealthChecksPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTable("limits.md", "Health checks", rows());
+    LimitsPage.assertTable("reference/limits.md", "Health checks", rows());
   }
 }

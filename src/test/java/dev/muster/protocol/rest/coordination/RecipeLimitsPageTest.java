@@ -10,7 +10,7 @@ import dev.muster.service.RequestLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks {@code docs/limits.md} against the constants in the code. */
+/** Checks {@code docs/reference/limits.md} against the constants in the code. */
 class RecipeLimitsPageTest {
   private static List<String> rows() {
     return List.of(
@@ -26,7 +26,7 @@ class RecipeLimitsPageTest {
   @Test
   void documentsLockLimits() {
     LimitsPage.assertTable(
-        "limits.md",
+        "reference/limits.md",
         "Locks, elections, semaphores",
         List.of(
             row("Name", number(CoordinationLimits.NAME_LENGTH_MAX) + " characters"),
@@ -43,7 +43,7 @@ class RecipeLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTable("limits.md", "Counters, queues, groups, barriers", rows());
+    LimitsPage.assertTable("reference/limits.md", "Counters, queues, groups, barriers", rows());
   }
 
   private static String kibibytes(long value) {

@@ -68,7 +68,7 @@ public class EffectiveResource {
       operationId = "getEffective",
       summary = "Get an application's effective configuration",
       description =
-          "Merges the application's layers and resolves references. Supports long polling. A client that sends `Muster-Client` takes part in rollouts. See docs/effective-configuration.md.")
+          "Merges the application's layers and resolves references. Supports long polling. A client that sends `Muster-Client` takes part in rollouts. See docs/guides/effective-configuration.md.")
   @Accepts({ApiHeader.CLIENT_NAME, ApiHeader.CLIENT_LABELS})
   @APIResponse(
       responseCode = "200",
