@@ -1,4 +1,4 @@
-/* Replaces GraalVM's C libraries, which are not on Maven Central. See docs/tutorial/native.md. */
+/* Replaces GraalVM's C libraries, which are not on Maven Central. See docs/tutorial/installation.md. */
 #define _GNU_SOURCE
 #include <cpuid.h>
 #include <dlfcn.h>

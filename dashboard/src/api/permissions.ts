@@ -1,7 +1,7 @@
 import type { Schemas } from "./http";
 import { useMe } from "./me";
 
-/** The verbs of a grant. None implies another. docs/operations/access.md lists what each route requires. */
+/** The verbs of a grant. None implies another. docs/reference/permissions.md lists them by route. */
 export type Verb =
   "read" | "reveal" | "write" | "publish" | "approve" | "register" | "lock" | "admin";
 

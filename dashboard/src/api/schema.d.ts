@@ -3073,7 +3073,7 @@ export interface components {
             /** @description The changes to publish together, to at most 32 items */
             changes: components["schemas"]["ProposedChange"][];
         };
-        /** @description See docs/guides/health-checks.md */
+        /** @description See docs/guides/service-discovery.md */
         Check: components["schemas"]["HttpCheck"] | components["schemas"]["TcpCheck"] | components["schemas"]["GrpcCheck"];
         CheckedJournal: {
             /** @description What is wrong with the log; absent if it is intact */

@@ -223,7 +223,7 @@ public final class AuditLog implements AutoCloseable {
   void verifyCheckpoint(ChainHead checkpoint) throws IOException {
     if (!ChainVerifier.contains(directory, checkpoint)) {
       LOG.errorf(
-          "Audit log in %s: record %d is missing or was modified. See docs/operations/audit.md",
+          "Audit log in %s: record %d is missing or was modified. See docs/operations/access.md",
           directory, checkpoint.number());
       Map<String, String> facts =
           Map.of("number", Long.toString(checkpoint.number()), "sha256", checkpoint.hash());

@@ -124,7 +124,9 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
         "secrets",
         keyless.isEmpty(),
         "fail",
-        "Missing or wrong master keys: " + String.join(", ", keyless) + ". See docs/guides/secrets.md.");
+        "Missing or wrong master keys: "
+            + String.join(", ", keyless)
+            + ". See docs/guides/secrets.md.");
     return checks;
   }
 

@@ -115,7 +115,7 @@ record MigrateCommands(ConnectionOptions connection, Terminal terminal) {
                 + " muster restore cluster zk.backup --data-dir DIR",
             "muster zookeeper verify " + from + " MUSTER:2181",
             "Stop ZooKeeper, and start the clients with Muster's addresses."
-                + " See docs/guides/migrate-zookeeper.md."));
+                + " See docs/guides/zookeeper.md."));
   }
 
   private static ObjectNode spec() {

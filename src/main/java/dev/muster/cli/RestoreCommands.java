@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "restore", description = "Restore a cluster or a namespace from a backup.")
 record RestoreCommands(ConnectionOptions connection, Terminal terminal) {
-  @Command(description = "Create a stopped node's data from a backup. See docs/operations/backup.md.")
+  @Command(
+      description = "Create a stopped node's data from a backup. See docs/operations/backup.md.")
   void cluster(
       @Parameters(paramLabel = "FILE") Path file,
       @Option(names = "--data-dir", paramLabel = "DIR", required = true) Path directory)

@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "zookeeper", description = "Migrate from ZooKeeper. See docs/guides/migrate-zookeeper.md.")
+@Command(name = "zookeeper", description = "Migrate from ZooKeeper. See docs/guides/zookeeper.md.")
 record ZooKeeperCommands(Terminal terminal) {
   @Command(
       name = "import",

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
-/** The verification script from {@code docs/operations/audit.md}. */
+/** The verification script from {@code docs/operations/access.md}. */
 public final class AuditorsScript {
   private AuditorsScript() {}
 
   /** Runs the script on an export and returns its output. Skips the test if Python is missing. */
   public static String run(Path folder, List<String> lines) throws Exception {
-    String page = Files.readString(Path.of("docs/operations/audit.md"));
+    String page = Files.readString(Path.of("docs/operations/access.md"));
     int start = page.indexOf("```python\n") + "```python\n".length();
     Path script =
         Files.writeString(

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the {@code docker run} command of {@code docs/tutorial/images.md} in a simulated container. */
+/**
+ * Runs the {@code docker run} command of {@code docs/tutorial/installation.md} in a simulated
+ * container.
+ */
 @Tag("extended")
 class DockerRunIT {
   private static final Path LOGS = Path.of("target", "cluster-logs", "DockerRunIT");
@@ -27,7 +30,9 @@ class DockerRunIT {
   void printedTokenSignsInToTheDashboard() throws Exception {
     PodNetwork.assumePossible();
     String run =
-        first(Pattern.compile("docker run [^`]*"), Files.readString(Path.of("docs/tutorial/images.md")));
+        first(
+            Pattern.compile("docker run [^`]*"),
+            Files.readString(Path.of("docs/tutorial/installation.md")));
     assertTrue(run.contains("-p 127.0.0.1:8080:8080 "), "plain HTTP must stay on the host: " + run);
     Map<String, String> variables =
         Pattern.compile("-e (\\w+)=(\\S+)")

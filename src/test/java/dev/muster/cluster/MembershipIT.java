@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Adds, promotes, replaces and removes members with the CLI, as docs/operations/membership.md describes. */
+/**
+ * Adds, promotes, replaces and removes members with the CLI, as docs/operations/cluster.md
+ * describes.
+ */
 @Tag("extended")
 class MembershipIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);

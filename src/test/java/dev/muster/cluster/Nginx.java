@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A real nginx that runs {@code docs/operations/nginx.conf}, with gzip on and default buffer sizes. */
+/**
+ * A real nginx that runs {@code docs/operations/nginx.conf}, with gzip on and default buffer sizes.
+ */
 final class Nginx implements AutoCloseable {
   /** The address that nginx connects from, which differs from the test client's. */
   static final String ADDRESS = "127.0.0.2";

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/tutorial/installation.md with the folder that ./stage-release wrote, outside the checkout.
+ * Follows docs/tutorial/installation.md with the folder that ./stage-release wrote, outside the
+ * checkout.
  */
 @Tag("staged")
 class StagedReleaseIT {

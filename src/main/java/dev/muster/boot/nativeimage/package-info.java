@@ -1,4 +1,4 @@
-/** Configures the native executable at build time and starts it (docs/tutorial/native.md). */
+/** Configures the native executable at build time and starts it (docs/tutorial/installation.md). */
 @NullMarked
 package dev.muster.boot.nativeimage;
 

@@ -11,8 +11,9 @@ import org.jspecify.annotations.NullMarked;
  * list and majority in step. Confined to the Raft thread.
  *
  * <p>A configuration takes effect when it is appended (Raft dissertation, section 4.1; fault 13 in
- * docs/internals/raft.md). A committed one may also be adopted ahead of the log. That is safe because a
- * majority of its voters holds its entry, so a member without the entry cannot be elected by them.
+ * docs/internals/raft.md). A committed one may also be adopted ahead of the log. That is safe
+ * because a majority of its voters holds its entry, so a member without the entry cannot be elected
+ * by them.
  */
 @NullMarked
 final class Configurations {

@@ -30,8 +30,8 @@ final class GuardedFollower extends RaftImpl {
 
   /**
    * Commits only entries that matched this term's leader, even on a heartbeat (fault 2 in
-   * docs/internals/raft.md). Compares the term of every entry, deletes only conflicting ones and never
-   * deletes a committed one.
+   * docs/internals/raft.md). Compares the term of every entry, deletes only conflicting ones and
+   * never deletes a committed one.
    */
   @Override
   public AppendResult handleAppendEntriesRequest(

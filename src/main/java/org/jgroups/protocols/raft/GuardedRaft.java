@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * Extends jgroups-raft's RAFT with safer replication, elections and snapshots. The log, term, vote
  * and role change only on the Raft thread ({@link RaftLoop}). Call the setters before starting.
  *
- * <p>This class connects the components. {@code docs/internals/raft.md} lists what the superclass still does,
- * and the numbered faults that comments in this package refer to.
+ * <p>This class connects the components. {@code docs/internals/raft.md} lists what the superclass
+ * still does, and the numbered faults that comments in this package refer to.
  */
 @NullMarked
 @MBean(description = "Raft with additional safety checks")

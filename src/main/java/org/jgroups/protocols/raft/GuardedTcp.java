@@ -14,8 +14,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP transport that connects on a separate thread (fault 12 in docs/internals/raft.md). JGroups connects
- * on the sending thread, where one unreachable host delays all messages and elections.
+ * A TCP transport that connects on a separate thread (fault 12 in docs/internals/raft.md). JGroups
+ * connects on the sending thread, where one unreachable host delays all messages and elections.
  */
 @NullMarked
 @MBean(description = "TCP transport for Raft members")

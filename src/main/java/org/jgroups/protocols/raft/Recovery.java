@@ -56,7 +56,10 @@ final class Recovery {
     return recovered;
   }
 
-  /** Restores the snapshot and applies only later committed entries (fault 3 in docs/internals/raft.md). */
+  /**
+   * Restores the snapshot and applies only later committed entries (fault 3 in
+   * docs/internals/raft.md).
+   */
   void recoverFromLog() {
     DurableLog log = raft.durableLog();
     long stored = raft.commit_index;

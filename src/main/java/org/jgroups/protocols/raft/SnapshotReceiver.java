@@ -51,7 +51,8 @@ final class SnapshotReceiver {
   void onChunk(Message message, RaftSignal chunk) {
     Address from = message.src();
     if (chunk.index <= raft.commitIndex()) {
-      // A stale snapshot would roll this member back (fault 6 in docs/internals/raft.md). Report the commit
+      // A stale snapshot would roll this member back (fault 6 in docs/internals/raft.md). Report
+      // the commit
       // index.
       abort();
       raft.respond(from, new AppendResult(AppendResult.Result.OK, raft.commitIndex()));

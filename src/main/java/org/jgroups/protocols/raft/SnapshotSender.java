@@ -9,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Sends a snapshot to one follower, one acknowledged chunk at a time, and resends lost chunks.
- * Reads the file on a background thread, so that replication continues (fault 11 in docs/internals/raft.md).
+ * Reads the file on a background thread, so that replication continues (fault 11 in
+ * docs/internals/raft.md).
  */
 @NullMarked
 final class SnapshotSender {

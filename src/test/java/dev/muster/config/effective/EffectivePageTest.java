@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Checks the limits in {@code docs/guides/effective-configuration.md} against {@link EffectiveLimits}. */
+/**
+ * Checks the limits in {@code docs/guides/effective-configuration.md} against {@link
+ * EffectiveLimits}.
+ */
 class EffectivePageTest {
   @Test
   void documentsLimits() throws IOException {

@@ -264,14 +264,13 @@ class EndpointPolicyTest {
                 (required, methods) ->
                     rows.add(
                         "| `%s %s` | %s |".formatted(String.join(", ", methods), path, required))));
-    assertTable("operations/access.md", "Requires", rows);
-    assertTable("operations/audit.md", "Action", audited.values());
-    assertTable("operations/audit.md", "Action if denied", auditedIfDenied.values());
+    assertTable("Requires", rows);
+    assertTable("Action", audited.values());
+    assertTable("Action if denied", auditedIfDenied.values());
   }
 
-  private static void assertTable(String page, String column, Collection<String> rows)
-      throws IOException {
-    Path file = Path.of("docs", page);
+  private static void assertTable(String column, Collection<String> rows) throws IOException {
+    Path file = Path.of("docs/reference/permissions.md");
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     int start = lines.indexOf("| Endpoint | " + column + " |") + 2;
     List<String> table =

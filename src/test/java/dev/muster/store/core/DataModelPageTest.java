@@ -7,7 +7,10 @@ import dev.muster.LimitsPage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks the table of tree limits in {@code docs/reference/limits.md} against the constants in the code. */
+/**
+ * Checks the table of tree limits in {@code docs/reference/limits.md} against the constants in the
+ * code.
+ */
 class DataModelPageTest {
 
   private static List<String> rows() {

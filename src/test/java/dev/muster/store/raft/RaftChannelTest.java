@@ -170,7 +170,8 @@ class RaftChannelTest {
     awaitOneView(channels); // Elections do not need views, which may merge later.
     int absent = channels.get(2) == leader ? 1 : 2;
 
-    // The stock connect() throws while the previous process is in the view (docs/internals/raft.md, fault
+    // The stock connect() throws while the previous process is in the view (docs/internals/raft.md,
+    // fault
     // 10).
     RaftConfig second =
         new RaftConfig(

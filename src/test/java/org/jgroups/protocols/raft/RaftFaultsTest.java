@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Reproduces the faults of jgroups-raft 1.1.4 (numbered as in docs/internals/raft.md) on the stock protocol,
- * and shows that the same messages do not cause them in GuardedRaft.
+ * Reproduces the faults of jgroups-raft 1.1.4 (numbered as in docs/internals/raft.md) on the stock
+ * protocol, and shows that the same messages do not cause them in GuardedRaft.
  */
 class RaftFaultsTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");

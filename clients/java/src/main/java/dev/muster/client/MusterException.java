@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request that Muster rejected or could not complete. Branch on {@link #code()}, which is either
- * a server error code (such as {@code revision-conflict}; see docs/reference/errors.md) or one of the
- * client's own. The constants cover the client's codes and the common server codes.
+ * a server error code (such as {@code revision-conflict}; see docs/reference/errors.md) or one of
+ * the client's own. The constants cover the client's codes and the common server codes.
  */
 public final class MusterException extends RuntimeException {
   private static final long serialVersionUID = 1L;

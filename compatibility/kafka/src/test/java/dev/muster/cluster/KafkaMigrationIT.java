@@ -39,9 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Moves a Kafka cluster from ZooKeeper to Muster with the commands in docs/guides/migrate-zookeeper.md.
- */
+/** Moves a Kafka cluster from ZooKeeper to Muster with the commands in docs/guides/zookeeper.md. */
 class KafkaMigrationIT {
   /** Long enough that the killed brokers' sessions outlast the test. */
   private static final int TICK_MILLIS = 300_000;

@@ -100,7 +100,7 @@ final class InstanceSchemas {
   record ComponentHealth(Health health, long sinceMillis, String output) {}
 
   @Schema(
-      description = "See docs/guides/health-checks.md",
+      description = "See docs/guides/service-discovery.md",
       oneOf = {HttpCheck.class, TcpCheck.class, GrpcCheck.class},
       discriminatorProperty = "type",
       discriminatorMapping = {

@@ -1,4 +1,7 @@
-/** GraalVM substitutions for JGroups code that links absent libraries (docs/tutorial/native.md). */
+/**
+ * GraalVM substitutions for JGroups code that links absent libraries
+ * (docs/tutorial/installation.md).
+ */
 @NullMarked
 package dev.muster.store.raft.nativeimage;
 

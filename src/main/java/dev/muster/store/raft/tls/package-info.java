@@ -1,4 +1,6 @@
-/** Mutual TLS 1.3 between members. See {@code docs/internals/decisions/0014-tls-between-members.md}. */
+/**
+ * Mutual TLS 1.3 between members. See {@code docs/internals/decisions/0014-tls-between-members.md}.
+ */
 @NullMarked
 package dev.muster.store.raft.tls;
 

@@ -9,7 +9,7 @@ import io.smallrye.config.WithDefault;
 import java.util.Optional;
 
 /**
- * Declares the run-time settings for Quarkus, IDEs, the Dev UI and docs/guides/quarkus-settings.md.
+ * Declares the run-time settings for Quarkus, IDEs, the Dev UI and docs/guides/quarkus.md.
  *
  * <p>The code reads the settings by name, because the config source is created before any mapping
  * and also works without Quarkus. Tests check that both have the same names and defaults. Every

@@ -133,6 +133,7 @@ class StartupIT extends Fixture {
       }
     }
     assertThat(described).contains("`muster.url`", "`muster.registration.ttl`");
-    assertThat(Files.readString(Path.of("../../../docs/guides/spring-boot.md"))).contains(described);
+    assertThat(Files.readString(Path.of("../../../docs/guides/spring-boot.md")))
+        .contains(described);
   }
 }
