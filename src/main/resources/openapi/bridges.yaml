@@ -2,16 +2,19 @@
 # ApiDescriptions explains the format.
 
 BridgeBody, BridgeView:
-  type: "The other registry: `consul`, `eureka` or `nacos`"
-  url: Its HTTP or HTTPS base URL within `muster.outbound.allow`, or those of several servers, separated by commas
+  type: "The other registry: `consul`, `eureka`, `nacos`, `muster` or `kubernetes`"
+  url: Its HTTP or HTTPS base URL within `muster.outbound.allow`, or those of several servers, separated by commas; optional only for the Kubernetes cluster in which Muster runs
   caCertificate: The PEM certificates of a private CA, to trust instead of the JVM's
-  direction: "`both` (default), `import` into Muster only, or `export` from Muster only"
+  direction: "`both` (default), `import` into Muster only, or `export` from Muster only; always `import` for Kubernetes"
   services: The services to copy, by name, in which `*` matches any text; all by default
   retainSeconds: How long copies stay while the two sides cannot reach each other; 300 by default
   datacenter: The Consul datacenter; the agent's own by default
-  remoteNamespace: The id of the Nacos namespace; the public one by default
+  remoteNamespace: The namespace in Nacos (the public one by default), in the other Muster cluster (the same name by default) or in Kubernetes
   group: The only Nacos group to copy; all by default
   config: The configuration to follow; absent for none
+  labelSelector: Selects the Kubernetes Services to import; all by default
+  configMaps: Whether to fill the ConfigMaps that have the label `muster.dev/application`
+  secrets: Whether to fill the Secrets that have that label, including secret values
 
 BridgeBody:
   credential: A token or `USER:PASSWORD`; kept if omitted, removed if empty, and required again for another URL

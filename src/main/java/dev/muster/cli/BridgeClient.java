@@ -23,7 +23,10 @@ final class BridgeClient {
           "remoteNamespace",
           "group",
           "config",
-          "caCertificate");
+          "caCertificate",
+          "labelSelector",
+          "configMaps",
+          "secrets");
 
   private final ConnectionOptions connection;
   private final ApiClient api;

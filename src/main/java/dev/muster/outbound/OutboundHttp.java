@@ -94,12 +94,22 @@ public final class OutboundHttp implements AutoCloseable {
       return this;
     }
     return byCertificates.get(
-        pem,
-        unused -> {
-          var trust = new PemTrustOptions().addCertValue(Buffer.buffer(pem));
-          return new OutboundHttp(
-              ownVertx(), policy, new HttpClientOptions(options).setTrustOptions(trust), timeout);
-        });
+        pem, unused -> new OutboundHttp(ownVertx(), policy, optionsTrusting(pem), timeout));
+  }
+
+  private HttpClientOptions optionsTrusting(String pem) {
+    var copy = new HttpClientOptions(options);
+    return pem.isEmpty()
+        ? copy
+        : copy.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(pem)));
+  }
+
+  /** Sends a request on a connection of its own, so that streams cannot exhaust the pool. */
+  LineStream stream(RequestOptions request, String pem, Duration silenceMax) {
+    return new LineStream(
+        ownVertx().createHttpClient(optionsTrusting(pem).setDecompressionSupported(false)),
+        request,
+        silenceMax);
   }
 
   Duration timeout() {

@@ -10,17 +10,20 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Sends authenticated requests to the HTTP API of a Consul, Eureka or Nacos server. Instances are
- * thread-safe.
+ * Sends authenticated requests to the HTTP API of the server at the other end of a bridge.
+ * Instances are thread-safe.
  *
  * <p>The URL may be a comma-separated list of equivalent servers. Requests go to one of them until
  * it is unreachable or unavailable, and then to the next.
@@ -55,7 +58,12 @@ public final class RemoteServer {
   private record Peer(HttpUrl url, String basePath) {}
 
   private record Request(
-      String method, String path, String type, String body, Map<String, String> headers) {}
+      String method, String path, String type, String body, Map<String, String> headers) {
+    /** Names the request in messages, without its query. */
+    String name(Peer peer) {
+      return method + " " + peer.basePath + path.split("\\?", 2)[0];
+    }
+  }
 
   private RemoteServer(
       OutboundHttp http,
@@ -135,6 +143,11 @@ public final class RemoteServer {
             http, url, "/nacos", Map.of(), encode("username=%s&password=%s", login[0], login[1]));
   }
 
+  /** Returns a client that sends a bearer token, unless the token is empty. */
+  public static RemoteServer withToken(OutboundHttp http, String url, String token) {
+    return new RemoteServer(http, url, "", bearer(token), "");
+  }
+
   private static Map<String, String> bearer(String token) {
     return token.isEmpty() ? Map.of() : Map.of("authorization", "Bearer " + token);
   }
@@ -157,7 +170,56 @@ public final class RemoteServer {
 
   /** Sends a request to a path that is already encoded. The body is JSON, or empty for none. */
   public RemoteResponse send(String method, String path, String json) {
-    return authenticated(new Request(method, path, JSON, json, Map.of()));
+    return send(method, path, JSON, json);
+  }
+
+  public RemoteResponse send(String method, String path, String contentType, String body) {
+    return authenticated(new Request(method, path, contentType, body, Map.of()));
+  }
+
+  /**
+   * Sends a GET request to a path that is already encoded, and passes each line of the response to
+   * a reader, as a response of its own. Blocks until the server ends the response. Interrupt the
+   * thread to stop earlier.
+   *
+   * <p>Each line is a fetch, so the caller must not be in one, and the reader must be safe to
+   * repeat. After a failure, the next request goes to the next peer.
+   *
+   * @param onOpen is called once the server has responded with a status of 2xx
+   * @throws RemoteException if the status is another, the connection fails or stays silent for too
+   *     long, or the thread is interrupted
+   */
+  public void stream(
+      String path, Duration silenceMax, Runnable onOpen, Consumer<RemoteResponse> reader) {
+    int index = current;
+    Peer peer = peers.get(index);
+    var request = new Request("GET", path, JSON, "", Map.of());
+    try (LineStream lines =
+        http.stream(options(peer, request, authentication), caCertificate, silenceMax)) {
+      var head = lines.awaitHead(http.timeout());
+      Function<byte[], RemoteResponse> response =
+          body ->
+              new RemoteResponse(
+                  request.name(peer),
+                  head.statusCode(),
+                  head.headers(),
+                  body,
+                  Heap.FETCHES.current());
+      response.apply(new byte[0]).requireSuccess();
+      onOpen.run();
+      for (byte[] line = lines.nextLine(); line != null; line = lines.nextLine()) {
+        byte[] body = line;
+        Heap.FETCHES.run(() -> reader.accept(response.apply(body)));
+      }
+    } catch (RemoteException
+        | ExecutionException
+        | UnknownHostException
+        | AddressRejectedException
+        | TimeoutException
+        | InterruptedException failure) {
+      current = (index + 1) % peers.size();
+      throw toRemote(failure);
+    }
   }
 
   /** Sends a form to a path. Both must already be encoded. */
@@ -218,21 +280,9 @@ public final class RemoteServer {
   }
 
   private RemoteResponse exchange(Peer peer, Request request, Map<String, String> credentials) {
-    String name = request.method + " " + peer.basePath + request.path.split("\\?", 2)[0];
+    String name = request.name(peer);
     try {
-      RequestOptions options =
-          http.options(HttpMethod.valueOf(request.method), peer.url)
-              .setURI(peer.basePath + request.path)
-              .putHeader("user-agent", "muster-bridge")
-              .putHeader("accept", JSON);
-      if (!request.body.isEmpty()) {
-        options.putHeader("content-type", request.type);
-      }
-      if (!credentials.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
-        throw new RemoteException("The credential must be one line of ASCII");
-      }
-      credentials.forEach(options::putHeader);
-      request.headers.forEach(options::putHeader);
+      RequestOptions options = options(peer, request, credentials);
       Fetch memory = Heap.FETCHES.current();
       var response =
           http.trusting(caCertificate)
@@ -240,17 +290,45 @@ public final class RemoteServer {
       byte[] received = response.body().readAllBytes();
       memory.release(received.length);
       return new RemoteResponse(name, response.status(), response.headers(), received, memory);
-    } catch (ExecutionException failed) {
-      Throwable cause = failed.getCause() == null ? failed : failed.getCause();
-      throw cause instanceof RemoteException known
-          ? known
-          : new RemoteException(http.describe(cause));
-    } catch (UnknownHostException | AddressRejectedException | TimeoutException failure) {
-      throw new RemoteException(http.describe(failure));
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new RemoteException("Interrupted");
+    } catch (ExecutionException
+        | UnknownHostException
+        | AddressRejectedException
+        | TimeoutException
+        | InterruptedException failure) {
+      throw toRemote(failure);
     }
+  }
+
+  private RequestOptions options(Peer peer, Request request, Map<String, String> credentials)
+      throws UnknownHostException, AddressRejectedException {
+    RequestOptions options =
+        http.options(HttpMethod.valueOf(request.method), peer.url)
+            .setURI(peer.basePath + request.path)
+            .putHeader("user-agent", "muster-bridge")
+            .putHeader("accept", JSON);
+    if (!request.body.isEmpty()) {
+      options.putHeader("content-type", request.type);
+    }
+    if (!credentials.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
+      throw new RemoteException("The credential must be one line of ASCII");
+    }
+    credentials.forEach(options::putHeader);
+    request.headers.forEach(options::putHeader);
+    return options;
+  }
+
+  private RemoteException toRemote(Exception failure) {
+    if (failure instanceof InterruptedException) {
+      Thread.currentThread().interrupt();
+      return new RemoteException("Interrupted");
+    }
+    Throwable cause =
+        failure instanceof ExecutionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    return cause instanceof RemoteException known
+        ? known
+        : new RemoteException(http.describe(cause));
   }
 
   private static OutboundHttp.BodyLimit limit(String name, Fetch memory) {

@@ -141,7 +141,7 @@ public final class BridgeScheduler implements LeaderTask {
     }
 
     void tick(Bridge bridge, long termMillis) {
-      sync.startIfDue(bridge, termMillis, pass);
+      sync.startIfDue(bridge, termMillis, bridgeSync.hasRemoteChange(), pass);
       // Cleanups wait until the sync has caught up. If the new URL leads to the same registry, the
       // sync has then taken over the copies, and the cleanup leaves them in place.
       if (sync.hasCaughtUp) {
@@ -151,7 +151,10 @@ public final class BridgeScheduler implements LeaderTask {
                   retired.target().generation(),
                   generation -> new Job(bridge, "cleanup " + generation + " of "))
               .startIfDue(
-                  bridge, termMillis, () -> cleanup.removeExports(retired, earlierExportMillis));
+                  bridge,
+                  termMillis,
+                  false,
+                  () -> cleanup.removeExports(retired, earlierExportMillis));
         }
       }
     }
@@ -176,11 +179,11 @@ public final class BridgeScheduler implements LeaderTask {
               context.store(), context.term(), kind + bridge.path(), bridge.revision());
     }
 
-    void startIfDue(Bridge bridge, long termMillis, BooleanSupplier pass) {
+    void startIfDue(Bridge bridge, long termMillis, boolean isUrgent, BooleanSupplier pass) {
       if (running) {
         lastBusyMillis = termMillis;
       } else if (!supervisor.isPaused(termMillis)
-          && (hasBacklog || termMillis - lastBusyMillis >= INTERVAL_MILLIS)) {
+          && (isUrgent || hasBacklog || termMillis - lastBusyMillis >= INTERVAL_MILLIS)) {
         lastBusyMillis = termMillis;
         running = true;
         hasBacklog = false;

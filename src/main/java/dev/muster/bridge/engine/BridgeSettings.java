@@ -14,14 +14,16 @@ import org.jspecify.annotations.Nullable;
  * The settings of a bridge, without its credential. A text setting that is not set is empty.
  *
  * @param url the base URLs of the registry's servers, without trailing slashes and separated by
- *     commas
+ *     commas. It is empty for the Kubernetes cluster in which Muster runs.
  * @param services the services to copy, named as Muster lists them. {@code *} matches any text.
  * @param retainSeconds how long copies are kept while the two sides cannot reach each other
  * @param datacenter the Consul datacenter, or empty for that of the agent
- * @param remoteNamespace the id of the Nacos namespace, or empty for {@code public}
+ * @param remoteNamespace the namespace in Nacos, Kubernetes or the other Muster cluster. If it is
+ *     empty, Nacos uses {@code public}, and Muster the bridge's own namespace.
  * @param group the only Nacos group to copy, or empty for all groups
  * @param config the configuration to follow, or null to follow none
  * @param caCertificate the PEM certificates to trust instead of the JVM's
+ * @param kubernetes the settings of the type {@code kubernetes}
  */
 public record BridgeSettings(
     Type type,
@@ -33,7 +35,8 @@ public record BridgeSettings(
     String remoteNamespace,
     String group,
     @Nullable ConfigSettings config,
-    String caCertificate) {
+    String caCertificate,
+    KubernetesSettings kubernetes) {
   public static final int RETAIN_SECONDS_DEFAULT = 300;
 
   /**
@@ -43,7 +46,9 @@ public record BridgeSettings(
   public enum Type {
     CONSUL("Consul"),
     EUREKA("Eureka"),
-    NACOS("Nacos");
+    NACOS("Nacos"),
+    MUSTER("Muster"),
+    KUBERNETES("Kubernetes");
 
     private final String product;
 
@@ -61,6 +66,8 @@ public record BridgeSettings(
         case CONSUL -> Set.of("datacenter", "config");
         case EUREKA -> Set.of();
         case NACOS -> Set.of("remoteNamespace", "group", "config");
+        case MUSTER -> Set.of("remoteNamespace", "config");
+        case KUBERNETES -> Set.of("remoteNamespace");
       };
     }
 
@@ -85,17 +92,29 @@ public record BridgeSettings(
   public BridgeSettings {
     url = String.join(",", HttpUrl.split(url));
     services = List.copyOf(services);
-    caCertificate = Objects.requireNonNullElse(caCertificate, ""); // Earlier versions omit it.
+    // Earlier versions omit these.
+    caCertificate = Objects.requireNonNullElse(caCertificate, "");
+    kubernetes = Objects.requireNonNullElse(kubernetes, KubernetesSettings.NONE);
   }
 
   /** Returns the default settings, which copy all services in both directions. */
   public static BridgeSettings of(Type type, String url) {
     return new BridgeSettings(
-        type, url, Direction.BOTH, List.of("*"), RETAIN_SECONDS_DEFAULT, "", "", "", null, "");
+        type,
+        url,
+        Direction.BOTH,
+        List.of("*"),
+        RETAIN_SECONDS_DEFAULT,
+        "",
+        "",
+        "",
+        null,
+        "",
+        KubernetesSettings.NONE);
   }
 
   public List<String> urls() {
-    return HttpUrl.split(url);
+    return url.isEmpty() ? List.of() : HttpUrl.split(url);
   }
 
   public boolean imports() {
@@ -123,7 +142,7 @@ public record BridgeSettings(
    */
   public boolean hasSameRemote(BridgeSettings other) {
     return type == other.type
-        && !Collections.disjoint(urls(), other.urls())
+        && (url.equals(other.url) || !Collections.disjoint(urls(), other.urls()))
         && datacenter.equals(other.datacenter)
         && remoteNamespace.equals(other.remoteNamespace);
   }

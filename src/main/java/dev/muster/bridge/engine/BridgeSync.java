@@ -46,7 +46,11 @@ final class BridgeSync {
   /** Covers the listing that the client caches, and the plans that are made from it. */
   private final FetchMemory.Retention retained = Heap.FETCHES.retention();
 
-  private @Nullable Connection connection;
+  private volatile @Nullable Connection connection;
+
+  /** Whether the registry has reported a change since the latest pass began. */
+  private volatile boolean hasRemoteChange;
+
   private @Nullable Planned planned;
 
   /**
@@ -98,6 +102,7 @@ final class BridgeSync {
    * @return whether the pass has left work, so that the next one should start at once
    */
   boolean pass() {
+    hasRemoteChange = false;
     Connection open;
     Listing listing;
     Planned current;
@@ -109,7 +114,7 @@ final class BridgeSync {
     } catch (CompletionException storeFailure) {
       throw storeFailure; // The store failed, not the registry, so the status stays as it is.
     } catch (FetchMemory.TooLargeException tooLarge) {
-      connection = null; // Frees whatever the client has cached.
+      disconnect(); // Frees whatever the client has cached.
       retained.resize(0);
       if (retainImports(SyncContext.describe(tooLarge))) {
         return true;
@@ -133,20 +138,39 @@ final class BridgeSync {
     return listing;
   }
 
-  /** Returns the memory of the listing to the budget, once no further pass will start. */
+  boolean hasRemoteChange() {
+    return hasRemoteChange;
+  }
+
+  /** Stops watching and frees the listing, once no further pass will start. */
   void close() {
+    disconnect();
     retained.close();
   }
 
+  private void disconnect() {
+    Connection open = connection;
+    connection = null;
+    if (open != null) {
+      open.remote.close();
+    }
+  }
+
   private Connection connect() {
-    if (connection == null) {
+    Connection open = connection;
+    if (open == null) {
       RemoteRegistry remote =
           context
               .connector()
               .registry(context.store().local(), bridge, bridge.definition().target());
-      connection = new Connection(remote, new ExportWriter(context, remote, cancelled));
+      open = new Connection(remote, new ExportWriter(context, remote, cancelled));
+      connection = open;
+      remote.watch(() -> hasRemoteChange = true);
+      if (cancelled.getAsBoolean()) {
+        remote.close(); // The schedule may have been cancelled before there was a client to close.
+      }
     }
-    return connection;
+    return open;
   }
 
   /**
@@ -157,8 +181,9 @@ final class BridgeSync {
    * @return whether copies remain to be removed
    */
   private boolean retainImports(String error) {
-    if (connection != null) {
-      connection.writer.reset();
+    Connection open = connection;
+    if (open != null) {
+      open.writer.reset();
     }
     BridgeStatus before = status.stored();
     Failure failure = before.failure();

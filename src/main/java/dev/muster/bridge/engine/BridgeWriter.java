@@ -84,6 +84,14 @@ public class BridgeWriter {
           ErrorCode.INAPPLICABLE_CHANGE,
           "Several URLs and 'caCertificate' need all members of the cluster to be upgraded.");
     }
+    if (!state.settings().has(Feature.REGIONS)
+        && List.of(BridgeSettings.Type.MUSTER, BridgeSettings.Type.KUBERNETES)
+            .contains(settings.type())) {
+      throw new MusterException(
+          ErrorCode.INAPPLICABLE_CHANGE,
+          "Bridges of type %s need all members of the cluster to be upgraded."
+              .formatted(settings.type().text()));
+    }
     Bridge before = key.find(state);
     Bridge active = key.findActive(state);
     List<Guard> guards = new ArrayList<>();

@@ -64,6 +64,18 @@ public interface RemoteRegistry {
   Listing list();
 
   /**
+   * Lets the client keep its listing current in the background until {@link #close}, if the
+   * registry can stream its changes. Does not block. A client that is not told to watch must not
+   * start any thread.
+   *
+   * @param onChange makes the bridge call {@link #list} soon, instead of after its usual pause
+   */
+  default void watch(Runnable onChange) {}
+
+  /** Stops watching, also if {@link #watch} is called later. Does not block. */
+  default void close() {}
+
+  /**
    * Creates or replaces a copy. Does nothing if an instance has registered itself under the copy's
    * id since the last listing.
    *

@@ -4,6 +4,7 @@ import static dev.muster.error.MusterException.invalidField;
 
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.ConfigSettings;
+import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.config.DisplayText;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.outbound.CaCertificates;
@@ -24,8 +25,11 @@ public final class BridgeRules {
   public static final int RETAIN_SECONDS_MIN = 1;
   public static final int RETAIN_SECONDS_MAX = 86_400;
   public static final int CREDENTIAL_CHARS_MAX = 4_096;
+  public static final int SELECTOR_CHARS_MAX = 1_024;
 
   private static final Pattern SCOPE = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
+  private static final Pattern KUBERNETES_NAMESPACE =
+      Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
   private BridgeRules() {}
 
@@ -35,6 +39,14 @@ public final class BridgeRules {
    */
   public static void check(
       BridgeSettings settings, @Nullable String credential, OutboundPolicy outbound) {
+    if (settings.type() == BridgeSettings.Type.KUBERNETES) {
+      checkKubernetes(settings, credential);
+    } else if (!settings.kubernetes().equals(KubernetesSettings.NONE)) {
+      throw invalidField(
+          "type", "must be kubernetes to use 'labelSelector', 'configMaps' or 'secrets'");
+    } else if (settings.url().isEmpty()) {
+      throw invalidField("url", "must not be empty");
+    }
     Limits.requireAtMost("bridge.urls", settings.urls().size(), URLS_MAX, "URLs");
     List<HttpUrl> urls =
         settings.urls().stream().map(url -> HttpUrl.parse(url, "credential")).toList();
@@ -70,6 +82,23 @@ public final class BridgeRules {
       DisplayText.requirePlain("credential", credential);
     }
     urls.forEach(url -> outbound.checkHost("url", url.host()));
+  }
+
+  private static void checkKubernetes(BridgeSettings settings, @Nullable String credential) {
+    if (settings.exports()) {
+      throw invalidField("direction", "must be import for Kubernetes");
+    }
+    if (!KUBERNETES_NAMESPACE.matcher(settings.remoteNamespace()).matches()) {
+      throw invalidField("remoteNamespace", "must be the name of a Kubernetes namespace");
+    }
+    if (settings.url().isEmpty() && credential != null && !credential.isEmpty()) {
+      throw invalidField(
+          "credential", "needs 'url'. Without both, the pod's service account is used");
+    }
+    String selector = settings.kubernetes().labelSelector();
+    Limits.requireAtMost(
+        "bridge.labelSelector", selector.length(), SELECTOR_CHARS_MAX, "characters");
+    DisplayText.requirePlain("labelSelector", selector);
   }
 
   private static void checkCertificates(String pem, List<HttpUrl> urls) {

@@ -29,6 +29,9 @@ public record BridgeView(
     @Nullable String group,
     @Nullable ConfigSettings config,
     @Nullable String caCertificate,
+    @Nullable String labelSelector,
+    @Nullable Boolean configMaps,
+    @Nullable Boolean secrets,
     boolean hasCredential,
     long revision,
     BridgeProgress status) {
@@ -69,6 +72,9 @@ public record BridgeView(
         orNull(settings.group()),
         settings.config(),
         orNull(settings.caCertificate()),
+        orNull(settings.kubernetes().labelSelector()),
+        settings.kubernetes().configMaps() ? true : null,
+        settings.kubernetes().secrets() ? true : null,
         !bridge.definition().target().credential().isEmpty(),
         bridge.revision(),
         progress(call, state, bridge));

@@ -33,7 +33,9 @@ public enum Feature {
    */
   WHOLE_CHANGES(7),
   /** Entries carry the steady clock of a {@link Timeline}. Allows {@link Command.SetClock}. */
-  CLUSTER_CLOCK(8);
+  CLUSTER_CLOCK(8),
+  /** Allows bridges to other Muster clusters and to Kubernetes. */
+  REGIONS(9);
 
   private final int number;
 

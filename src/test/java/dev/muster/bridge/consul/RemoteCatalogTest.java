@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
@@ -136,7 +137,8 @@ class RemoteCatalogTest {
               "",
               "",
               null,
-              "");
+              "",
+              KubernetesSettings.NONE);
       assertEquals(
           listing.instances().subList(0, 3),
           new RemoteCatalog(RemoteServer.consul(http, consul.url(), ConsulAgent.TOKEN), few, false)

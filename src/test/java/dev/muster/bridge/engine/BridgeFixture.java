@@ -128,7 +128,17 @@ abstract class BridgeFixture {
 
   static BridgeSettings settings(String url, Direction direction, String... services) {
     return new BridgeSettings(
-        DEFAULTS.type(), url, direction, List.of(services), 300, "", "", "", null, "");
+        DEFAULTS.type(),
+        url,
+        direction,
+        List.of(services),
+        300,
+        "",
+        "",
+        "",
+        null,
+        "",
+        KubernetesSettings.NONE);
   }
 
   void put(BridgeSettings settings) {

@@ -6,6 +6,7 @@ import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.BridgeWriter;
 import dev.muster.bridge.engine.ConfigSettings;
+import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.cluster.Await;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.Credentials;
@@ -126,7 +127,8 @@ class FollowSchedulerTest {
             "",
             "",
             new ConfigSettings(List.of(), 1),
-            "");
+            "",
+            KubernetesSettings.NONE);
     new BridgeWriter(store, new Credentials(secrets))
         .put(new BridgeKey(namespace, "old"), settings, null)
         .join();

@@ -128,11 +128,12 @@ class RemoteRegistriesTest {
               "POST",
               "/nacos/v1/ns/instance?serviceName=cart&ip=127.0.0.2&port=8080&weight=0.5&metadata=zone=z",
               "");
+      default -> throw new IllegalArgumentException(type.text());
     }
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"CONSUL", "EUREKA", "NACOS"})
   void listsAnOriginalAsTheAdapterStoresIt(BridgeSettings.Type type) {
     register(type);
     RemoteInstance listed = open(type).list().instances().get(0);
@@ -162,7 +163,7 @@ class RemoteRegistriesTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"CONSUL", "EUREKA", "NACOS"})
   void listsUpdatesAndRemovesACopy(BridgeSettings.Type type) {
     RemoteRegistry registry = open(type);
     for (Health health : List.of(Health.PASSING, Health.CRITICAL, Health.PASSING)) {
@@ -179,7 +180,7 @@ class RemoteRegistriesTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"CONSUL", "EUREKA", "NACOS"})
   void leavesAnInstanceAloneThatRegisteredSinceTheListing(BridgeSettings.Type type) {
     RemoteRegistry registry = open(type);
     RemoteInstance copy = copy(registry, "cart", Health.CRITICAL);
@@ -292,7 +293,7 @@ class RemoteRegistriesTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"CONSUL", "EUREKA", "NACOS"})
   void aWrongUrlIsNotAnEmptyRegistry(BridgeSettings.Type type) {
     assertThrows(RemoteException.class, () -> open(type, Http.API + "/other").list());
   }

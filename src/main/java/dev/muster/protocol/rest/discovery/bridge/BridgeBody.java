@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.BridgeSettings.Direction;
 import dev.muster.bridge.engine.ConfigSettings;
+import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.bridge.service.BridgeRules;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -18,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * The request body that stores or previews a bridge. An omitted setting gets its default, but an
  * omitted credential keeps the stored one.
  */
-@Schema(requiredProperties = {"type", "url"})
+@Schema(requiredProperties = "type")
 public record BridgeBody(
-    @Schema(enumeration = {"consul", "eureka", "nacos"}) @Nullable String type,
+    @Schema(enumeration = {"consul", "eureka", "nacos", "muster", "kubernetes"})
+        @Nullable String type,
     @Nullable String url,
     @Schema(enumeration = {"both", "import", "export"}) @Nullable String direction,
     @Nullable List<@Nullable String> services,
@@ -33,7 +35,10 @@ public record BridgeBody(
     @Nullable String remoteNamespace,
     @Nullable String group,
     @Nullable BridgeConfigBody config,
-    @Nullable String caCertificate) {
+    @Nullable String caCertificate,
+    @Nullable String labelSelector,
+    @Nullable Boolean configMaps,
+    @Nullable Boolean secrets) {
 
   public record BridgeConfigBody(
       @Nullable List<@Nullable String> prefixes,
@@ -45,20 +50,25 @@ public record BridgeBody(
    * BridgeRules} checks the other values.
    */
   BridgeSettings toSettings() {
-    return new BridgeSettings(
+    BridgeSettings.Type chosen =
         choice(
             "type",
             required("type", type),
             BridgeSettings.Type.values(),
-            BridgeSettings.Type::text),
-        required("url", url),
+            BridgeSettings.Type::text);
+    boolean isKubernetes = chosen == BridgeSettings.Type.KUBERNETES;
+    return new BridgeSettings(
+        chosen,
+        isKubernetes ? requireNonNullElse(url, "") : required("url", url),
         direction == null
-            ? Direction.BOTH
+            ? (isKubernetes ? Direction.IMPORT : Direction.BOTH)
             : choice("direction", direction, Direction.values(), Direction::text),
         services == null ? List.of("*") : requireNoNulls("services", services),
         requireNonNullElse(retainSeconds, BridgeSettings.RETAIN_SECONDS_DEFAULT),
         requireNonNullElse(datacenter, ""),
-        requireNonNullElse(remoteNamespace, ""),
+        isKubernetes
+            ? required("remoteNamespace", remoteNamespace)
+            : requireNonNullElse(remoteNamespace, ""),
         requireNonNullElse(group, ""),
         config == null
             ? null
@@ -68,7 +78,11 @@ public record BridgeBody(
                     : requireNoNulls("config.prefixes", config.prefixes),
                 requireNonNullElse(
                     config.intervalSeconds, ConfigSettings.INTERVAL_SECONDS_DEFAULT)),
-        requireNonNullElse(caCertificate, ""));
+        requireNonNullElse(caCertificate, ""),
+        new KubernetesSettings(
+            requireNonNullElse(labelSelector, ""),
+            Boolean.TRUE.equals(configMaps),
+            Boolean.TRUE.equals(secrets)));
   }
 
   private static String required(String field, @Nullable String value) {
