@@ -106,8 +106,8 @@ class ArchitectureTest {
       compat access audit config coordination discovery format service subscription store.core \
       store.leader store.memory store.namespace store.replicated store.session store.tree \
       store.watch
-      bridge access audit compat config discovery outbound outbox service subscription store.core \
-      store.hash store.leader store.memory store.namespace store.replicated
+      bridge access audit compat config discovery format outbound outbox service subscription \
+      store.core store.hash store.leader store.memory store.namespace store.replicated
       gitsource access audit config format outbound outbox service store.core store.hash \
       store.leader store.memory store.namespace store.replicated
       webhook config discovery outbound outbox service store.core store.leader store.namespace \

@@ -6,10 +6,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Authentication with Kubernetes service account tokens. The defaults fit a node in a pod. */
+/**
+ * The Kubernetes cluster whose service accounts may sign in, and to which a bridge without a URL
+ * connects. The defaults fit a node in a pod.
+ */
 @ConfigMapping(prefix = "muster.kubernetes")
 public interface KubernetesConfig {
-  /** The audience that tokens must have. If unset, the node never contacts the API server. */
+  /** The audience that tokens must have. If unset, service accounts cannot sign in. */
   Optional<String> audience();
 
   @WithDefault("https://kubernetes.default.svc")
@@ -19,7 +22,7 @@ public interface KubernetesConfig {
   @WithDefault("/var/run/secrets/kubernetes.io/serviceaccount/ca.crt")
   Path caFile();
 
-  /** The token with which this node reads the cluster's public keys. */
+  /** The token with which this node signs in to the API server. */
   @WithDefault("/var/run/secrets/kubernetes.io/serviceaccount/token")
   Path tokenFile();
 }

@@ -1,6 +1,7 @@
 package dev.muster.boot;
 
 import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.bridge.kubernetes.ServiceAccount;
 import dev.muster.config.secret.Credentials;
 import dev.muster.outbound.AllowList;
 import dev.muster.outbound.OutboundHttp;
@@ -45,6 +46,12 @@ class OutboundProducer {
   @Singleton
   OutboundHttp bridgeHttp(OutboundPolicy policy) {
     return OutboundHttp.pooled(policy);
+  }
+
+  @Produces
+  @Singleton
+  ServiceAccount serviceAccount(KubernetesConfig kubernetes) {
+    return new ServiceAccount(kubernetes.apiServer(), kubernetes.caFile(), kubernetes.tokenFile());
   }
 
   void close(@Disposes OutboundHttp http) {

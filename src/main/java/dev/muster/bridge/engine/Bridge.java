@@ -157,7 +157,7 @@ public record Bridge(String namespace, String name, Node node, Definition defini
   }
 
   /** Returns the services of the bridge's namespace by name. */
-  Map<String, Node> services(State state) {
+  public Map<String, Node> services(State state) {
     Node all = state.tree().find(NamespaceNodes.services(namespace));
     return all == null ? Map.of() : all.children();
   }

@@ -2,6 +2,7 @@ package dev.muster.bridge.engine;
 
 import dev.muster.bridge.engine.BridgeStatus.Failure;
 import dev.muster.bridge.engine.Entry.Role;
+import dev.muster.bridge.engine.RemotePlatform.Reconciled;
 import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.store.core.State;
@@ -105,12 +106,18 @@ final class BridgeSync {
     hasRemoteChange = false;
     Connection open;
     Listing listing;
+    Reconciled reconciled;
     Planned current;
     try {
       open = connect();
       listing = Heap.FETCHES.call(() -> retain(open.remote.list()));
-      Object inputs = List.of(listing, open.writer.sentVersion());
-      current = reuseOrReplan(inputs, () -> importAndPlanExports(open, listing, inputs));
+      reconciled =
+          open.remote instanceof RemotePlatform platform
+              ? platform.reconcile(context, bridge, listing)
+              : null;
+      Listing imports = reconciled == null ? listing : reconciled.imports();
+      Object inputs = List.of(imports, open.writer.sentVersion());
+      current = reuseOrReplan(inputs, () -> importAndPlanExports(open, imports, inputs));
     } catch (CompletionException storeFailure) {
       throw storeFailure; // The store failed, not the registry, so the status stays as it is.
     } catch (FetchMemory.TooLargeException tooLarge) {
@@ -123,7 +130,7 @@ final class BridgeSync {
     } catch (RuntimeException failure) {
       return retainImports(SyncContext.describe(failure));
     }
-    SyncResult exports = export(open, current);
+    SyncResult exports = reconciled == null ? export(open, current) : SyncResult.of(reconciled);
     List<Problem> problems = new ArrayList<>(current.imports.problems);
     problems.addAll(exports.problems);
     listing.problems().stream()

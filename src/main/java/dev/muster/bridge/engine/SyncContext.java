@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
 import org.jboss.logging.Logger;
 
 /** The dependencies that the passes of all bridges share during one leader term. */
-record SyncContext(
+public record SyncContext(
     ReplicatedStore store,
     LeaderTerm term,
     BridgeScheduler.Connector connector,
@@ -46,7 +46,7 @@ record SyncContext(
   }
 
   /** Commits changes under the {@link #guards}, and returns whether they were applied. Blocks. */
-  boolean commit(Bridge bridge, List<Change> changes) {
+  public boolean commit(Bridge bridge, List<Change> changes) {
     return store.submit(new Command.Transact(guards(bridge), changes)).join() instanceof Reply.Done;
   }
 
@@ -55,7 +55,7 @@ record SyncContext(
    * check guards, so a pass calls this before it writes there. A write can still arrive after the
    * leader is deposed, in which case the next leader corrects it.
    */
-  boolean isCurrent(Bridge bridge) {
+  public boolean isCurrent(Bridge bridge) {
     State state = store.linearizable().join();
     Node node = state.tree().find(bridge.path());
     return term.isCurrent(state)
@@ -67,7 +67,7 @@ record SyncContext(
    * Returns the message to show in the status for a failure. An unexpected exception is named only
    * by its class, because its message could contain the credential.
    */
-  static String describe(RuntimeException failure) {
+  public static String describe(RuntimeException failure) {
     if (failure instanceof RemoteException
         || failure instanceof RejectedCopyException
         || failure instanceof MusterException) {

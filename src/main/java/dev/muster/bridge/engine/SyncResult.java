@@ -18,6 +18,15 @@ final class SyncResult {
   /** Why a request to the other registry failed, or null if none did. */
   @Nullable String error;
 
+  static SyncResult of(RemotePlatform.Reconciled reconciled) {
+    var result = new SyncResult();
+    result.problems.addAll(reconciled.problems());
+    result.copies = reconciled.exported();
+    result.hasBacklog = reconciled.hasBacklog();
+    result.error = reconciled.error();
+    return result;
+  }
+
   /** Reports each original for which the plan found no free id. */
   void addUnplaced(String service, CopyPlan plan) {
     for (Entry original : plan.unplaced()) {

@@ -21,6 +21,7 @@ import dev.muster.service.ServiceOperation;
 import dev.muster.service.StateWait;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.cluster.ClusterService;
 import dev.muster.service.namespace.NamespaceBridges;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
@@ -125,10 +126,16 @@ public class BridgeService implements NamespaceBridges {
         Action.BRIDGE_PUT,
         key,
         Map.of(
-            "type", settings.type().text(),
-            "url", settings.url(),
-            "direction", settings.direction().text(),
-            "config", Boolean.toString(settings.config() != null)));
+            "type",
+            settings.type().text(),
+            "url",
+            settings.url(),
+            "direction",
+            settings.direction().text(),
+            "config",
+            Boolean.toString(settings.config() != null),
+            "secrets",
+            Boolean.toString(settings.kubernetes().secrets())));
     return settings;
   }
 
@@ -259,6 +266,16 @@ public class BridgeService implements NamespaceBridges {
       operation.requiring(Verb.REGISTER, Addresses.services(key.namespace()));
     }
     operation.requiring(Verb.READ, Addresses.services(key.namespace()));
+    if (settings.type() == BridgeSettings.Type.KUBERNETES && settings.url().isEmpty()) {
+      // The pod's service account serves the whole cluster, and may reach other teams' objects.
+      operation.requiring(Verb.ADMIN, ClusterService.CLUSTER);
+    }
+    if (settings.kubernetes().configMaps() || settings.kubernetes().secrets()) {
+      operation.requiring(Verb.READ, Addresses.configs(key.namespace()));
+    }
+    if (settings.kubernetes().secrets()) {
+      operation.requiring(Verb.REVEAL, Addresses.configs(key.namespace()));
+    }
     if (settings.config() != null) {
       // The result shows whether a key equals its item, which would confirm a guess of a secret.
       List.of(Verb.PUBLISH, Verb.READ, Verb.REVEAL)

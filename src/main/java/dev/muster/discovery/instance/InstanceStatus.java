@@ -54,6 +54,7 @@ public record InstanceStatus(
   static final String DRAINING_ATTRIBUTE = "draining";
   static final String MAINTENANCE_ATTRIBUTE = "maintenance";
   static final String PROTECTED_ATTRIBUTE = "kept";
+  private static final String STOPPING_ATTRIBUTE = "stopping";
 
   private static final String ELLIPSIS = "...";
   private static final InstanceStatus NONE =
@@ -172,6 +173,26 @@ public record InstanceStatus(
 
   public static boolean isInMaintenance(Node node) {
     return node.attributes().containsKey(MAINTENANCE_ATTRIBUTE);
+  }
+
+  /** Returns why the platform that runs the instance is stopping it, or null if it is not. */
+  public static @Nullable String stopping(Node node) {
+    return node.attributes().get(STOPPING_ATTRIBUTE);
+  }
+
+  /**
+   * Returns a node's attributes with a reason for {@link #stopping}, or without one. The instance
+   * is in maintenance while it has one, even if it registers again.
+   */
+  public static PSortedMap<String, String> withStopping(
+      PSortedMap<String, String> attributes, @Nullable String reason) {
+    String maintenance = attributes.get(MAINTENANCE_ATTRIBUTE);
+    boolean isForHost =
+        maintenance != null && !maintenance.equals(attributes.get(STOPPING_ATTRIBUTE));
+    return put(
+        put(attributes, STOPPING_ATTRIBUTE, reason),
+        MAINTENANCE_ATTRIBUTE,
+        isForHost ? maintenance : reason);
   }
 
   /**
@@ -320,7 +341,11 @@ public record InstanceStatus(
             all,
             DRAINING_ATTRIBUTE,
             drainingSinceMillis == null ? null : Long.toString(drainingSinceMillis));
-    all = put(all, MAINTENANCE_ATTRIBUTE, maintenance);
+    all =
+        put(
+            all,
+            MAINTENANCE_ATTRIBUTE,
+            maintenance != null ? maintenance : all.get(STOPPING_ATTRIBUTE));
     return put(all, PROTECTED_ATTRIBUTE, protectedBy == null ? null : protectedBy.text);
   }
 

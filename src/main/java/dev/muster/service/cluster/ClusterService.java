@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Reports the status of the cluster and its nodes. */
 @Singleton
 public class ClusterService {
-  static final Address CLUSTER = Address.of("cluster");
+  public static final Address CLUSTER = Address.of("cluster");
 
   private final ReplicatedStore store;
   private final BlockingQueries queries;

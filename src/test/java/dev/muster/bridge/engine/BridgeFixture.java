@@ -49,17 +49,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** An in-memory store with a namespace, a registry, and a leader whose passes run in its ticks. */
-abstract class BridgeFixture {
-  static final String NS = "shop";
+public abstract class BridgeFixture {
+  protected static final String NS = "shop";
   static final String URL = "http://old";
   static final BridgeKey BRIDGE = new BridgeKey(NS, "legacy");
   static final BridgeSettings DEFAULTS = BridgeSettings.of(BridgeSettings.Type.EUREKA, URL);
-  static final Instance A = Instance.of("10.0.0.1", 8080);
-  static final Instance B = Instance.of("10.0.0.2", 8080);
+  protected static final Instance A = Instance.of("10.0.0.1", 8080);
+  protected static final Instance B = Instance.of("10.0.0.2", 8080);
 
   private final long startMillis = System.currentTimeMillis();
   long elapsedMillis;
-  final LocalStore store = new LocalStore(this::clock, Runnable::run);
+  protected final LocalStore store = new LocalStore(this::clock, Runnable::run);
   final InterleavedStore leaderStore = new InterleavedStore(store);
   final InterleavedStore clientStore = new InterleavedStore(store);
   final Credentials credentials = new Credentials(new Secrets(TestMasterKeys.of("a")));
@@ -78,10 +78,11 @@ abstract class BridgeFixture {
   /** The URL and the credential of each client that was opened. */
   final List<String> connections = new ArrayList<>();
 
+  protected BridgeScheduler.Connector connector = this::connect;
   BridgeScheduler leader;
 
   @BeforeEach
-  void createNamespace() {
+  protected void createNamespace() {
     for (Feature feature : Feature.values()) {
       store.submitFromOtherNode(new Command.EnableFeature(feature));
     }
@@ -90,7 +91,7 @@ abstract class BridgeFixture {
   }
 
   @AfterEach
-  void closeStore() {
+  protected void closeStore() {
     store.close();
   }
 
@@ -99,10 +100,10 @@ abstract class BridgeFixture {
   }
 
   /** Starts a leader that knows nothing of the previous one. */
-  void elect() {
+  protected void elect() {
     leader =
         new BridgeScheduler(
-            leaderStore, this::connect, InstanceLimits.DEFAULT, this::clock, Runnable::run);
+            leaderStore, connector, InstanceLimits.DEFAULT, this::clock, Runnable::run);
     leader.begin(
         new LeaderTerm(
             write(
@@ -141,7 +142,7 @@ abstract class BridgeFixture {
         KubernetesSettings.NONE);
   }
 
-  void put(BridgeSettings settings) {
+  protected void put(BridgeSettings settings) {
     bridges.put(BRIDGE, settings, null).join();
     pass();
   }
@@ -151,25 +152,25 @@ abstract class BridgeFixture {
     leader.tick(elapsedMillis);
   }
 
-  void passes(int count) {
+  protected void passes(int count) {
     for (int i = 0; i < count; i++) {
       pass();
     }
   }
 
-  Bridge bridge() {
+  protected Bridge bridge() {
     return Bridge.find(store.local(), NS, BRIDGE.name());
   }
 
-  Phase phase() {
+  protected Phase phase() {
     return Phase.of(store.local(), bridge());
   }
 
-  static InstanceKey key(String id) {
+  protected static InstanceKey key(String id) {
     return new InstanceKey(NS, "cart", id);
   }
 
-  void register(InstanceKey key, Instance instance) {
+  protected void register(InstanceKey key, Instance instance) {
     registry.register(key, new Registration(instance, Presence.Lease.DEFAULT)).join();
   }
 
@@ -184,12 +185,12 @@ abstract class BridgeFixture {
         InstanceStatus.LEASE, Health.CRITICAL, StatusWording.LEASE_EXPIRED, 0);
   }
 
-  Node node(InstanceKey key) {
+  protected Node node(InstanceKey key) {
     return store.local().tree().find(key.path());
   }
 
   /** Returns a namespace's instances by {@code service/id}. */
-  SortedMap<String, Node> instances(String namespace) {
+  protected SortedMap<String, Node> instances(String namespace) {
     SortedMap<String, Node> all = new TreeMap<>();
     store
         .local()
@@ -203,7 +204,7 @@ abstract class BridgeFixture {
     return all;
   }
 
-  List<String> copyNames() {
+  protected List<String> copyNames() {
     return instances(NS).entrySet().stream()
         .filter(each -> Copies.isCopy(each.getValue()))
         .map(Map.Entry::getKey)

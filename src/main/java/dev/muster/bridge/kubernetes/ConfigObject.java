@@ -1,0 +1,139 @@
+package dev.muster.bridge.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.error.MusterException;
+import dev.muster.format.edit.PropertyForm;
+import dev.muster.store.hash.Sha256;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A ConfigMap or Secret that asks for an application's configuration.
+ *
+ * @param profiles the profiles, separated by commas
+ * @param key the key to fill, whose extension selects the format
+ * @param bridge the bridge that has filled the object, or empty if none has
+ * @param checksum the SHA-256 of the key's value, or empty if the object's annotation has another
+ */
+record ConfigObject(
+    Kind kind,
+    String name,
+    String uid,
+    String resourceVersion,
+    String application,
+    String profiles,
+    String key,
+    String bridge,
+    String checksum) {
+  static final String APPLICATION = "muster.dev/application";
+  static final String PROFILES = "muster.dev/profiles";
+  static final String KEY = "muster.dev/key";
+  static final String BRIDGE = "muster.dev/bridge";
+  static final String CHECKSUM = "muster.dev/checksum";
+
+  enum Kind {
+    CONFIG_MAP("ConfigMap", "configmaps"),
+    SECRET("Secret", "secrets");
+
+    final String text;
+    final String resource;
+
+    Kind(String text, String resource) {
+      this.text = text;
+      this.resource = resource;
+    }
+  }
+
+  static ConfigObject read(Kind kind, JsonNode object) {
+    JsonNode metadata = object.path("metadata");
+    JsonNode annotations = metadata.path("annotations");
+    String key = annotations.path(KEY).asText(PropertyForm.PROPERTIES.fileName());
+    JsonNode value = object.path("data").path(key);
+    String checksum =
+        Sha256.hex(
+            kind == Kind.SECRET
+                ? Base64.getDecoder().decode(value.asText())
+                : value.asText().getBytes(UTF_8));
+    return new ConfigObject(
+        kind,
+        metadata.path("name").asText(),
+        metadata.path("uid").asText(),
+        metadata.path("resourceVersion").asText(),
+        metadata.path("labels").path(APPLICATION).asText(),
+        annotations.path(PROFILES).asText(),
+        key,
+        annotations.path(BRIDGE).asText(),
+        value.isTextual() && checksum.equals(annotations.path(CHECKSUM).asText()) ? checksum : "");
+  }
+
+  /** Returns the format that the key's extension names. Fails if it names none. */
+  PropertyForm form() {
+    return switch (key.substring(key.lastIndexOf('.') + 1)) {
+      case "properties" -> PropertyForm.PROPERTIES;
+      case "yaml", "yml" -> PropertyForm.YAML;
+      case "json" -> PropertyForm.TYPED;
+      case "env" -> PropertyForm.ENV;
+      default ->
+          throw MusterException.invalidField(
+              KEY, "must end with .properties, .yaml, .yml, .json or .env");
+    };
+  }
+
+  /** Describes the application as a client in a namespace. Fails if a name is invalid. */
+  ClientSpec client(String namespace) {
+    List<String> names =
+        Stream.of(profiles.split(","))
+            .map(String::strip)
+            .filter(each -> !each.isEmpty())
+            .distinct()
+            .toList();
+    if (names.size() > EffectiveLimits.PROFILES_MAX
+        || !names.stream().allMatch(ClientSpec::isProfile)) {
+      throw MusterException.invalidField(
+          PROFILES,
+          "must be up to %d comma-separated names, each %s"
+              .formatted(EffectiveLimits.PROFILES_MAX, ClientSpec.PROFILE_RULE));
+    }
+    if (application.isEmpty()) {
+      throw MusterException.invalidField(APPLICATION, "must name an application");
+    }
+    return ClientSpec.of(namespace, application, names);
+  }
+
+  /**
+   * Returns the body of a server-side apply that sets the key and Muster's annotations. The API
+   * server rejects it if the object has changed or is gone, and removes a key that Muster has set
+   * before.
+   */
+  String patch(String writer, byte[] content) {
+    ObjectNode patch =
+        JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", kind.text);
+    patch
+        .putObject("metadata")
+        .put("name", name)
+        .put("uid", uid)
+        .put("resourceVersion", resourceVersion)
+        .putObject("annotations")
+        .put(BRIDGE, writer)
+        .put(CHECKSUM, Sha256.hex(content));
+    patch
+        .putObject("data")
+        .put(
+            key,
+            kind == Kind.SECRET
+                ? Base64.getEncoder().encodeToString(content)
+                : new String(content, UTF_8));
+    return patch.toString();
+  }
+
+  long heapBytes() {
+    return 1_024L + profiles.length() + key.length() + bridge.length();
+  }
+}

@@ -1,0 +1,226 @@
+package dev.muster.bridge.kubernetes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.BridgeFixture;
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.BridgeStatus;
+import dev.muster.bridge.engine.KubernetesSettings;
+import dev.muster.bridge.engine.RemotePlatform;
+import dev.muster.bridge.engine.RemotePlatform.Reconciled;
+import dev.muster.bridge.engine.RemoteRegistry.Listing;
+import dev.muster.bridge.engine.SyncContext;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.secret.TestMasterKeys;
+import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.OriginMark;
+import dev.muster.discovery.instance.Port;
+import dev.muster.outbound.RemoteServer;
+import dev.muster.outbound.StubServer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Runs the bridge's passes over lists of pods, with an in-memory store. */
+class PodRegistrationsTest extends BridgeFixture {
+  private static final InstanceKey CART = key("cart-1");
+  private static final String OLD = pod("cart-1", "old", "10.0.0.1");
+  private static final String TERMINATING = OLD.replace("'uid'", "'deletionTimestamp':'now','uid'");
+  private static final String SUCCESSOR = pod("cart-2", "new", "10.0.0.1");
+
+  private volatile String pods = OLD;
+  private volatile String slices = "";
+  private StubServer api;
+
+  private static String pod(String name, String uid, String address) {
+    return "{'metadata':{'name':'%s','uid':'%s'},'spec':{},'status':{'podIPs':[{'ip':'%s'}]}}"
+        .formatted(name, uid, address);
+  }
+
+  private static String slice(String address, String ports) {
+    return ("{'metadata':{'name':'%s','labels':{'kubernetes.io/service-name':'cart'}},'ports':[%s],"
+            + "'endpoints':[{'addresses':['%1$s'],'zone':'z1','targetRef':{'name':'cart-1','uid':'old'}}]}")
+        .formatted(address, ports);
+  }
+
+  @BeforeEach
+  void startBridge() throws IOException {
+    api =
+        new StubServer(
+            request ->
+                "{'metadata':{'resourceVersion':'1'},'items':[%s]}"
+                    .formatted(request.contains("/pods") ? pods : slices));
+    var settings =
+        new BridgeSettings(
+            BridgeSettings.Type.KUBERNETES,
+            api.url(),
+            BridgeSettings.Direction.IMPORT,
+            List.of("*"),
+            300,
+            "",
+            "shop",
+            "",
+            null,
+            "",
+            KubernetesSettings.NONE);
+    var configs = new EffectiveConfigs(new Secrets(TestMasterKeys.of("a")));
+    RemoteServer server = RemoteServer.withToken(api.http, api.url(), "");
+    connector =
+        (state, bridge, target) ->
+            withoutWatches(new KubernetesRemote(() -> server, settings, configs));
+    elect();
+    put(settings);
+  }
+
+  /** Makes each pass list again, so that the test needs no thread. */
+  private static RemotePlatform withoutWatches(KubernetesRemote remote) {
+    return new RemotePlatform() {
+      @Override
+      public Listing list() {
+        return remote.list();
+      }
+
+      @Override
+      public Reconciled reconcile(SyncContext context, Bridge bridge, Listing listing) {
+        return remote.reconcile(context, bridge, listing);
+      }
+    };
+  }
+
+  @AfterEach
+  void stopServer() {
+    api.close();
+  }
+
+  private void show(String... objects) {
+    pods = String.join(",", objects);
+    passes(2);
+    assertEquals(BridgeStatus.Phase.SYNCED, phase());
+  }
+
+  private boolean receivesTraffic(InstanceKey key) {
+    return node(key) != null && InstanceStatus.receivesTraffic(node(key), Health.WARNING);
+  }
+
+  private void registerAndBind(Instance instance) {
+    register(CART, instance);
+    show(pods);
+    assertTrue(receivesTraffic(CART));
+  }
+
+  @Test
+  void aTerminatingPodStaysOutOfTrafficWhenItRegistersAgain() {
+    registerAndBind(A);
+    show(TERMINATING);
+    assertFalse(receivesTraffic(CART));
+
+    register(CART, A.withMetadata("changed", "yes"));
+    assertFalse(receivesTraffic(CART));
+  }
+
+  @Test
+  void aNewLeaderRemovesThePodsThatWereDeletedBeforeItsElection() {
+    registerAndBind(A);
+    register(key("outside"), B);
+    elect();
+    show();
+    assertEquals(Set.of("cart/outside"), instances(NS).keySet());
+    assertTrue(receivesTraffic(key("outside")));
+  }
+
+  @Test
+  void aPodThatReusesAnAddressGetsOnlyItsOwnTraffic() {
+    registerAndBind(A);
+    register(key("cart-2"), A);
+    show(TERMINATING, SUCCESSOR);
+    assertEquals(Set.of("cart/cart-2"), instances(NS).keySet());
+    assertTrue(receivesTraffic(key("cart-2")));
+  }
+
+  @Test
+  void aDeletedPodThatRegistersAgainStaysOutOfTraffic() {
+    registerAndBind(A);
+    show();
+    register(CART, A);
+    show();
+    assertTrue(InstanceStatus.isInMaintenance(node(CART)));
+
+    show(SUCCESSOR);
+    assertEquals(Set.of(), instances(NS).keySet());
+
+    registerAndBind(A);
+  }
+
+  @Test
+  void anInstanceThatMovesToAnotherAddressReturnsToTraffic() {
+    registerAndBind(A);
+    show(TERMINATING);
+    register(CART, B);
+    show();
+    assertTrue(receivesTraffic(CART));
+  }
+
+  @Test
+  void aPodIsFoundByItsHostNameInItsOwnNamespaceOnly() {
+    pods = OLD.replace("'spec':{}", "'spec':{'subdomain':'cart'}");
+    register(key("other"), Instance.of("cart-1.cart.pay.svc.cluster.local", 80));
+    registerAndBind(Instance.of("cart-1.cart.shop.svc.cluster.local", 80));
+    show();
+    assertEquals(Set.of("cart/other"), instances(NS).keySet());
+  }
+
+  @Test
+  void aPodInTheHostsNetworkOwnsOnlyItsDeclaredPorts() {
+    pods =
+        OLD.replace(
+            "'spec':{}",
+            "'spec':{'hostNetwork':true,'containers':[{'ports':[{'containerPort':8080}]}]}");
+    register(key("node"), Instance.of(A.address(), 9100));
+    registerAndBind(A);
+    show();
+    assertEquals(Set.of("cart/node"), instances(NS).keySet());
+  }
+
+  @Test
+  void aPodIsListedOnceWhateverItsAddressFamiliesAndItsRegisteredPort() {
+    String ports =
+        "{'name':'admin','port':9090},{'name':'http','port':80,'appProtocol':'kubernetes.io/h2c'}";
+    slices = slice("fd00::1", ports) + "," + slice("10.0.0.1", ports);
+    show(OLD);
+    assertEquals(List.of("cart/cart-1"), copyNames());
+    Instance copy = StoredInstance.of(node(CART)).instance();
+    assertEquals("10.0.0.1:80 z1", OriginMark.endpoint(copy) + " " + copy.zone());
+    assertEquals(
+        List.of(new Port("admin", 9090, "tcp"), new Port("http", 80, "h2c")), copy.ports());
+
+    register(key("own-id"), A);
+    show(OLD);
+    assertEquals(Set.of("cart/own-id"), instances(NS).keySet());
+
+    long revision = store.local().revision();
+    passes(60);
+    assertEquals(revision, store.local().revision());
+  }
+
+  @Test
+  void anEndpointLeavesWithItsPodBeforeItsSliceChanges() {
+    slices = slice("10.0.0.1", "{'name':'a-name-that-is-too-long','port':80}");
+    show(OLD);
+    assertTrue(receivesTraffic(CART));
+    assertEquals("port a-name-that-is-too-long", bridge().status().problems().get(0).id());
+
+    show(TERMINATING);
+    assertEquals(List.of(), copyNames());
+  }
+}
