@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * Compares the native executable with Consul: the memory of an idle server in a cluster of three,
- * and the CPU time of a command that reads a key. See docs/tutorial/installation.md.
+ * and the CPU time of a command that reads a key. See docs/reference/performance.md.
  */
 public final class NativeBench {
   private static final String NATIVE = System.getProperty("bench.native", "target/muster-native");

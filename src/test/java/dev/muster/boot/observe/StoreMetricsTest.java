@@ -119,7 +119,7 @@ class StoreMetricsTest {
     PrometheusMeterRegistry prometheus = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     register(prometheus);
     String scraped = prometheus.scrape();
-    String page = Files.readString(java.nio.file.Path.of("docs/operations/cluster.md"));
+    String page = Files.readString(java.nio.file.Path.of("docs/operations/monitoring.md"));
     TreeSet<String> documented = new TreeSet<>();
     Pattern.compile("`(muster_[a-z_]+)`")
         .matcher(page)
