@@ -31,6 +31,7 @@ BridgeList:
 BridgeConfigBody, ConfigSettings:
   prefixes: The key prefixes to follow; empty for all keys
   intervalSeconds: How often the leader reads the keys; 2 by default
+  rollout: The canary that delivers each change of another region; without it, all clients get a change at once
 
 BridgeProgress:
   state: One of `starting`, `synced`, `failing`, `paused` and `deleting`
@@ -44,6 +45,7 @@ BridgeProgress:
   problemsTotal: The number of instances that cannot be copied
   cleanup: The registries from which the bridge still has to remove its copies
   config: The result of following the configuration; absent if it is not followed
+  lagMillis: Every configuration change that the followed region acknowledged longer ago than this has been published here; absent if no region is followed, or the bridge has never been complete
 
 BridgeProblem:
   service: The instance's service
@@ -59,7 +61,7 @@ FollowStatus:
   state: Whether all keys are synced, or why not
   keys: The number of selected keys on the other server, without those of locks
   locks: The number of Consul keys that are skipped because they are used for locking
-  pending: The number of changes that wait for a review or a freeze, or that a preview would make
+  pending: The number of changes that wait for a review, a canary or a freeze, or that a preview would make
   problemCount: The number of keys that are not followed
   problems: The first 50 of those keys; empty without `read` on all items
   request: The change request with the pending changes
@@ -79,6 +81,30 @@ BridgePreview:
   problems: The first 20 instances that cannot be read
   changes: The first 1,000 changes to items
   config: The status after a sync, with the changes as `pending`; absent without `config`
+
+ConfigSnapshot:
+  version: A text that changes whenever an item, a schema or `upstream` does
+  upstream: The ids of the bridges through which these items arrive from other regions
+  items: The published items, and the deleted ones whose history is retained, by name
+  schemas: The schemas of the selected items and folders
+
+SnapshotItem:
+  name: The item's name
+  revision: The revision of its latest change
+  sharedRevisions: The retained revisions that changed both this item and another one
+  deleted: Whether the latest change deleted it
+  contentType: Its media type; empty if it is deleted
+  content: The Base64 of its content, decrypted if it is a secret; absent if it is deleted or withheld
+  withheld: Why a secret's content is missing
+  owner: Its contact, or empty
+  description: Its description, or empty
+  labels: Its labels
+  secret: Whether it is stored encrypted
+
+SnapshotSchema:
+  target: The item or folder that the schema applies to
+  coversFolder: Whether the target is a folder
+  content: The Base64 of the JSON Schema
 
 BridgeSyncStarted:
   name: The bridge's name

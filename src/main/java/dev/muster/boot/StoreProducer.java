@@ -8,11 +8,13 @@ import dev.muster.boot.observe.NotificationMetrics;
 import dev.muster.boot.observe.ProtectionMetrics;
 import dev.muster.bridge.engine.BridgeScheduler;
 import dev.muster.bridge.follow.FollowScheduler;
+import dev.muster.bridge.follow.RegionLag;
 import dev.muster.bridge.remote.BridgeConnector;
 import dev.muster.compat.consul.agent.NodeCheckPropagation;
 import dev.muster.compat.consul.kv.SessionReaper;
 import dev.muster.compat.zookeeper.EnsembleConfig;
 import dev.muster.compat.zookeeper.ZnodeSessions;
+import dev.muster.concurrent.Scheduler;
 import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.EvictingStore;
@@ -83,6 +85,8 @@ class StoreProducer {
     final LeaseMonitor leaseMonitor;
     final Dispatcher webhooks;
     final LeaderTasks leaderTasks;
+    final RegionLag regionLag;
+    final Scheduler lagExchange = new Scheduler("muster-region-lag");
 
     ClusterNode(
         RaftStore raft,
@@ -105,6 +109,7 @@ class StoreProducer {
               taskStore, leaseMonitor, ZnodeSessions.expiryGranularity(zookeeper.tick()));
       this.heartbeats = new HeartbeatRelay(raft, raft.peers(), expiry);
       this.webhooks = new Dispatcher(taskStore, webhookSender);
+      this.regionLag = new RegionLag(store, raft.peers());
       this.leaderTasks =
           new LeaderTasks(
               taskStore,
@@ -133,7 +138,8 @@ class StoreProducer {
                       }),
                   new SourceScheduler(taskStore, new Secrets(masterKeys), git),
                   new BridgeScheduler(taskStore, bridgeConnector, instanceLimits),
-                  new FollowScheduler(taskStore, new Secrets(masterKeys), bridgeConnector),
+                  new FollowScheduler(
+                      taskStore, new Secrets(masterKeys), bridgeConnector, regionLag),
                   new MasterKeyRotation(taskStore, masterKeys),
                   new ScheduledRequests(taskStore, new Secrets(masterKeys), clock),
                   new ServiceMonitor(taskStore, clock),
@@ -143,6 +149,7 @@ class StoreProducer {
                       taskStore, operations -> auditLog.get().recordDurably(operations))));
       heartbeats.start();
       leaderTasks.start();
+      lagExchange.repeat(RegionLag.EXCHANGE_INTERVAL, regionLag::exchange);
     }
   }
 
@@ -207,7 +214,7 @@ class StoreProducer {
               auditLog::get);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
       CapacityMetrics.register(registry, node.store, node.taskStore);
-      BridgeMetrics.register(registry, node.store);
+      BridgeMetrics.register(registry, node.store, node.regionLag);
       NotificationMetrics.register(registry, node.store, node.webhooks);
       var unused = node.raftStore.removed().thenRun(StoreProducer::exitAfterRemoval);
       return node;
@@ -224,6 +231,7 @@ class StoreProducer {
   }
 
   void close(@Disposes ClusterNode node) {
+    node.lagExchange.shutdownNow();
     node.leaderTasks.close();
     node.raftStore.close();
   }
@@ -245,6 +253,12 @@ class StoreProducer {
   @ApplicationScoped
   ClusterMembership membership(ClusterNode node) {
     return node.raftStore.membership();
+  }
+
+  @Produces
+  @Singleton
+  RegionLag regionLag(ClusterNode node) {
+    return node.regionLag;
   }
 
   @Produces

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads and changes one bridge through the REST API, and formats its status for the terminal. */
 final class BridgeClient {
   private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(10);
   private static final long POLL_MILLIS = 200;
   private static final List<String> SPEC_FIELDS =
       List.of(
@@ -83,6 +84,19 @@ final class BridgeClient {
   }
 
   /**
+   * Triggers a sync, and waits at most {@link #FAILOVER_TIMEOUT} for its result. Requests to a dead
+   * region can take much longer to fail.
+   */
+  void syncBriefly() {
+    api.json(request("POST").appendPath("sync"));
+    long startNanos = System.nanoTime();
+    while (configState(get()).equals("syncing")
+        && System.nanoTime() - startNanos < FAILOVER_TIMEOUT.toNanos()) {
+      pause();
+    }
+  }
+
+  /**
    * Polls until the leader has a result for the bridge's current settings and latest trigger, and
    * returns the bridge. Keeps polling after transient errors, and fails after {@link
    * #SYNC_TIMEOUT}.
@@ -103,16 +117,38 @@ final class BridgeClient {
         }
         last = String.valueOf(failure.getMessage());
       }
-      try {
-        Thread.sleep(POLL_MILLIS);
-      } catch (InterruptedException interrupted) {
-        Thread.currentThread().interrupt();
-        throw new CliException("Interrupted.");
-      }
+      pause();
     }
     throw new CliException(
         "Bridge %s has no result after %d s. The sync goes on: see 'muster bridge status %s'.\n%s"
             .formatted(name, SYNC_TIMEOUT.toSeconds(), name, last));
+  }
+
+  private static void pause() {
+    try {
+      Thread.sleep(POLL_MILLIS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new CliException("Interrupted.");
+    }
+  }
+
+  static boolean isRegion(JsonNode bridge) {
+    return bridge.path("type").asText().equals("muster");
+  }
+
+  /** Returns the lag of a bridge that follows a region, or null if it is unknown. */
+  static @Nullable Long lagMillis(JsonNode bridge) {
+    JsonNode status = bridge.path("status");
+    return status.hasNonNull("lagMillis") ? status.path("lagMillis").asLong() : null;
+  }
+
+  /** Says what a failover would lose. The lag is rounded up, so that the sentence stays true. */
+  static String describeLag(@Nullable Long millis) {
+    return millis == null
+        ? "Lag: unknown. This region has never had all of the other's changes, so any may be missing."
+        : "Lag: %1$d s. Changes that the other region acknowledged in the last %1$d s may be missing here."
+            .formatted((millis + 999) / 1_000);
   }
 
   static String state(JsonNode bridge) {
@@ -143,7 +179,9 @@ final class BridgeClient {
                 bridge.path("type").asText(),
                 bridge.path("url").asText()));
     lines.add(
-        "Instances: %s. Copies in Muster: %d. Copies on the old server: %d."
+        (isRegion(bridge)
+                ? "Instances: %s. Copies in this region: %d. Copies in the other region: %d."
+                : "Instances: %s. Copies in Muster: %d. Copies on the old server: %d.")
             .formatted(
                 state(bridge), status.path("imported").asInt(), status.path("exported").asInt()));
     addError(lines, status);
@@ -151,7 +189,10 @@ final class BridgeClient {
     addOmittedCount(lines, status.path("problemsTotal").asInt() - status.path("problems").size());
     if (status.hasNonNull("config")) {
       lines.add(describeConfig(status.path("config")));
-    } else if (!bridge.path("type").asText().equals("eureka")) {
+      if (isRegion(bridge)) {
+        lines.add(describeLag(lagMillis(bridge)));
+      }
+    } else if (!List.of("eureka", "kubernetes").contains(bridge.path("type").asText())) {
       lines.add("Configuration: not followed.");
     }
     return String.join("\n", lines);

@@ -2,12 +2,16 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "bridge", description = "Check, cut over and delete the bridges of a migration.")
+@Command(
+    name = "bridge",
+    description = "Check, cut over and delete the bridges to other registries and regions.")
 record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "List the namespace's bridges.")
   void list() throws IOException {
@@ -19,9 +23,14 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
           BridgeClient.spec(bridge)
               .put("name", bridge.path("name").asText())
               .put("instances", BridgeClient.state(bridge))
-              .put("config", config.isEmpty() ? "off" : config));
+              .put("config", config.isEmpty() ? "off" : config)
+              .put("lagMillis", BridgeClient.lagMillis(bridge)));
     }
-    terminal.result(all, Terminal.table(rows, "name", "type", "url", "instances", "config"));
+    terminal.result(
+        all,
+        all.valueStream().anyMatch(BridgeClient::isRegion)
+            ? Terminal.table(rows, "name", "type", "url", "instances", "config", "lagMillis")
+            : Terminal.table(rows, "name", "type", "url", "instances", "config"));
   }
 
   @Command(description = "Show a bridge's status. Exits with 3 unless everything is synced.")
@@ -29,7 +38,7 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
     return print(new BridgeClient(connection, name).get());
   }
 
-  @Command(description = "Read the old server's configuration now, and show the status.")
+  @Command(description = "Read the other server's configuration now, and show the status.")
   int sync(
       @Parameters(paramLabel = "NAME") String name,
       @Option(
@@ -44,11 +53,15 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
       name = "cut-over",
       description = {
         "Sync the configuration a last time, and stop following it.",
-        "The items stay, and instances are still copied."
+        "The items stay, and instances are still copied.",
+        "For another region, this promotes the standby and prints what may be lost."
       })
   int cutOver(
       @Parameters(paramLabel = "NAME") String name,
-      @Option(names = "--anyway", description = "Cut over even if some keys are not synced.")
+      @Option(
+              names = "--anyway",
+              description =
+                  "Cut over even if some keys are not synced, or the other server is down.")
           boolean anyway)
       throws IOException {
     var client = new BridgeClient(connection, name);
@@ -56,6 +69,9 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
     if (!bridge.hasNonNull("config")) {
       terminal.result(bridge, "Bridge " + name + " does not follow any configuration.");
       return 0;
+    }
+    if (BridgeClient.isRegion(bridge)) {
+      return promote(client, anyway);
     }
     bridge = client.sync(false);
     String last = BridgeClient.describeConfig(bridge.at("/status/config"));
@@ -72,6 +88,41 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
     return 0;
   }
 
+  /** Stops following another region, and reports which of its changes may be missing. */
+  private int promote(BridgeClient client, boolean anyway) {
+    client.syncBriefly();
+    long startNanos = System.nanoTime();
+    JsonNode bridge = client.get();
+    JsonNode status = bridge.at("/status/config");
+    Long lagMillis = BridgeClient.lagMillis(bridge);
+    if (!anyway && !BridgeClient.configState(bridge).equals("synced")) {
+      terminal.result(
+          bridge,
+          String.join(
+              "\n",
+              BridgeClient.describeConfig(status),
+              BridgeClient.describeLag(lagMillis),
+              "Not cut over. Resolve this, or accept the loss with --anyway."));
+      return Cli.EXIT_CHECK_FAILED;
+    }
+    ObjectNode result = client.put(BridgeClient.spec(bridge).without("config")).deepCopy();
+    ObjectNode report = result.putObject("cutOver").set("config", status);
+    if (lagMillis != null) {
+      // The reader counts back from now, and the write may have waited for the dead region.
+      lagMillis += TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) + 1;
+      report.put("lagMillis", lagMillis);
+    }
+    terminal.result(
+        result,
+        String.join(
+            "\n",
+            BridgeClient.describeConfig(status),
+            BridgeClient.describeLag(lagMillis),
+            "Cut over: edit the configuration in this region from now on. Later changes in the"
+                + " other region are not followed. Instances are still copied."));
+    return 0;
+  }
+
   @Command(description = "Delete a bridge and its copies of instances on both sides. Items stay.")
   int delete(
       @Parameters(paramLabel = "NAME") String name,
@@ -84,12 +135,13 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
       throws IOException {
     var client = new BridgeClient(connection, name);
     JsonNode bridge = client.get();
+    String there = BridgeClient.isRegion(bridge) ? "in the other region" : "on the old server";
     int notMoved = bridge.at("/status/imported").asInt();
     if (notMoved > 0 && !anyway && !force) {
       terminal.result(
           bridge,
-          "Instances that are only on the old server: %d.\nNot deleted, because Muster's consumers would lose them. Move them, or pass --anyway."
-              .formatted(notMoved));
+          "Instances that are only %s: %d.\nNot deleted, because Muster's consumers would lose them. Move them, or pass --anyway."
+              .formatted(there, notMoved));
       return Cli.EXIT_CHECK_FAILED;
     }
     boolean isDeleting = BridgeClient.state(bridge).equals("deleting");
@@ -97,7 +149,9 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
       terminal.result(
           bridge,
           BridgeClient.describe(bridge)
-              + "\nNot deleted, because something may be only on the old server. Resolve this, or pass --anyway.");
+              + "\nNot deleted, because something may be only "
+              + there
+              + ". Resolve this, or pass --anyway.");
       return Cli.EXIT_CHECK_FAILED;
     }
     JsonNode result = client.delete(force);

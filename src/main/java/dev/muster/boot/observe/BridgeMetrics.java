@@ -4,6 +4,7 @@ import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.BridgeStatus.Phase;
 import dev.muster.bridge.follow.FollowStatus;
 import dev.muster.bridge.follow.FollowedServers;
+import dev.muster.bridge.follow.RegionLag;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.Gauge;
@@ -13,12 +14,12 @@ import java.util.function.ToIntFunction;
 
 /**
  * Registers the gauges for bridges. They read the replicated status, so every node reports the same
- * values.
+ * values, except that the lag is each node's own upper bound.
  */
 public final class BridgeMetrics {
   private BridgeMetrics() {}
 
-  public static void register(MeterRegistry registry, ReplicatedStore store) {
+  public static void register(MeterRegistry registry, ReplicatedStore store, RegionLag lag) {
     for (Phase phase : Phase.values()) {
       Gauge.builder("muster.bridges", () -> count(store.local(), phase))
           .description("Bridges to other registries")
@@ -35,6 +36,10 @@ public final class BridgeMetrics {
         .register(registry);
     Gauge.builder("muster.bridge.config.unsynced", sum(store, bridge -> unsynced(store, bridge)))
         .description("Bridges that cannot follow all of their configuration")
+        .register(registry);
+    Gauge.builder("muster.bridge.lag", lag::largestSeconds)
+        .description("The age of the oldest configuration change that a failover could lose")
+        .baseUnit("seconds")
         .register(registry);
   }
 

@@ -1,5 +1,8 @@
 package dev.muster.bridge.follow;
 
+import dev.muster.audit.AuditOutbox;
+import dev.muster.audit.AuditedOperation;
+import dev.muster.bridge.engine.ConfigSettings;
 import dev.muster.bridge.follow.FollowStatus.FollowState;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.RejectedWriteException;
@@ -17,11 +20,13 @@ import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.transfer.archive.NacosItems;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -68,12 +73,42 @@ public final class FollowPlan {
    * @param recordId the {@link FollowRecord#id}
    * @param settingsRevision the revision that last changed the bridge's definition
    * @param exports whether the bridge may write to the old server
+   * @param region the settings if the server is another region, or else null
    */
   public record Target(
-      String namespace, String bridge, String recordId, long settingsRevision, boolean exports) {
+      String namespace,
+      String bridge,
+      String recordId,
+      long settingsRevision,
+      boolean exports,
+      @Nullable ConfigSettings region) {
     /** Returns the author of releases and change requests. No user or token can have this name. */
     String author() {
       return "bridge:" + bridge;
+    }
+
+    /** Returns the rollout that delivers each change, or null if all clients get it at once. */
+    @Nullable RolloutPlan canary() {
+      return region == null || region.rollout() == null ? null : region.rollout().toPlan("rollout");
+    }
+
+    /** Returns the changes that audit a publication or, given its number, a change request. */
+    List<Change> audit(int items, long request) {
+      Map<String, String> facts = new HashMap<>(Map.of("items", Integer.toString(items)));
+      if (request != 0) {
+        facts.put("request", Long.toString(request));
+      }
+      return audit(facts);
+    }
+
+    List<Change> audit(Map<String, String> facts) {
+      String subject = "namespaces/" + namespace + "/bridges/" + bridge;
+      return AuditOutbox.recordSuccess(
+          new AuditedOperation("bridge.apply", subject, author(), "", "", facts));
+    }
+
+    private String server() {
+      return region == null ? "the old server" : "the other region";
     }
   }
 
@@ -120,7 +155,13 @@ public final class FollowPlan {
 
   /** Fills in the steps, the changes of the marks and the problems. */
   private void planChanges(RemoteKeys remote) {
-    listing.rejected().forEach(problem -> reject(problem.item(), problem.reason()));
+    for (KeyProblem problem : listing.rejected()) {
+      if (listing.snapshot() == null) {
+        reject(problem.item(), problem.reason());
+      } else {
+        report(problem); // A region's reason never quotes a value.
+      }
+    }
     List<ItemChange> changes = new ArrayList<>(listing.changes());
     planDeletions(remote).forEach(item -> changes.add(new ItemChange(item, ItemEdits.DELETE)));
     Plan plan = prepare(changes, 0).plan();
@@ -174,8 +215,8 @@ public final class FollowPlan {
       if (needsConfirmation) {
         problems.put(
             item,
-            "Not deleted, because most keys are missing on the old server. Check the server and"
-                + " the credential, or force a sync.");
+            "Not deleted, because most keys are missing on %s. Check the server and the credential, or force a sync."
+                .formatted(target.server()));
       } else if (remote.isDeleted(item)) {
         deleted.add(item);
       } else {
@@ -204,7 +245,8 @@ public final class FollowPlan {
       problems.put(
           item,
           (version > 0 ? "Edited" : "Deleted")
-              + " on Muster, so it is not followed. Make both sides equal, or force a sync.");
+              + (target.region == null ? " on Muster" : " in this region")
+              + ", so it is not followed. Make both sides equal, or force a sync.");
       return;
     }
     // The bridge's own updates need no new mark, because the history shows their author. An item
@@ -223,7 +265,19 @@ public final class FollowPlan {
     Long mark = marks.get(item);
     boolean isAtMark = mark != null && mark == version;
     boolean hasNeverExisted = version == 0 && (mark == null || mark <= 0);
-    return !isAtMark && !hasNeverExisted && !isWrittenByBridge(item, version);
+    return !isAtMark
+        && !hasNeverExisted
+        && !isWrittenByBridge(item, version)
+        && !isRolledBack(item);
+  }
+
+  /**
+   * Returns whether the latest change of an item that follows a region is a rollback. That is not
+   * an edit: {@link HeldChanges} keeps the item as it is, but only until the region changes it.
+   */
+  boolean isRolledBack(String item) {
+    Release latest = target.region != null && marks.containsKey(item) ? latestRelease(item) : null;
+    return latest != null && latest.isRollback() && latest.revision() == Math.abs(version(item));
   }
 
   /** Returns whether this bridge published the release that gave an item its version. */
@@ -262,7 +316,10 @@ public final class FollowPlan {
   private void reject(String item, String reason) {
     boolean isSecret;
     try {
-      isSecret = NacosItems.isEncrypted(item) || Releases.wasSecret(state, target.namespace, item);
+      ConfigSnapshot snapshot = listing.snapshot();
+      isSecret =
+          (snapshot == null ? NacosItems.isEncrypted(item) : snapshot.isSecret(item))
+              || Releases.wasSecret(state, target.namespace, item);
     } catch (IllegalArgumentException invalidName) {
       isSecret = false;
     }
@@ -273,6 +330,20 @@ public final class FollowPlan {
   /** Returns the changes to publish, sorted by item name. */
   public List<Step> steps() {
     return steps;
+  }
+
+  /** Returns the plan of all {@link #steps}, without the problems. */
+  Plan whole() {
+    return prepare(steps.stream().map(Step::change).toList(), 0).plan();
+  }
+
+  Set<String> problemItems() {
+    return problems.keySet();
+  }
+
+  /** Adds a problem to the status, unless its item has one already. */
+  void report(KeyProblem problem) {
+    problems.putIfAbsent(problem.item(), problem.reason());
   }
 
   /** Returns the changes to the marks, which must be written before the steps. */
@@ -311,7 +382,7 @@ public final class FollowPlan {
   }
 
   private Submission prepare(List<ItemChange> changes, long request) {
-    var publication = new Publication(target.author(), "Followed from the old server");
+    var publication = new Publication(target.author(), "Followed from " + target.server());
     return pipeline.prepare(
         state,
         new ChangeSet(target.namespace, changes, publication).withReveal(item -> true),
@@ -326,7 +397,17 @@ public final class FollowPlan {
     if (steps.isEmpty()) {
       return publishedStatus();
     }
-    Submission first = submission(batches().get(0), 0);
+    ConfigSnapshot snapshot = listing.snapshot();
+    if (snapshot != null) {
+      KeyProblem inseparable =
+          HeldChanges.none(snapshot).findInseparable(whole(), problemItems(), record.progress());
+      if (inseparable != null) {
+        report(inseparable);
+        return status(FollowState.BLOCKED, 0, null)
+            .withState(FollowState.BLOCKED, HeldChanges.INSEPARABLE);
+      }
+    }
+    Submission first = submission(snapshot == null ? batches().get(0) : steps, 0);
     List<Blocker> blockers = first.blockers();
     return blockers.isEmpty()
         ? status(first.opensRequest() ? FollowState.IN_REVIEW : publishedStatus().state(), 0, null)
@@ -347,7 +428,11 @@ public final class FollowPlan {
   FollowStatus status(FollowState result, int published, @Nullable Long request) {
     return new FollowStatus(
         result,
-        listing.changes().size() + listing.rejected().size(),
+        (int)
+                listing.changes().stream()
+                    .filter(each -> !each.edit().equals(ItemEdits.DELETE))
+                    .count()
+            + listing.rejected().size(),
         listing.locks().size(),
         steps.size() - published,
         problems.size(),

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * the mark of a followed item, and holds the {@link FollowPlan#version} at which the item last
  * matched its key.
  *
+ * <p>A bridge to another region also has marks for schemas, the {@link RegionProgress} in {@code
+ * progress}, and the last stored confirmation of the {@link RegionLag} in {@code confirmed}.
+ *
  * @param id the bridge's id and generation. It changes when the bridge is pointed at another
  *     server, so no mark carries over.
  * @param node the record's node, or null if nothing has been stored yet
@@ -40,6 +43,9 @@ public record FollowRecord(String id, @Nullable Node node) {
 
   private static final String RESULT = "result";
   private static final String TRIGGER = "trigger";
+  private static final String PROGRESS = "progress";
+  private static final String CONFIRMED = "confirmed";
+  private static final String SCHEMA = "schema";
   private static final String FORCE = "force";
   private static final String VERSION = "version";
   private static final ObjectMapper JSON =
@@ -72,11 +78,24 @@ public record FollowRecord(String id, @Nullable Node node) {
   }
 
   SyncResult result() {
-    Node result = child(RESULT);
+    return read(RESULT, SyncResult.class, new SyncResult(FollowStatus.NEW, 0, ""));
+  }
+
+  RegionProgress progress() {
+    return read(PROGRESS, RegionProgress.class, RegionProgress.NEW);
+  }
+
+  /** Returns the cluster's time of the stored confirmation, or null unless it has this key. */
+  @Nullable Long confirmedMillis(String key) {
+    Node confirmed = child(CONFIRMED);
+    String millis = confirmed == null ? null : confirmed.attributes().get(key);
+    return millis == null ? null : Long.valueOf(millis);
+  }
+
+  private <T> T read(String name, Class<T> type, T absent) {
+    Node stored = child(name);
     try {
-      return result == null
-          ? new SyncResult(FollowStatus.NEW, 0, "")
-          : JSON.readValue(result.data().array(), SyncResult.class);
+      return stored == null ? absent : JSON.readValue(stored.data().array(), type);
     } catch (IOException corrupt) {
       throw new UncheckedIOException(corrupt);
     }
@@ -109,9 +128,18 @@ public record FollowRecord(String id, @Nullable Node node) {
 
   /** Returns the version in each mark, by the name of the item. */
   Map<String, Long> marks() {
+    return marks(VERSION);
+  }
+
+  /** Returns the revision at which each followed schema last matched, by its target. */
+  Map<String, Long> schemaMarks() {
+    return marks(SCHEMA);
+  }
+
+  private Map<String, Long> marks(String attribute) {
     Map<String, Long> marks = new HashMap<>();
     for (Node child : node == null ? List.<Node>of() : node.children().values()) {
-      String version = child.attributes().get(VERSION);
+      String version = child.attributes().get(attribute);
       if (version != null) {
         marks.put(child.data().utf8(), Long.valueOf(version));
       }
@@ -128,12 +156,28 @@ public record FollowRecord(String id, @Nullable Node node) {
     return withParents(Stream.of(put(RESULT, JSON.valueToTree(result).toString(), Map.of())));
   }
 
+  List<Change> putProgress(RegionProgress progress) {
+    return withParents(Stream.of(put(PROGRESS, JSON.valueToTree(progress).toString(), Map.of())));
+  }
+
+  List<Change> putConfirmed(String key, long millis) {
+    return withParents(Stream.of(put(CONFIRMED, "", Map.of(key, Long.toString(millis)))));
+  }
+
+  Change putSchemaMark(String target, long revision) {
+    return put(SCHEMA + hash(target), target, Map.of(SCHEMA, Long.toString(revision)));
+  }
+
+  Change deleteSchemaMark(String target) {
+    return new Change.Delete(path().child(SCHEMA + hash(target)));
+  }
+
   Change putMark(String item, long version) {
-    return put(markName(item), item, Map.of(VERSION, Long.toString(version)));
+    return put(hash(item), item, Map.of(VERSION, Long.toString(version)));
   }
 
   Change deleteMark(String item) {
-    return new Change.Delete(path().child(markName(item)));
+    return new Change.Delete(path().child(hash(item)));
   }
 
   /**
@@ -171,11 +215,8 @@ public record FollowRecord(String id, @Nullable Node node) {
     return new Change.Put(path().child(child), Bytes.utf8(data), Change.attributes(attributes));
   }
 
-  /**
-   * Returns the node name of a mark. It is a hash, because an item's name can be too long for a
-   * path.
-   */
-  private static String markName(String item) {
-    return Sha256.hex(item.getBytes(UTF_8)).substring(0, 32);
+  /** Returns a short hash. Marks are named by one, because a name can be too long for a path. */
+  static String hash(String text) {
+    return Sha256.hex(text.getBytes(UTF_8)).substring(0, 32);
   }
 }

@@ -43,6 +43,7 @@ public final class FollowScheduler implements LeaderTask {
   private final ReplicatedStore store;
   private final Secrets secrets;
   private final Connector connector;
+  private final RegionLag lag;
   private final Semaphore slots = new Semaphore(POLLS_MAX);
 
   /** The schedules by the id of their {@link FollowRecord}. */
@@ -52,10 +53,12 @@ public final class FollowScheduler implements LeaderTask {
   private LeaderTerm term = new LeaderTerm(0);
   private CompletableFuture<?> cleanup = CompletableFuture.completedFuture(null);
 
-  public FollowScheduler(ReplicatedStore store, Secrets secrets, Connector connector) {
+  public FollowScheduler(
+      ReplicatedStore store, Secrets secrets, Connector connector, RegionLag lag) {
     this.store = store;
     this.secrets = secrets;
     this.connector = connector;
+    this.lag = lag;
   }
 
   @Override
@@ -135,7 +138,8 @@ public final class FollowScheduler implements LeaderTask {
               secrets,
               target,
               () -> connector.keys(store.local(), bridge),
-              store.clock()::millis);
+              store.clock()::millis,
+              lag);
     }
 
     void tick(State state, long termMillis) {

@@ -35,6 +35,10 @@ public record FollowStatus(
     /** All keys are synced except those with a problem. */
     INCOMPLETE,
     IN_REVIEW,
+    /** Another region's change is in this region's canary. */
+    ROLLING_OUT,
+    /** Another region's change has halted here, or was aborted or rolled back. */
+    HALTED,
     REJECTED,
     BLOCKED,
     FAILED;

@@ -1,7 +1,10 @@
 package dev.muster.bridge.follow;
 
 import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.ConfigSettings;
 import dev.muster.store.core.State;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out whether and where a stored bridge follows configuration. */
@@ -20,7 +23,21 @@ public final class FollowedServers {
         bridge.name(),
         definition.id() + "-" + definition.target().generation(),
         bridge.revision(),
-        bridge.settings().exports() && !bridge.isRestored(state));
+        bridge.settings().exports() && !bridge.isRestored(state),
+        region(bridge.settings()));
+  }
+
+  /** Returns what a bridge follows in another region, or null if it follows no region. */
+  public static @Nullable ConfigSettings region(BridgeSettings settings) {
+    return settings.type() == BridgeSettings.Type.MUSTER ? settings.config() : null;
+  }
+
+  /** Returns the targets of those bridges that follow another region. */
+  static List<FollowPlan.Target> regions(State state, List<Bridge> bridges) {
+    return bridges.stream()
+        .filter(bridge -> follows(bridge) && region(bridge.settings()) != null)
+        .map(bridge -> target(state, bridge))
+        .toList();
   }
 
   /** Returns the status of a bridge's configuration, or null if it follows none. */

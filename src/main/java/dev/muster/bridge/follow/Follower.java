@@ -2,8 +2,6 @@ package dev.muster.bridge.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.audit.AuditOutbox;
-import dev.muster.audit.AuditedOperation;
 import dev.muster.bridge.follow.FollowRecord.SyncResult;
 import dev.muster.bridge.follow.FollowStatus.FollowState;
 import dev.muster.config.DisplayText;
@@ -33,7 +31,6 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,6 +62,8 @@ public final class Follower {
   private final String namespace;
   private final Supplier<RemoteKeys> connect;
   private final LongSupplier clockMillis;
+  private final RegionLag lag;
+  private final RegionSync regionSync;
 
   /**
    * Salts the digest of a proposal that contains a secret, so that the stored digest cannot confirm
@@ -91,13 +90,16 @@ public final class Follower {
       Secrets secrets,
       FollowPlan.Target target,
       Supplier<RemoteKeys> connect,
-      LongSupplier clockMillis) {
+      LongSupplier clockMillis,
+      RegionLag lag) {
     this.store = store;
     this.secrets = secrets;
     this.target = target;
     this.namespace = target.namespace();
     this.connect = connect;
     this.clockMillis = clockMillis;
+    this.lag = lag;
+    this.regionSync = new RegionSync(store, secrets, target, lag);
   }
 
   /**
@@ -120,8 +122,17 @@ public final class Follower {
         remote = connect.get();
       }
       RemoteKeys keys = remote;
-      if (!isMusterUnchanged || Heap.FETCHES.call(keys::hasChanged)) {
+      long readMillis = lag.nowMillis();
+      if (isMusterUnchanged && !Heap.FETCHES.call(keys::hasChanged)) {
+        confirmIfSynced(record.result().status(), readMillis);
+      } else if (target.region() == null) {
         Heap.FETCHES.run(() -> sync(keys, record, revision));
+        syncedMillis = nowMillis;
+      } else {
+        FollowStatus status =
+            Heap.FETCHES.call(() -> regionSync.run(keys, record.forcedRevision()));
+        confirmIfSynced(status, readMillis);
+        save(record, new SyncResult(status, revision, ""));
         syncedMillis = nowMillis;
       }
       syncedInputs = inputs;
@@ -132,6 +143,12 @@ public final class Follower {
         throw failure;
       }
       recordFailure(record, revision, GuardedStore.unwrap(failure));
+    }
+  }
+
+  private void confirmIfSynced(FollowStatus status, long readMillis) {
+    if (target.region() != null && status.state() == FollowState.SYNCED) {
+      lag.confirm(target, readMillis);
     }
   }
 
@@ -171,10 +188,7 @@ public final class Follower {
             : keys.list(before, namespace);
     State state = store.local();
     var plan = FollowPlan.of(pipeline, state, target, keys, listing, record.forcedRevision());
-    List<Change> marks = plan.markChanges();
-    for (int i = 0; i < marks.size(); i += FollowRecord.MARKS_PER_WRITE_MAX) {
-      write(record.withParents(marks.stream().skip(i).limit(FollowRecord.MARKS_PER_WRITE_MAX)));
-    }
+    writeMarks(store, record, plan);
     Long requestNumber = record.result().status().request();
     ChangeRequest request =
         requestNumber == null ? null : ChangeRequest.find(state, namespace, requestNumber);
@@ -198,7 +212,7 @@ public final class Follower {
           submission
               .run(
                   opened -> {
-                    List<Change> changes = new ArrayList<>(audit(batch.size(), opened));
+                    List<Change> changes = new ArrayList<>(target.audit(batch.size(), opened));
                     // The result commits with the request, so a new leader knows of the request.
                     if (opened != 0) {
                       FollowStatus status = plan.status(FollowState.IN_REVIEW, 0, opened);
@@ -241,16 +255,6 @@ public final class Follower {
     return Sha256.hex(text.toString().getBytes(UTF_8));
   }
 
-  private List<Change> audit(int items, long request) {
-    Map<String, String> facts = new HashMap<>(Map.of("items", Integer.toString(items)));
-    if (request != 0) {
-      facts.put("request", Long.toString(request));
-    }
-    String subject = "namespaces/" + namespace + "/bridges/" + target.bridge();
-    return AuditOutbox.recordSuccess(
-        new AuditedOperation("bridge.apply", subject, target.author(), "", "", facts));
-  }
-
   /**
    * Stores a failure as the result. The message can differ in every attempt, so a continuing
    * failure is stored again only after {@link #FULL_READ_MILLIS}, or for new settings or a new
@@ -286,7 +290,9 @@ public final class Follower {
     if (result.equals(last)) {
       return;
     }
-    write(record.putResult(result));
+    List<Change> changes = new ArrayList<>(record.putResult(result));
+    changes.addAll(lag.put(record, target));
+    write(store, changes);
     FollowStatus status = result.status();
     String subject = "Namespace '%s', bridge '%s'".formatted(namespace, target.bridge());
     if (status.error() != null && !Objects.equals(status.error(), last.status().error())) {
@@ -296,7 +302,16 @@ public final class Follower {
     }
   }
 
-  private void write(List<Change> changes) {
+  static void writeMarks(ReplicatedStore store, FollowRecord record, FollowPlan plan) {
+    List<Change> marks = plan.markChanges();
+    for (int i = 0; i < marks.size(); i += FollowRecord.MARKS_PER_WRITE_MAX) {
+      write(
+          store,
+          record.withParents(marks.stream().skip(i).limit(FollowRecord.MARKS_PER_WRITE_MAX)));
+    }
+  }
+
+  static void write(ReplicatedStore store, List<Change> changes) {
     if (store.submit(new Command.Transact(List.of(), changes)).join()
         instanceof Reply.Rejected rejected) {
       throw new RejectedException(rejected);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A bridge's client for the keys of an old server. Each key is identified by the name of its item
@@ -26,13 +27,24 @@ public interface RemoteKeys {
    * @param isPartial whether the server reports that it has hidden some keys from the credential
    * @param merged the items whose edits on Muster are part of their keys, with the revision of each
    *     edit
+   * @param snapshot what the listing was made from if the server is another region, or else null
    */
   record Listing(
       List<ItemChange> changes,
       List<KeyProblem> rejected,
       Set<String> locks,
       boolean isPartial,
-      Map<String, Long> merged) {}
+      Map<String, Long> merged,
+      @Nullable ConfigSnapshot snapshot) {
+    public Listing(
+        List<ItemChange> changes,
+        List<KeyProblem> rejected,
+        Set<String> locks,
+        boolean isPartial,
+        Map<String, Long> merged) {
+      this(changes, rejected, locks, isPartial, merged, null);
+    }
+  }
 
   /**
    * Reads all selected keys. Fails if there are more than {@link #KEYS_MAX}.

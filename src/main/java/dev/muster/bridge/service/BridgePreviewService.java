@@ -134,7 +134,8 @@ public class BridgePreviewService {
       FollowPlan.Target target =
           stored != null && stored.settings().hasSameRemote(settings)
               ? FollowedServers.target(state, stored)
-              : new FollowPlan.Target(key.namespace(), key.name(), "none", 0, false);
+              : new FollowPlan.Target(
+                  key.namespace(), key.name(), "none", 0, false, FollowedServers.region(settings));
       RemoteKeys keys = connector.keys(settings, credential);
       var plan =
           FollowPlan.of(

@@ -155,5 +155,11 @@ public final class BridgeRules {
         1,
         ConfigSettings.INTERVAL_SECONDS_MAX,
         "seconds");
+    if (config.rollout() != null) {
+      if (type != BridgeSettings.Type.MUSTER) {
+        throw invalidField("config.rollout", "applies only to the type muster");
+      }
+      config.rollout().toPlan("config.rollout");
+    }
   }
 }

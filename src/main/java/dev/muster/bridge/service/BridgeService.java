@@ -7,6 +7,7 @@ import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.BridgeWriter;
 import dev.muster.bridge.engine.BridgeWriter.Deletion;
+import dev.muster.bridge.follow.RegionLag;
 import dev.muster.bridge.follow.TriggerWriter;
 import dev.muster.bridge.service.BridgeView.BridgeList;
 import dev.muster.error.ErrorCode;
@@ -53,18 +54,21 @@ public class BridgeService implements NamespaceBridges {
   private final TriggerWriter triggers;
   private final BlockingQueries queries;
   private final OutboundPolicy outbound;
+  private final RegionLag lag;
 
   BridgeService(
       ReplicatedStore store,
       BridgeWriter writer,
       TriggerWriter triggers,
       BlockingQueries queries,
-      OutboundPolicy outbound) {
+      OutboundPolicy outbound,
+      RegionLag lag) {
     this.store = store;
     this.writer = writer;
     this.triggers = triggers;
     this.queries = queries;
     this.outbound = outbound;
+    this.lag = lag;
   }
 
   public record BridgeSyncStarted(String name, long revision) {}
@@ -78,14 +82,17 @@ public class BridgeService implements NamespaceBridges {
           NamespaceChecks.requireExists(state, namespace);
           return new BridgeList(
               Bridge.list(state, namespace).stream()
-                  .map(bridge -> BridgeView.of(call, state, bridge))
+                  .map(bridge -> BridgeView.of(call, state, bridge, lag))
                   .toList());
         });
   }
 
   public Uni<Versioned<BridgeView>> get(Call call, BridgeKey key, ReadOptions options) {
     return read(
-        call, key.namespace(), options, state -> BridgeView.of(call, state, key.require(state)));
+        call,
+        key.namespace(),
+        options,
+        state -> BridgeView.of(call, state, key.require(state), lag));
   }
 
   /**
@@ -110,7 +117,7 @@ public class BridgeService implements NamespaceBridges {
                             .read(
                                 call,
                                 ReadOptions.LOCAL,
-                                state -> BridgeView.of(call, state, key.require(state)))
+                                state -> BridgeView.of(call, state, key.require(state), lag))
                             .map(view -> view.createdIf(written.created()))));
   }
 

@@ -9,6 +9,7 @@ import dev.muster.bridge.engine.BridgeStatus.Phase;
 import dev.muster.bridge.engine.ConfigSettings;
 import dev.muster.bridge.follow.FollowStatus;
 import dev.muster.bridge.follow.FollowedServers;
+import dev.muster.bridge.follow.RegionLag;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.store.core.State;
@@ -52,13 +53,14 @@ public record BridgeView(
       List<BridgeProblem> problems,
       int problemsTotal,
       List<BridgeCleanupView> cleanup,
-      @Nullable FollowStatus config) {}
+      @Nullable FollowStatus config,
+      @Nullable Long lagMillis) {}
 
   public record BridgeProblem(String service, String id, String detail) {}
 
   public record BridgeCleanupView(String url, long sinceMillis, @Nullable String error) {}
 
-  static BridgeView of(Call call, State state, Bridge bridge) {
+  static BridgeView of(Call call, State state, Bridge bridge, RegionLag lag) {
     BridgeSettings settings = bridge.settings();
     return new BridgeView(
         bridge.name(),
@@ -77,10 +79,10 @@ public record BridgeView(
         settings.kubernetes().secrets() ? true : null,
         !bridge.definition().target().credential().isEmpty(),
         bridge.revision(),
-        progress(call, state, bridge));
+        progress(call, state, bridge, lag));
   }
 
-  private static BridgeProgress progress(Call call, State state, Bridge bridge) {
+  private static BridgeProgress progress(Call call, State state, Bridge bridge, RegionLag lag) {
     BridgeStatus status = bridge.status();
     Phase phase = Phase.of(state, bridge);
     boolean isRunning = phase == Phase.SYNCED || phase == Phase.FAILING;
@@ -107,7 +109,8 @@ public record BridgeView(
                         retired.sinceMillis(),
                         orNull(retired.error())))
             .toList(),
-        config(call, state, bridge));
+        config(call, state, bridge),
+        lag.millis(state, bridge));
   }
 
   /**

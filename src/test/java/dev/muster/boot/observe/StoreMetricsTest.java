@@ -3,6 +3,7 @@ package dev.muster.boot.observe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.bridge.follow.RegionLag;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.health.runner.CheckRunner;
@@ -20,6 +21,7 @@ import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException.Outcome;
+import dev.muster.store.replicated.peer.MemoryPeers;
 import dev.muster.store.watch.Changes;
 import dev.muster.store.watch.Scope;
 import dev.muster.webhook.Dispatcher;
@@ -148,7 +150,7 @@ class StoreMetricsTest {
     commands.onUnavailable(Outcome.UNKNOWN);
     InstanceStatusWriter statusWriter = new InstanceStatusWriter(store, () -> 0);
     ProtectionMetrics.registerGauges(target, new LeaseMonitor(store, statusWriter, () -> 0));
-    BridgeMetrics.register(target, store);
+    BridgeMetrics.register(target, store, new RegionLag(store, new MemoryPeers("local")));
     NotificationMetrics.register(
         target, store, new Dispatcher(store, (at, webhook, delivery) -> new CompletableFuture<>()));
     CheckMetrics checks = new CheckMetrics(target);

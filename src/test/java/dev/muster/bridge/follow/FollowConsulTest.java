@@ -38,6 +38,7 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.peer.MemoryPeers;
 import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,7 +60,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FollowConsulTest {
   private static final String NS = "shop";
   private static final Precondition NONE = new Precondition.None();
-  private static final FollowPlan.Target TARGET = new FollowPlan.Target(NS, "old", "id", 1, true);
+  private static final FollowPlan.Target TARGET =
+      new FollowPlan.Target(NS, "old", "id", 1, true, null);
   private static final ChangeRequests.Actor REVIEWER = new ChangeRequests.Actor("ann", any -> {});
 
   private static ConsulAgent consul;
@@ -325,7 +327,8 @@ class FollowConsulTest {
             secrets,
             TARGET,
             () -> keys(token, prefixes),
-            () -> nowMillis);
+            () -> nowMillis,
+            new RegionLag(store, new MemoryPeers("local")));
   }
 
   private static ConsulKeys keys(String token, String... prefixes) {

@@ -22,6 +22,7 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.peer.MemoryPeers;
 import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,9 +67,8 @@ class FollowSchedulerTest {
               secrets,
               (state, bridge) ->
                   new ConsulKeys(
-                      RemoteServer.consul(server.http, bridge.settings().url(), ""),
-                      "",
-                      List.of()));
+                      RemoteServer.consul(server.http, bridge.settings().url(), ""), "", List.of()),
+              new RegionLag(store, new MemoryPeers("local")));
       leader.begin(elect());
       for (int i = 0; i < 16; i++) {
         follow("bad" + i, server.url());
@@ -126,7 +126,7 @@ class FollowSchedulerTest {
             "",
             "",
             "",
-            new ConfigSettings(List.of(), 1),
+            new ConfigSettings(List.of(), 1, null),
             "",
             KubernetesSettings.NONE);
     new BridgeWriter(store, new Credentials(secrets))

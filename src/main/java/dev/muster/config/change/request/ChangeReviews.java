@@ -26,7 +26,7 @@ import org.pcollections.PSortedMap;
 public class ChangeReviews {
   private final ChangeRequests requests;
 
-  ChangeReviews(ChangeRequests requests) {
+  public ChangeReviews(ChangeRequests requests) {
     this.requests = requests;
   }
 

@@ -44,6 +44,9 @@ public interface Peers {
     /** Queries of a node's audit log. */
     AUDIT(21),
 
+    /** How long ago each bridge was last level with the region that it follows. */
+    REGION_LAG(24),
+
     /** Membership requests for the leader. */
     MEMBERSHIP(28),
 

@@ -5,22 +5,17 @@ import dev.muster.config.change.request.Proposal;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.format.selector.Selector;
 import dev.muster.protocol.rest.config.ItemChanges;
 import dev.muster.service.config.review.RequestedItem.PlannedRollout;
-import dev.muster.service.config.rollout.RolloutSpec;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Limits;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -130,38 +125,7 @@ public record ChangeRequestBody(
   }
 
   private static @Nullable RolloutPlan plan(ProposedChange change, String field) {
-    if (change.rollout == null) {
-      return null;
-    }
-
-    PlannedRollout rollout = change.rollout;
-    RolloutSteps steps =
-        parse(
-            field + ".rollout.steps",
-            rollout.steps() == null ? "" : rollout.steps(),
-            RolloutSteps::parse);
-    if (!steps.endsWithPromotion()) {
-      // The approval covers every step up to the final promotion.
-      throw MusterException.invalidField(
-          field + ".rollout.steps", "must end with 100, for example 5:10m,25:1h,100");
-    }
-    Selector where =
-        rollout.where() == null
-            ? Selector.all()
-            : parse(field + ".rollout.where", rollout.where(), Selector::parse);
-    return RolloutPlan.of(steps, where, rollout.failures() == null ? 0 : rollout.failures())
-        .withHealthGate(
-            RolloutSpec.checkService(Objects.requireNonNullElse(rollout.service(), "")));
-  }
-
-  private static <T> T parse(String field, String text, Function<String, T> parser) {
-    try {
-      return parser.apply(text);
-    } catch (LimitExceededException outOfBounds) {
-      throw outOfBounds;
-    } catch (IllegalArgumentException malformed) {
-      throw MusterException.invalidField(field, "is invalid: " + malformed.getMessage());
-    }
+    return change.rollout == null ? null : change.rollout.toPlan(field + ".rollout");
   }
 
   private static MetadataChange metadata(ProposedChange change) {

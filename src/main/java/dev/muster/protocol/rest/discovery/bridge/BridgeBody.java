@@ -9,6 +9,7 @@ import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.bridge.service.BridgeRules;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.service.config.review.RequestedItem.PlannedRollout;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -43,7 +44,8 @@ public record BridgeBody(
   public record BridgeConfigBody(
       @Nullable List<@Nullable String> prefixes,
       @Schema(minimum = "1", maximum = "" + ConfigSettings.INTERVAL_SECONDS_MAX)
-          @Nullable Integer intervalSeconds) {}
+          @Nullable Integer intervalSeconds,
+      @Nullable PlannedRollout rollout) {}
 
   /**
    * Applies the defaults. Fails if a required field is missing or a choice is unknown. {@link
@@ -76,8 +78,8 @@ public record BridgeBody(
                 config.prefixes == null
                     ? List.of()
                     : requireNoNulls("config.prefixes", config.prefixes),
-                requireNonNullElse(
-                    config.intervalSeconds, ConfigSettings.INTERVAL_SECONDS_DEFAULT)),
+                requireNonNullElse(config.intervalSeconds, ConfigSettings.INTERVAL_SECONDS_DEFAULT),
+                config.rollout),
         requireNonNullElse(caCertificate, ""),
         new KubernetesSettings(
             requireNonNullElse(labelSelector, ""),

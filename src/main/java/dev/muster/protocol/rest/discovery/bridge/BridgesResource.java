@@ -62,7 +62,7 @@ public class BridgesResource {
   @Path("/{bridge}")
   @Operation(
       operationId = "putBridge",
-      summary = "Link a namespace to a Consul, Eureka or Nacos server",
+      summary = "Link a namespace to another registry or region",
       description =
           "Stores the bridge even if the server fails. The response waits up to "
               + BridgeService.WAIT_SECONDS

@@ -1,0 +1,94 @@
+package dev.muster.bridge.follow;
+
+import dev.muster.config.change.ItemChange;
+import dev.muster.config.change.ItemEdits;
+import dev.muster.config.change.ItemVersion.Validation;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The published items and the schemas of a namespace at one revision, as another region reads them.
+ * The contents of running canaries are not included.
+ *
+ * @param version changes whenever an item, a schema or {@code upstream} does
+ * @param upstream the ids of the bridges through which these items arrive from other regions,
+ *     directly or indirectly
+ */
+public record ConfigSnapshot(
+    String version, List<String> upstream, List<SnapshotItem> items, List<SnapshotSchema> schemas) {
+
+  /**
+   * An item, or the deletion of an item whose history is retained.
+   *
+   * @param revision the revision of the item's latest change
+   * @param sharedRevisions the retained revisions that changed both this item and another one
+   * @param content the Base64 of the plain text, or null if the item is deleted or withheld
+   * @param withheld why a secret's content is missing, or null
+   */
+  public record SnapshotItem(
+      String name,
+      long revision,
+      List<Long> sharedRevisions,
+      boolean deleted,
+      String contentType,
+      @Nullable String content,
+      @Nullable String withheld,
+      String owner,
+      String description,
+      Map<String, String> labels,
+      boolean secret) {
+    @Override
+    public String toString() {
+      return name; // Omits the content, which may be a secret.
+    }
+  }
+
+  /** A JSON Schema, with the Base64 of its text. */
+  public record SnapshotSchema(String target, boolean coversFolder, String content) {}
+
+  /** Returns the changes that give a namespace of the follower these items. */
+  public RemoteKeys.Listing toListing(State state, String namespace) {
+    List<ItemChange> changes = new ArrayList<>();
+    List<KeyProblem> withheld = new ArrayList<>();
+    for (SnapshotItem item : items) {
+      if (item.content != null) {
+        var content =
+            new Content(item.contentType, Bytes.wrap(Base64.getDecoder().decode(item.content)));
+        var metadata =
+            new MetadataChange(
+                item.owner, item.description, new TreeMap<>(item.labels), item.secret);
+        changes.add(
+            new ItemChange(item.name, ItemEdits.put(content, metadata, Validation.UNLESS_BLANK)));
+      } else if (!item.deleted) {
+        withheld.add(new KeyProblem(item.name, String.valueOf(item.withheld)));
+      } else if (Configs.find(state, namespace, item.name) != null) {
+        changes.add(new ItemChange(item.name, ItemEdits.DELETE));
+      }
+    }
+    return new RemoteKeys.Listing(changes, withheld, Set.of(), false, Map.of(), this);
+  }
+
+  /** Returns the revision of the latest change to any of the items, or 0 if there are none. */
+  long latestRevision() {
+    return items.stream().mapToLong(SnapshotItem::revision).max().orElse(0);
+  }
+
+  boolean isSecret(String name) {
+    return items.stream().anyMatch(item -> item.secret && item.name.equals(name));
+  }
+
+  /** Returns whether a name starts with one of the prefixes. No prefixes select every name. */
+  public static boolean selects(List<String> prefixes, String name) {
+    return prefixes.isEmpty() || prefixes.stream().anyMatch(name::startsWith);
+  }
+}

@@ -1,0 +1,237 @@
+package dev.muster.bridge.follow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.change.request.ChangeReviews;
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.service.config.review.RequestedItem.PlannedRollout;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A follower's own reviews, canaries, freezes and rollbacks. */
+class RegionGatesTest extends RegionFixture {
+  private static final PlannedRollout CANARY = new PlannedRollout("10:1h,100", null, null, null);
+  private static final ChangeRequests.Actor REVIEWER = new ChangeRequests.Actor("bob", any -> {});
+
+  private final ChangeRequests requests = new ChangeRequests(standby.store, standby.secrets);
+  private final RolloutWriter rollouts = new RolloutWriter(standby.store, standby.secrets);
+
+  @BeforeEach
+  void follow() {
+    primary.publish("a", "1", "b", "1");
+    standby.follow(primary, null);
+    assertStatus("synced", standby.poll());
+  }
+
+  @Test
+  void aReviewedSecretKeepsItsApprovalsUnderANewLeader() {
+    standby.setRule(1);
+    primary.publish("a", "2", "secret", "2");
+    assertEquals(1, assertStatus("in-review", standby.poll()).request());
+    standby.assertIdle();
+    approveAndPublish(1);
+    assertStatus("synced", standby.poll());
+    assertEquals("2 2", standby.contents("a", "secret"));
+  }
+
+  @Test
+  void aLaterChangeRevisesTheRequestAndARevertWithdrawsIt() {
+    standby.setRule(1);
+    primary.publish("a", "2");
+    standby.poll();
+    primary.publish("a", "3");
+    standby.poll();
+    assertEquals(2, request(1).version());
+    primary.publish("a", "1");
+    assertStatus("synced", standby.poll());
+    assertEquals("withdrawn", request(1).state());
+  }
+
+  @Test
+  void aRejectedChangeWaitsUntilOneOfItsItemsChanges() {
+    standby.setRule(1);
+    primary.publish("a", "2", "b", "2");
+    standby.poll();
+    done(new ChangeReviews(requests).reject(NS, 1, 1, REVIEWER, "no"));
+    assertEquals(1, assertStatus("rejected", standby.poll(), "a", "b").request());
+    standby.assertIdle();
+
+    primary.publish("c", "1");
+    assertStatus("in-review", standby.poll(), "a", "b");
+    approveAndPublish(2);
+    assertStatus("rejected", standby.poll(), "a", "b");
+    assertEquals("1 1 1", standby.contents("a", "b", "c"));
+
+    primary.publish("a", "3");
+    assertStatus("in-review", standby.poll());
+    approveAndPublish(3);
+    assertStatus("synced", standby.poll());
+    assertEquals("3 2", standby.contents("a", "b"));
+  }
+
+  @Test
+  void theLagGrowsDuringAReviewAndShrinksWithEachPublishedRequest() {
+    standby.setRule(1);
+    primary.publish("a", "2");
+    nowMillis += 10_000;
+    standby.poll();
+    nowMillis += 20_000;
+    standby.poll();
+    assertEquals(30, standby.lagMillis() / 1_000);
+
+    nowMillis += 5_000;
+    approveAndPublish(1);
+    primary.publish("a", "3");
+    assertStatus("in-review", standby.poll());
+    assertEquals(5, standby.lagMillis() / 1_000);
+  }
+
+  @Test
+  void changesPassThroughTheCanaryOneAfterAnother() {
+    standby.follow(primary, CANARY);
+    primary.publish("a", "2", "b", null);
+    assertStatus("rolling-out", standby.poll());
+    primary.publish("c", "1");
+    assertEquals(3, assertStatus("rolling-out", standby.poll()).pending());
+    standby.assertIdle();
+    assertEquals("1 1 -", standby.contents("a", "b", "c"));
+
+    promote();
+    assertEquals(2, assertStatus("rolling-out", standby.poll()).request());
+    assertEquals("2 - -", standby.contents("a", "b", "c"));
+    promote();
+    assertStatus("synced", standby.poll());
+  }
+
+  @Test
+  void aRevertEndsTheCanaryAndNeedsNoneOfItsOwn() {
+    standby.follow(primary, CANARY);
+    primary.publish("a", "2");
+    standby.poll();
+    primary.rollBack("a");
+    assertStatus("synced", standby.poll());
+    assertEquals(List.of(), ChangeRollout.list(standby.store.local(), NS));
+
+    primary.publish("a", "3");
+    standby.poll();
+    promote();
+    standby.poll();
+    primary.rollBack("a");
+    assertStatus("synced", standby.poll());
+    assertEquals("1", standby.contents("a"));
+  }
+
+  @Test
+  void aHaltedCanaryIsNotRetriedWithAnUnrelatedChange() {
+    standby.follow(primary, CANARY);
+    primary.publish("a", "2", "b", "2");
+    standby.poll();
+    setStatus(RolloutStatus.HALTED);
+    assertTrue(assertStatus("halted", standby.poll(), "a", "b").needsAttention());
+    standby.assertIdle();
+
+    primary.publish("c", "1");
+    assertStatus("rolling-out", standby.poll(), "a", "b");
+    assertEquals(List.of("c"), rollout().itemNames());
+    promote();
+    assertStatus("halted", standby.poll(), "a", "b");
+
+    primary.publish("b", "3");
+    assertStatus("rolling-out", standby.poll());
+    assertEquals(List.of("a", "b"), rollout().itemNames());
+  }
+
+  @Test
+  void aHaltedCanaryCanBeResumedAbortedOrForced() {
+    standby.follow(primary, CANARY);
+    primary.publish("a", "2");
+    standby.poll();
+    setStatus(RolloutStatus.HALTED);
+    standby.poll();
+    setStatus(RolloutStatus.RUNNING);
+    assertStatus("rolling-out", standby.poll());
+    done(rollouts.abort(NS, "a", Publication.ANONYMOUS, NONE));
+    assertStatus("halted", standby.poll(), "a");
+    standby.assertIdle();
+
+    assertEquals(2, assertStatus("rolling-out", standby.force()).request());
+    setStatus(RolloutStatus.HALTED);
+    assertEquals(3, assertStatus("rolling-out", standby.force()).request());
+  }
+
+  @Test
+  void aRollbackStaysUntilOneOfItsItemsChanges() {
+    primary.publish("a", "2", "new", "2");
+    standby.poll();
+    standby.rollBack("a");
+    assertStatus("halted", standby.poll(), "a", "new");
+    primary.publish("b", "2");
+    assertStatus("halted", standby.poll(), "a", "new");
+    assertEquals("1 2 -", standby.contents("a", "b", "new"));
+    standby.assertIdle();
+
+    standby.setRule(1);
+    primary.publish("new", "3");
+    assertStatus("in-review", standby.poll());
+    standby.assertIdle();
+    approveAndPublish(1);
+    assertStatus("synced", standby.poll());
+    assertEquals("2 3", standby.contents("a", "new"));
+  }
+
+  @Test
+  void anApplicationNeverGetsAMixOfAStoppedChangeAndALaterOne() {
+    primary.publish("application.properties", "x=1", "cart.properties", "y=1");
+    standby.poll();
+    primary.publish("application.properties", "x=2");
+    standby.poll();
+    standby.rollBack("application.properties");
+    primary.publish("cart.properties", "y=2");
+    assertStatus("blocked", standby.poll(), "application.properties", "cart.properties");
+    assertEquals("y=1", standby.contents("cart.properties"));
+  }
+
+  @Test
+  void aFreezeBlocksTheCanary() {
+    standby.follow(primary, CANARY);
+    standby.setRule(0, new ChangeRule.Freeze(0, Long.MAX_VALUE / 2, "sale"));
+    primary.publish("a", "2");
+    assertTrue(assertStatus("blocked", standby.poll()).error().contains("sale"));
+    assertNull(request(1));
+    standby.setRule(0);
+    assertStatus("rolling-out", standby.poll());
+  }
+
+  private ChangeRequest request(long number) {
+    return ChangeRequest.find(standby.store.local(), NS, number);
+  }
+
+  private void approveAndPublish(long number) {
+    done(new ChangeReviews(requests).approve(NS, number, request(number).version(), REVIEWER, ""));
+    done(requests.publish(NS, number, REVIEWER, null));
+  }
+
+  private ChangeRollout rollout() {
+    return ChangeRollout.list(standby.store.local(), NS).get(0);
+  }
+
+  private void promote() {
+    String item = rollout().first().item();
+    done(rollouts.promote(NS, item, Publication.ANONYMOUS, NONE, (state, rollout) -> true));
+  }
+
+  private void setStatus(RolloutStatus status) {
+    done(
+        rollouts.updatePlan(
+            NS, rollout().first().item(), plan -> plan.withStatus(status, ""), NONE));
+  }
+}
