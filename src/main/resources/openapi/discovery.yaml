@@ -36,6 +36,8 @@ ServiceInstance, InstanceDetail:
   draining: True if the instance is being drained and gets no traffic; otherwise absent
   drainingSinceMillis: When the drain began, in Unix milliseconds; absent unless draining
   maintenance: The reason why the instance's host is in maintenance; absent if it is not
+  remote: True if the instance is registered in another region; otherwise absent
+  unreachable: True if the instance's region cannot be reached, so that consumers get it only as a last resort; otherwise absent
   registeredBy: The client whose registration created or last changed the instance; absent for a bridge's copy, or if an earlier release stored it
   port: The default port; 0 if the instance has none
   graceSeconds: The seconds from lease expiry to removal; absent if the registration set none, in which case the TTL applies
@@ -164,6 +166,7 @@ Service, ServiceBody:
   metadata: Free-form text entries about the service
   protectionThreshold: Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 0.5 by default, and 1 disables it
   protectionMaxSeconds: The maximum duration of a mass-failure protection, in seconds
+  failoverBelow: Consumers also get other regions' instances while fewer than this many of this region's are passing. The default is 1, and 0 never fails over
 
 Service, ServiceBody, Weights:
   weights: Up to 16 rules, of which the first that matches overrides an instance's registered weight
@@ -270,3 +273,34 @@ ConsumerGroup:
   protocol: The protocol that the clients use
   clients: The number of clients
   heardSecondsAgo: The seconds since the latest request of any of them; 0 while one is waiting
+
+RegionListing:
+  bridges: The namespace's own bridges, by which a bridge recognizes that it points at its own cluster
+  instances: Every instance of the namespace, including copies
+
+RegionBridge:
+  id: The bridge's random id
+
+RegionInstance, RemovedCopy, RegionProblem:
+  service: The name of the service
+  id: The id of the instance
+
+RegionInstance:
+  kind: "`original`, `dead` (an original without a sign of life), `copy` (from another registry), `remote` (from another region) or `unreachable` (from a silent region)"
+  health: The health for a copy to show
+  drained: Whether the original is drained or its host is in maintenance
+  instance: The address, ports, effective weight and labels, as in a registration
+
+RegionProblem:
+  detail: Why the instance cannot be copied
+
+RegionExport:
+  bridgeId: The random id of the bridge that exports
+  retainSeconds: How long the copies stay after the bridge has been silent for 10 seconds
+  put: The originals to copy, each with the bridge's `muster-origin` in its metadata
+  remove: The copies to remove
+
+Exported:
+  version: The revision that last changed the namespace's services, including this export
+  copies: How many of the originals have an up-to-date copy now
+  problems: The originals that cannot be copied

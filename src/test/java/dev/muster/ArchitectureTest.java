@@ -107,7 +107,8 @@ class ArchitectureTest {
       store.leader store.memory store.namespace store.replicated store.session store.tree \
       store.watch
       bridge access audit compat config discovery format outbound outbox service subscription \
-      store.core store.hash store.leader store.memory store.namespace store.replicated
+      store.core store.hash store.leader store.memory store.namespace store.replicated \
+      store.session
       gitsource access audit config format outbound outbox service store.core store.hash \
       store.leader store.memory store.namespace store.replicated
       webhook config discovery outbound outbox service store.core store.leader store.namespace \

@@ -191,9 +191,19 @@ public final class RemoteServer {
    */
   public void stream(
       String path, Duration silenceMax, Runnable onOpen, Consumer<RemoteResponse> reader) {
+    stream(path, JSON, silenceMax, onOpen, reader);
+  }
+
+  /** Like {@link #stream(String, Duration, Runnable, Consumer)}, for another media type. */
+  public void stream(
+      String path,
+      String accept,
+      Duration silenceMax,
+      Runnable onOpen,
+      Consumer<RemoteResponse> reader) {
     int index = current;
     Peer peer = peers.get(index);
-    var request = new Request("GET", path, JSON, "", Map.of());
+    var request = new Request("GET", path, JSON, "", Map.of("accept", accept));
     try (LineStream lines =
         http.stream(options(peer, request, authentication), caCertificate, silenceMax)) {
       var head = lines.awaitHead(http.timeout());

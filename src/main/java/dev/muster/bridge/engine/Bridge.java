@@ -177,11 +177,10 @@ public record Bridge(String namespace, String name, Node node, Definition defini
     return mark.origin().equals(MUSTER) && mark.bridgeId().equals(definition.id);
   }
 
-  /** Returns a mark whose digest changes with any field of the original, and with its health. */
+  /** Returns a mark whose digest changes with any field of the original, and with its status. */
   private OriginMark mark(String origin, Entry original) {
-    byte[] content =
-        StoredInstance.encode(original.instance(), null, List.of(), original.health().text())
-            .array();
+    String status = original.health().text() + (original.drained() ? " drained" : "");
+    byte[] content = StoredInstance.encode(original.instance(), null, List.of(), status).array();
     String digest = Sha256.hex(content).substring(0, DIGEST_CHARS);
     return new OriginMark(
         origin, namespace, name, definition.id, definition.target.generation, digest);

@@ -93,9 +93,7 @@ final class BridgeCleanup {
     try {
       RemoteRegistry remote = context.connector().registry(state, bridge, retired.target());
       boolean listsAllCopies = context.monotonicMillis() - lastExportMillis >= remote.staleMillis();
-      SyncResult result =
-          new ExportWriter(context, remote, cancelled)
-              .write(planRemovals(remote, retired), List.of());
+      SyncResult result = send(remote, planRemovals(remote, retired));
       if (result.error != null) {
         handleFailure(retired, result.error);
         return false;
@@ -108,6 +106,16 @@ final class BridgeCleanup {
       handleFailure(retired, SyncContext.describe(failure));
       return false;
     }
+  }
+
+  private SyncResult send(RemoteRegistry remote, Map<String, CopyPlan> removals) {
+    if (!(remote instanceof RemoteRegion region)) {
+      return new ExportWriter(context, remote, cancelled).write(removals, List.of());
+    }
+    SyncResult result = new RegionExporter(context, bridge, region).write(removals);
+    // A region skips a removal that conflicts, so only the next listing shows that all are gone.
+    result.hasBacklog = removals.values().stream().anyMatch(CopyPlan::hasWrites);
+    return result;
   }
 
   /**

@@ -1,6 +1,8 @@
 package dev.muster.bridge.engine;
 
 import dev.muster.bridge.engine.Bridge.Retired;
+import dev.muster.bridge.engine.RegionMonitor.Contact;
+import dev.muster.bridge.engine.RegionMonitor.Link;
 import dev.muster.concurrent.Threads;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.store.core.Path;
@@ -41,6 +43,7 @@ public final class BridgeScheduler implements LeaderTask {
 
   private final Map<Path, Schedule> schedules = new HashMap<>();
   private SyncContext context;
+  private RegionMonitor regions;
   private long bridgesRevision = -1;
   private List<Bridge> bridges = List.of();
 
@@ -55,12 +58,14 @@ public final class BridgeScheduler implements LeaderTask {
       ClusterClock clock,
       Executor threads) {
     context = new SyncContext(store, new LeaderTerm(0), connector, limits, clock, threads);
+    regions = new RegionMonitor(context);
   }
 
   @Override
   public void begin(LeaderTerm term) {
     end();
     context = context.withTerm(term);
+    regions = new RegionMonitor(context);
   }
 
   @Override
@@ -100,6 +105,19 @@ public final class BridgeScheduler implements LeaderTask {
       schedules.put(bridge.path(), schedule);
       schedule.tick(bridge, termMillis);
     }
+    regions.tick(regionContacts());
+  }
+
+  private Map<Link, Contact> regionContacts() {
+    Map<Link, Contact> contacts = new HashMap<>();
+    for (Bridge bridge : bridges) {
+      Schedule schedule = schedules.get(bridge.path());
+      Contact contact = schedule == null ? null : schedule.bridgeSync.contact();
+      if (contact != null && bridge.settings().type() == BridgeSettings.Type.MUSTER) {
+        contacts.put(new Link(bridge.namespace(), bridge.definition().id()), contact);
+      }
+    }
+    return contacts;
   }
 
   /**
@@ -141,7 +159,7 @@ public final class BridgeScheduler implements LeaderTask {
     }
 
     void tick(Bridge bridge, long termMillis) {
-      sync.startIfDue(bridge, termMillis, bridgeSync.hasRemoteChange(), pass);
+      sync.startIfDue(bridge, termMillis, bridgeSync.hasChange(), pass);
       // Cleanups wait until the sync has caught up. If the new URL leads to the same registry, the
       // sync has then taken over the copies, and the cleanup leaves them in place.
       if (sync.hasCaughtUp) {

@@ -113,6 +113,24 @@ public record BridgeSettings(
         KubernetesSettings.NONE);
   }
 
+  /** Returns the settings with the defaults that depend on the bridge's namespace. */
+  public BridgeSettings inNamespace(String namespace) {
+    return type == Type.MUSTER && remoteNamespace.isEmpty()
+        ? new BridgeSettings(
+            type,
+            url,
+            direction,
+            services,
+            retainSeconds,
+            datacenter,
+            namespace,
+            group,
+            config,
+            caCertificate,
+            kubernetes)
+        : this;
+  }
+
   public List<String> urls() {
     return url.isEmpty() ? List.of() : HttpUrl.split(url);
   }

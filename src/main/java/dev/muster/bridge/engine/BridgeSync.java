@@ -2,9 +2,11 @@ package dev.muster.bridge.engine;
 
 import dev.muster.bridge.engine.BridgeStatus.Failure;
 import dev.muster.bridge.engine.Entry.Role;
+import dev.muster.bridge.engine.RegionMonitor.Contact;
 import dev.muster.bridge.engine.RemotePlatform.Reconciled;
 import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
+import dev.muster.outbound.RemoteException;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.FetchMemory;
 import dev.muster.store.memory.Heap;
@@ -52,6 +54,17 @@ final class BridgeSync {
   /** Whether the registry has reported a change since the latest pass began. */
   private volatile boolean hasRemoteChange;
 
+  /**
+   * The revision of the services from which the latest pass exported to a region, or -1 if it
+   * failed or exports to none.
+   */
+  private volatile long exportedRevision = -1;
+
+  private final long startMillis;
+
+  /** When a pass last brought the imports up to date, or null if none has. */
+  private volatile @Nullable Long importedMillis;
+
   private @Nullable Planned planned;
 
   /**
@@ -60,7 +73,8 @@ final class BridgeSync {
    */
   private int listedOnBothSides;
 
-  private record Connection(RemoteRegistry remote, ExportWriter writer) {}
+  private record Connection(
+      RemoteRegistry remote, ExportWriter writer, @Nullable RegionExporter regionExporter) {}
 
   /**
    * The result of the imports and the plans for the exports. Later passes reuse both while the
@@ -93,6 +107,7 @@ final class BridgeSync {
     this.cancelled = cancelled;
     this.afterExport = afterExport;
     this.status = new StatusRecorder(context, bridge);
+    this.startMillis = context.monotonicMillis();
   }
 
   /**
@@ -104,6 +119,7 @@ final class BridgeSync {
    */
   boolean pass() {
     hasRemoteChange = false;
+    exportedRevision = -1;
     Connection open;
     Listing listing;
     Reconciled reconciled;
@@ -111,6 +127,10 @@ final class BridgeSync {
     try {
       open = connect();
       listing = Heap.FETCHES.call(() -> retain(open.remote.list()));
+      if (open.remote instanceof RemoteRegion region
+          && region.bridgeIds().contains(bridge.definition().id())) {
+        throw new RemoteException("The URL leads to the bridge's own cluster and namespace");
+      }
       reconciled =
           open.remote instanceof RemotePlatform platform
               ? platform.reconcile(context, bridge, listing)
@@ -130,7 +150,11 @@ final class BridgeSync {
     } catch (RuntimeException failure) {
       return retainImports(SyncContext.describe(failure));
     }
+    importedMillis = context.monotonicMillis();
     SyncResult exports = reconciled == null ? export(open, current) : SyncResult.of(reconciled);
+    if (open.regionExporter != null && settings.exports() && exports.error == null) {
+      exportedRevision = current.servicesRevision;
+    }
     List<Problem> problems = new ArrayList<>(current.imports.problems);
     problems.addAll(exports.problems);
     listing.problems().stream()
@@ -145,8 +169,20 @@ final class BridgeSync {
     return listing;
   }
 
-  boolean hasRemoteChange() {
-    return hasRemoteChange;
+  /** Returns whether a change on either side should be copied without the usual pause. */
+  boolean hasChange() {
+    long exported = exportedRevision;
+    return hasRemoteChange || (exported >= 0 && exported != servicesRevision());
+  }
+
+  /** Returns whether the imports are being kept up to date, or null if it is too early to tell. */
+  @Nullable Contact contact() {
+    Long imported = importedMillis;
+    long silentMillis = context.monotonicMillis() - (imported == null ? startMillis : imported);
+    if (silentMillis >= RegionMonitor.SILENCE_MILLIS) {
+      return Contact.UNREACHABLE;
+    }
+    return imported == null ? null : Contact.REACHABLE;
   }
 
   /** Stops watching and frees the listing, once no further pass will start. */
@@ -170,7 +206,13 @@ final class BridgeSync {
           context
               .connector()
               .registry(context.store().local(), bridge, bridge.definition().target());
-      open = new Connection(remote, new ExportWriter(context, remote, cancelled));
+      open =
+          new Connection(
+              remote,
+              new ExportWriter(context, remote, cancelled),
+              remote instanceof RemoteRegion region
+                  ? new RegionExporter(context, bridge, region)
+                  : null);
       connection = open;
       remote.watch(() -> hasRemoteChange = true);
       if (cancelled.getAsBoolean()) {
@@ -312,7 +354,7 @@ final class BridgeSync {
               if (settings.exports() && settings.selects(name)) {
                 localEntries
                     .computeIfAbsent(remote.serviceName(name), key -> new ArrayList<>())
-                    .addAll(Entry.of(bridge, service));
+                    .addAll(Entry.of(CopyOwner.of(bridge, List.of()), service));
               }
             });
     Map<String, CopyPlan> plans = new TreeMap<>();
@@ -377,8 +419,10 @@ final class BridgeSync {
       }
     }
     SyncResult result =
-        open.writer.write(
-            current.exports, open.remote.renewMillis() > 0 ? current.ownCopies : List.of());
+        open.regionExporter != null
+            ? open.regionExporter.write(current.exports)
+            : open.writer.write(
+                current.exports, open.remote.renewMillis() > 0 ? current.ownCopies : List.of());
     if (hasWrites) {
       afterExport.run();
     }

@@ -68,7 +68,7 @@ public class BridgeWriter {
    */
   public CompletableFuture<Written> put(
       BridgeKey key, BridgeSettings settings, @Nullable String credential) {
-    return write(state -> put(state, key, settings, credential));
+    return write(state -> put(state, key, settings.inNamespace(key.namespace()), credential));
   }
 
   private WriteDecision<Written> put(

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,13 @@ record CopyPlan(
      * a limit.
      */
     Entry copy() {
-      return new Entry(id, mark.addTo(original.instance()), original.health(), Role.OWN_COPY, "");
+      return new Entry(
+          id,
+          mark.addTo(original.instance()),
+          original.health(),
+          original.drained(),
+          Role.OWN_COPY,
+          "");
     }
   }
 
@@ -69,7 +76,7 @@ record CopyPlan(
             .filter(Entry::isOriginal)
             .sorted(Comparator.comparing(Entry::id).thenComparing(Entry::endpoint))
             .toList();
-    Planner planner = new Planner(target, mark, ids);
+    Planner planner = new Planner(adopting(target, originals), mark, ids);
     // Originals that receive traffic are placed first, so that they win a contested id.
     planner.place(originals.stream().filter(Entry::isServing).toList());
     planner.place(originals.stream().filter(original -> !original.isServing()).toList());
@@ -79,6 +86,30 @@ record CopyPlan(
         planner.additions,
         planner.unplaced,
         planner.unchanged);
+  }
+
+  /**
+   * Returns the target side with the unreachable copies of these originals as the bridge's own. If
+   * two bridges join the same regions, the one that works thereby takes over from the other.
+   */
+  private static List<Entry> adopting(List<Entry> target, List<Entry> originals) {
+    if (target.stream().noneMatch(entry -> entry.role() == Role.UNREACHABLE_COPY)) {
+      return target;
+    }
+    Set<String> endpoints = originals.stream().map(Entry::endpoint).collect(Collectors.toSet());
+    return target.stream()
+        .map(
+            copy ->
+                copy.role() == Role.UNREACHABLE_COPY && endpoints.contains(copy.endpoint())
+                    ? new Entry(
+                        copy.id(),
+                        copy.instance(),
+                        copy.health(),
+                        copy.drained(),
+                        Role.OWN_COPY,
+                        "")
+                    : copy)
+        .toList();
   }
 
   /**
@@ -94,6 +125,12 @@ record CopyPlan(
   /** Returns a plan that keeps the copies whose originals are missing from the source side. */
   CopyPlan withoutRemovals() {
     return new CopyPlan(updates, List.of(), additions, unplaced, unchanged + removals.size());
+  }
+
+  /** Returns the plan for a source side that has only the changed originals. */
+  CopyPlan removingOnly(Predicate<String> id) {
+    List<Entry> named = removals.stream().filter(copy -> id.test(copy.id())).toList();
+    return new CopyPlan(updates, named, additions, unplaced, unchanged);
   }
 
   boolean hasWrites() {
@@ -161,8 +198,13 @@ record CopyPlan(
       }
       // Another bridge's copy prevents a new copy, unless only the new one would receive traffic.
       // It never displaces an existing copy, because both bridges could then remove theirs at once.
+      // A copy between regions follows the same original, and at most lags, so it always prevents
+      // one.
       for (Entry original : withoutCopy) {
-        if (!isOnTarget(original, other -> other.isServing() || !original.isServing())) {
+        if (!isOnTarget(
+            original,
+            other ->
+                other.role() == Role.REGION_COPY || other.isServing() || !original.isServing())) {
           addCopy(original);
         }
       }

@@ -17,10 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * An instance of a service on either side of a bridge, with its role for that bridge.
  *
- * @param health the health for a copy to show. It is critical if the instance receives no traffic.
+ * @param health the health for a copy to show. It is critical if the instance receives no traffic,
+ *     except between regions, where drains and weights are copied too.
+ * @param drained whether a copy in another region must be drained
  * @param handle the {@link RemoteInstance#handle} of a listed instance, or empty for one in Muster
  */
-record Entry(String id, Instance instance, Health health, Role role, String handle) {
+record Entry(
+    String id, Instance instance, Health health, boolean drained, Role role, String handle) {
   enum Role {
     /** An instance that registered itself. */
     ORIGINAL,
@@ -34,25 +37,38 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
     /** A copy that a deleted bridge of this cluster has left in the other registry. */
     ABANDONED_COPY,
     /** A copy that another bridge made, in this cluster or another. */
-    OTHER_COPY
+    OTHER_COPY,
+    /** A copy that another bridge between regions made, and keeps up to date. */
+    REGION_COPY,
+    /** A copy that another bridge between regions made, and can no longer keep up to date. */
+    UNREACHABLE_COPY
+  }
+
+  Entry(String id, Instance instance, Health health, Role role, String handle) {
+    this(id, instance, health, false, role, handle);
   }
 
   /** Classifies an instance of the other registry. Any critical original there counts as dead. */
   static Entry of(Bridge bridge, RemoteInstance listed) {
     OriginMark mark = OriginMark.of(listed.instance());
     Role role;
-    if (mark != null) {
-      role = bridge.hasExported(mark) ? Role.OWN_COPY : Role.OTHER_COPY;
+    if (mark != null && bridge.hasExported(mark) && listed.kind() != RegionInstance.Kind.COPY) {
+      role = Role.OWN_COPY;
+    } else if (listed.kind() != null) {
+      role = listed.kind().role();
+    } else if (mark != null) {
+      role = Role.OTHER_COPY;
     } else {
       role = listed.health() == Health.CRITICAL ? Role.DEAD_ORIGINAL : Role.ORIGINAL;
     }
-    return new Entry(listed.id(), listed.instance(), listed.health(), role, listed.handle());
+    return new Entry(
+        listed.id(), listed.instance(), listed.health(), listed.drained(), role, listed.handle());
   }
 
   /**
    * Classifies the instances of a service in Muster. Returns an empty list if the service is null.
    */
-  static List<Entry> of(Bridge bridge, @Nullable Node service) {
+  static List<Entry> of(CopyOwner bridge, @Nullable Node service) {
     if (service == null) {
       return List.of();
     }
@@ -66,10 +82,19 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
    * Classifies an instance in Muster. An original gets the weight and the health by which Muster
    * routes to it, so that its copy receives traffic exactly when the original does.
    */
-  private static Entry of(Bridge bridge, ServiceSettings settings, String id, Node node) {
+  private static Entry of(CopyOwner bridge, ServiceSettings settings, String id, Node node) {
     Instance instance = StoredInstance.of(node).instance();
     if (bridge.name().equals(Copies.bridgeOf(node))) {
-      return new Entry(id, instance, InstanceStatus.health(node), Role.OWN_COPY, "");
+      return new Entry(
+          id,
+          instance,
+          InstanceStatus.health(node),
+          Copies.hasOriginalDrain(node),
+          Role.OWN_COPY,
+          "");
+    }
+    if (bridge.isRegion()) {
+      return forRegion(settings, id, node);
     }
     int weight = settings.weight(id, instance);
     Health health = InstanceStatus.isProtected(node) ? Health.PASSING : InstanceStatus.health(node);
@@ -77,7 +102,7 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
     // attributes of a local copy, so only their mark identifies them.
     OriginMark mark = OriginMark.of(instance);
     boolean isCopy =
-        Copies.isCopy(node) || (mark != null && !mark.bridgeId().equals(bridge.definition().id()));
+        Copies.isCopy(node) || (mark != null && !mark.bridgeId().equals(bridge.bridgeId()));
     return new Entry(
         id,
         weight == instance.weight() ? instance : instance.withWeight(weight),
@@ -85,6 +110,35 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
         isCopy
             ? Role.OTHER_COPY
             : health == Health.CRITICAL && isDead(node) ? Role.DEAD_ORIGINAL : Role.ORIGINAL,
+        "");
+  }
+
+  /**
+   * Classifies an instance in Muster for any bridge between regions. An original gets its effective
+   * weight, and passes while mass-failure protection keeps it in traffic.
+   */
+  static Entry forRegion(ServiceSettings settings, String id, Node node) {
+    Instance instance = StoredInstance.of(node).instance();
+    Health health = InstanceStatus.isProtected(node) ? Health.PASSING : InstanceStatus.health(node);
+    if (Copies.isRemote(node)) {
+      Role role = Copies.isUnreachable(node) ? Role.UNREACHABLE_COPY : Role.REGION_COPY;
+      return new Entry(id, instance, health, Copies.hasOriginalDrain(node), role, "");
+    }
+    Role role;
+    OriginMark mark = OriginMark.of(instance);
+    // Imported pods belong to this region. Any other registry may be bridged to both regions.
+    if (mark != null && !mark.origin().equals(BridgeSettings.Type.KUBERNETES.text())) {
+      role = Role.OTHER_COPY;
+    } else {
+      role = health == Health.CRITICAL && isDead(node) ? Role.DEAD_ORIGINAL : Role.ORIGINAL;
+    }
+    int weight = settings.weight(id, instance);
+    return new Entry(
+        id,
+        weight == instance.weight() ? instance : instance.withWeight(weight),
+        health,
+        InstanceStatus.isDrained(node),
+        role,
         "");
   }
 
@@ -114,7 +168,7 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
 
   /** Returns whether the instance receives traffic. */
   boolean isServing() {
-    return health != Health.CRITICAL;
+    return health != Health.CRITICAL && !drained;
   }
 
   String endpoint() {
@@ -141,7 +195,11 @@ record Entry(String id, Instance instance, Health health, Role role, String hand
             mark.bridgeId(),
             mark.generation(),
             "0");
-    return new Entry(id, unknown.addTo(instance), health, role, handle);
+    return withInstance(unknown.addTo(instance));
+  }
+
+  Entry withInstance(Instance other) {
+    return new Entry(id, other, health, drained, role, handle);
   }
 
   RemoteInstance toRemote(String service) {

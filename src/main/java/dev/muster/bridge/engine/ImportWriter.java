@@ -26,9 +26,11 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.ReportingStore;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -49,9 +51,9 @@ final class ImportWriter {
   /** The estimated size that a copy adds to a transaction, apart from its data and its paths. */
   private static final int COPY_OVERHEAD_BYTES = 1_024;
 
-  private final SyncContext context;
   private final ReplicatedStore store;
-  private final Bridge bridge;
+  private final ClusterClock clock;
+  private final CopyOwner bridge;
   private final InstanceLimits limits;
   private final SyncResult result = new SyncResult();
   private long instancesMax;
@@ -60,10 +62,18 @@ final class ImportWriter {
   private long instances;
 
   ImportWriter(SyncContext context, Bridge bridge) {
-    this.context = context;
-    this.store = context.store();
+    this(
+        context.store(),
+        context.limits(),
+        context.clock(),
+        CopyOwner.of(bridge, context.guards(bridge)));
+  }
+
+  ImportWriter(ReplicatedStore store, InstanceLimits limits, ClusterClock clock, CopyOwner bridge) {
+    this.store = store;
+    this.limits = limits;
+    this.clock = clock;
     this.bridge = bridge;
-    this.limits = context.limits();
   }
 
   /**
@@ -74,19 +84,23 @@ final class ImportWriter {
    * @param planner returns the plan for a service, given its name and its instances in Muster
    */
   SyncResult write(Set<String> remoteServices, BiFunction<String, List<Entry>, CopyPlan> planner) {
-    State state = store.local();
-    Node namespace = NamespaceNodes.find(state, bridge.namespace());
-    instancesMax = namespace == null ? 0 : NamespaceNodes.instancesMax(namespace);
     Set<String> names = new TreeSet<>(remoteServices);
-    bridge
-        .services(state)
+    services(store.local())
         .forEach(
             (name, service) -> {
-              instances += InstanceKey.count(service);
               if (InstanceKey.instances(service).values().stream().anyMatch(this::isOwnCopy)) {
                 names.add(name);
               }
             });
+    return writeOnly(names, planner);
+  }
+
+  /** Like {@link #write}, but leaves the bridge's copies in other services as they are. */
+  SyncResult writeOnly(Set<String> names, BiFunction<String, List<Entry>, CopyPlan> planner) {
+    State state = store.local();
+    Node namespace = NamespaceNodes.find(state, bridge.namespace());
+    instancesMax = namespace == null ? 0 : NamespaceNodes.instancesMax(namespace);
+    instances = services(state).values().stream().mapToLong(InstanceKey::count).sum();
     List<ServiceWrite> inFlight = new ArrayList<>();
     for (String name : names) {
       ServiceWrite write = new ServiceWrite(store.local(), name);
@@ -102,6 +116,11 @@ final class ImportWriter {
     }
     inFlight.forEach(ServiceWrite::finish);
     return result;
+  }
+
+  private Map<String, Node> services(State state) {
+    Node all = state.tree().find(NamespaceNodes.services(bridge.namespace()));
+    return all == null ? Map.of() : all.children();
   }
 
   private boolean isOwnCopy(Node instance) {
@@ -131,7 +150,7 @@ final class ImportWriter {
     ServiceWrite(State state, String name) {
       this.state = state;
       this.name = name;
-      this.service = bridge.services(state).get(name);
+      this.service = services(state).get(name);
     }
 
     /**
@@ -206,17 +225,22 @@ final class ImportWriter {
               .withComponentHealth(
                   InstanceStatus.HEARTBEAT,
                   copy.health(),
-                  copy.health().text() + " in " + bridge.settings().type().text(),
-                  context.clock().millis())
+                  copy.health().text()
+                      + " in "
+                      + (bridge.isRegion() ? "its own region" : bridge.type().text()),
+                  clock.millis())
               .withMaintenance(HostMaintenance.maintenanceReason(state, address));
       count(key.path(), data.length() + (before == null ? 0 : before.subtreeBytes()));
+      var attributes =
+          Copies.writeTo(status.writeTo(TreePMap.empty()), bridge.name(), copy.instance());
+      if (bridge.isRegion()) {
+        attributes = Copies.withOriginalDrain(attributes, before, copy.drained(), clock.millis());
+        attributes = Copies.asRemote(attributes, bridge.bridgeId(), false);
+      }
       return List.of(
           new Change.Require(GuardedWrites.unchanged(key.path(), before)),
           new Change.Require(HostMaintenance.unchangedGuard(state, address)),
-          new Change.Put(
-              key.path(),
-              data,
-              Copies.writeTo(status.writeTo(TreePMap.empty()), bridge.name(), copy.instance())));
+          new Change.Put(key.path(), data, attributes));
     }
 
     /**
@@ -243,7 +267,7 @@ final class ImportWriter {
       // A transaction with the leader's fence among its guards may use the reserve of the data
       // budget. Copies must not use it, so the guards are sent as Require changes.
       List<Change> all = new ArrayList<>();
-      context.guards(bridge).forEach(guard -> all.add(new Change.Require(guard)));
+      bridge.guards().forEach(guard -> all.add(new Change.Require(guard)));
       if (withAdditions) {
         all.add(
             new Change.Require(

@@ -2,6 +2,7 @@ package dev.muster.bridge.engine;
 
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance of another registry, converted to Muster's model. A copy has an {@link
@@ -14,13 +15,26 @@ import dev.muster.discovery.instance.Instance;
  * @param handle any further text that the client needs to address an instance that it has listed,
  *     such as Eureka's own id. It is empty in a copy that the bridge passes to {@link
  *     RemoteRegistry#put}.
+ * @param drained whether another region has drained the instance. Its health is then its own.
+ * @param kind what another region says that the instance is, or null for other registries
  */
 public record RemoteInstance(
-    String service, String id, Instance instance, Health health, String handle) {
+    String service,
+    String id,
+    Instance instance,
+    Health health,
+    String handle,
+    boolean drained,
+    RegionInstance.@Nullable Kind kind) {
   /** The objects of an instance without metadata, and its entries in a bridge's plans. */
   private static final int BASE_BYTES = 768;
 
   private static final int TEXT_BYTES = 64;
+
+  public RemoteInstance(
+      String service, String id, Instance instance, Health health, String handle) {
+    this(service, id, instance, health, handle, false, null);
+  }
 
   /** Estimates the memory that a bridge needs for this instance. */
   public long heapBytes() {

@@ -5,6 +5,7 @@ import dev.muster.discovery.instance.OriginMark;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A bridge's client for the instances of another registry. The client only translates requests and
@@ -28,6 +29,7 @@ public interface RemoteRegistry {
   }
 
   /** An instance that cannot be copied, and the reason. */
+  @Schema(name = "RegionProblem")
   record Problem(String service, String id, String detail) {
     /** The id that means that the listing may lack any of the service's instances. */
     public static final String UNKNOWN_IDS = "*";

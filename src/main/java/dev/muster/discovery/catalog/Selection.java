@@ -3,7 +3,6 @@ package dev.muster.discovery.catalog;
 import dev.muster.discovery.RendezvousHash;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
-import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Node;
@@ -27,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param spillBelow omits more distant instances if this many nearer ones exist; 0 omits none
  * @param subset the size of a stable subset for the consumer; 0 selects all
  * @param client the consumer's name, which determines its subset
+ * @param regions the regions whose instances to include, or null for those that consumers get
  */
 public record Selection(
     @Nullable Health worst,
@@ -36,10 +36,11 @@ public record Selection(
     @Nullable Locality near,
     int spillBelow,
     int subset,
-    String client) {
-  /** Selects every instance, whatever its health. */
+    String client,
+    @Nullable Failover regions) {
+  /** Selects every instance that consumers get, whatever its health. */
   public static final Selection ALL =
-      new Selection(null, Collections.emptySortedSet(), Selector.all(), null, null, 0, 0, "");
+      new Selection(null, Collections.emptySortedSet(), Selector.all(), null, null, 0, 0, "", null);
 
   private static final Comparator<SelectedInstance> NEAREST_FIRST =
       Comparator.comparingInt(SelectedInstance::distance);
@@ -74,7 +75,12 @@ public record Selection(
     return tags.isEmpty() && where.isAll() && port == null && near == null && subset == 0;
   }
 
-  /** Returns whether an instance passes the filters, ignoring distance and subsetting. */
+  /** Returns the regions that this selection includes for a service, which may be missing. */
+  public Failover regionsOf(@Nullable Node service) {
+    return regions == null ? Failover.of(service) : regions;
+  }
+
+  /** Returns whether an instance passes the filters, ignoring regions, distance and subsetting. */
   public boolean matches(String id, Node node) {
     return matchesHealth(node)
         && (filtersOnlyByHealth() || matches(id, StoredInstance.of(node).instance()));
@@ -97,7 +103,7 @@ public record Selection(
       return selected;
     }
     ServiceSettings settings = ServiceSettings.of(service);
-    for (Map.Entry<String, Node> entry : InstanceKey.instances(service).entrySet()) {
+    for (Map.Entry<String, Node> entry : regionsOf(service).instances(service).entrySet()) {
       String id = entry.getKey();
       Node node = entry.getValue();
       if (matchesHealth(node)) {

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *     together before mass-failure protection begins; 1 disables it
  * @param protectionMaxMillis the maximum duration of a protection
  * @param weights override the weights that instances register; the first matching rule applies
+ * @param failoverBelow consumers also get other regions' instances while fewer than this many of
+ *     this region's are passing; 0 never fails over
  */
 public record ServiceSettings(
     String owner,
@@ -34,7 +36,10 @@ public record ServiceSettings(
     SortedMap<String, String> metadata,
     double protectionThreshold,
     long protectionMaxMillis,
-    List<WeightRule> weights) {
+    List<WeightRule> weights,
+    int failoverBelow) {
+  public static final int FAILOVER_BELOW_DEFAULT = 1;
+
   /** The child of a service's node that stores the settings. */
   public static final String NODE = ".service";
 
@@ -45,7 +50,8 @@ public record ServiceSettings(
           Collections.emptySortedMap(),
           DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT,
           DiscoveryLimits.PROTECTION_MILLIS_DEFAULT,
-          List.of());
+          List.of(),
+          FAILOVER_BELOW_DEFAULT);
 
   private static final StoredJson<SettingsDocument> JSON = new StoredJson<>(SettingsDocument.class);
   private static final int CACHE_BYTES_MAX = 1 << 20;
@@ -108,7 +114,13 @@ public record ServiceSettings(
 
   public ServiceSettings withWeights(List<WeightRule> rules) {
     return new ServiceSettings(
-        owner, description, metadata, protectionThreshold, protectionMaxMillis, rules);
+        owner,
+        description,
+        metadata,
+        protectionThreshold,
+        protectionMaxMillis,
+        rules,
+        failoverBelow);
   }
 
   /** Returns the settings of a service's node, or the defaults if it has none. */
@@ -140,7 +152,8 @@ public record ServiceSettings(
       SortedMap<String, String> metadata,
       @Nullable Double protectionThreshold,
       @Nullable Long protectionMaxMillis,
-      List<RuleDocument> weights) {}
+      List<RuleDocument> weights,
+      @Nullable Integer failoverBelow) {}
 
   record RuleDocument(String where, int weight) {}
 
@@ -151,7 +164,13 @@ public record ServiceSettings(
             .toList();
     return JSON.toBytes(
         new SettingsDocument(
-            owner, description, metadata, protectionThreshold, protectionMaxMillis, rules));
+            owner,
+            description,
+            metadata,
+            protectionThreshold,
+            protectionMaxMillis,
+            rules,
+            failoverBelow == FAILOVER_BELOW_DEFAULT ? null : failoverBelow));
   }
 
   public static ServiceSettings decode(Bytes stored) {
@@ -165,7 +184,8 @@ public record ServiceSettings(
           Objects.requireNonNullElse(json.protectionMaxMillis, DEFAULT.protectionMaxMillis),
           json.weights.stream()
               .map(rule -> new WeightRule(Selector.parse(rule.where), rule.weight))
-              .toList());
+              .toList(),
+          Objects.requireNonNullElse(json.failoverBelow, FAILOVER_BELOW_DEFAULT));
     } catch (UncheckedIOException | SelectorException e) {
       throw new IllegalStateException("the settings of a service are unreadable", e);
     }

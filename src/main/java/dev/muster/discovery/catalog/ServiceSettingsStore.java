@@ -5,9 +5,11 @@ import dev.muster.discovery.instance.DiscoveryErrors;
 import dev.muster.discovery.instance.GuardedWrites;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
+import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
@@ -95,6 +97,12 @@ public final class ServiceSettingsStore {
       DiscoveryLimits.checkServiceLimit(services);
     }
     ServiceSettings updated = change.apply(ServiceSettings.of(node));
+    if (updated.failoverBelow() != ServiceSettings.FAILOVER_BELOW_DEFAULT
+        && !state.settings().has(Feature.REGIONS)) {
+      throw new MusterException(
+          ErrorCode.INAPPLICABLE_CHANGE,
+          "'failoverBelow' needs all members of the cluster to be upgraded.");
+    }
     Bytes data = updated.encode();
     boolean unchanged = before != null && before.data().equals(data);
     List<Change> changes =

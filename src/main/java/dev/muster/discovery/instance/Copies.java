@@ -28,7 +28,67 @@ public final class Copies {
   private static final String BRIDGE = "bridge";
   private static final String ENDPOINT = "endpoint";
 
+  /** The id of the bridge that copied an instance from another region. */
+  private static final String REGION_BRIDGE = "region-bridge";
+
+  private static final String UNREACHABLE = "unreachable";
+
+  /** Marks a copy whose original is drained. The value says whether that is its only drain. */
+  private static final String ORIGINAL_DRAINED = "original-drained";
+
+  private static final String ORIGINAL_ONLY = "only";
+
   private Copies() {}
+
+  /** Returns whether a copy is drained because its original is. */
+  public static boolean hasOriginalDrain(Node copy) {
+    return copy.attributes().containsKey(ORIGINAL_DRAINED)
+        && copy.attributes().containsKey(InstanceStatus.DRAINING_ATTRIBUTE);
+  }
+
+  /**
+   * Returns a copy's new attributes with the drain of its original started or ended. A drain that
+   * was requested for the copy itself, before the original's, outlasts it.
+   *
+   * @param before the stored copy, or null for a new one
+   */
+  public static PSortedMap<String, String> withOriginalDrain(
+      PSortedMap<String, String> attributes,
+      @Nullable Node before,
+      boolean isDrained,
+      long nowMillis) {
+    String since = attributes.get(InstanceStatus.DRAINING_ATTRIBUTE);
+    String cause = before == null ? null : before.attributes().get(ORIGINAL_DRAINED);
+    boolean hasOwnDrain = since != null && !ORIGINAL_ONLY.equals(cause);
+    if (!isDrained) {
+      return hasOwnDrain ? attributes : attributes.minus(InstanceStatus.DRAINING_ATTRIBUTE);
+    }
+    return attributes
+        .plus(InstanceStatus.DRAINING_ATTRIBUTE, since == null ? Long.toString(nowMillis) : since)
+        .plus(ORIGINAL_DRAINED, hasOwnDrain ? "also" : ORIGINAL_ONLY);
+  }
+
+  /** Returns whether an instance is a copy of one that is registered in another region. */
+  public static boolean isRemote(Node instance) {
+    return regionBridgeId(instance) != null;
+  }
+
+  /** Returns the id of the bridge that copied a {@linkplain #isRemote remote} instance, or null. */
+  public static @Nullable String regionBridgeId(Node instance) {
+    return instance.attributes().get(REGION_BRIDGE);
+  }
+
+  /** Returns whether a remote instance's bridge has lost contact, so that the copy may be stale. */
+  public static boolean isUnreachable(Node instance) {
+    return instance.attributes().containsKey(UNREACHABLE);
+  }
+
+  /** Returns a copy's attributes together with those that mark it as remote. */
+  public static PSortedMap<String, String> asRemote(
+      PSortedMap<String, String> attributes, String bridgeId, boolean isUnreachable) {
+    var remote = attributes.plus(REGION_BRIDGE, bridgeId);
+    return isUnreachable ? remote.plus(UNREACHABLE, "") : remote.minus(UNREACHABLE);
+  }
 
   /**
    * Returns the name of the bridge that wrote an instance, or null if the instance registered
@@ -128,6 +188,7 @@ public final class Copies {
   }
 
   private static boolean hasBridges(State state, InstanceKey key) {
-    return state.tree().find(NamespaceNodes.bridges(key.namespace())) != null;
+    return state.tree().find(NamespaceNodes.bridges(key.namespace())) != null
+        || state.tree().find(NamespaceNodes.REGIONS.child(key.namespace())) != null;
   }
 }

@@ -39,7 +39,7 @@ import org.xbill.DNS.Type;
 final class MusterZone implements AuthoritativeZone {
   private static final Selection SERVING =
       new Selection(
-          Health.WARNING, Collections.emptySortedSet(), Selector.all(), null, null, 0, 0, "");
+          Health.WARNING, Collections.emptySortedSet(), Selector.all(), null, null, 0, 0, "", null);
   private static final int SRV_PRIORITY = 0;
   private static final int WEIGHT_MAX = 65_535; // SRV weights have 16 bits.
   private static final long REFRESH_SECONDS = 3_600;

@@ -232,15 +232,24 @@ public final class EventStream {
     for (Event each : events) {
       StreamEvent event = source.describe(each);
       if (event != null) {
-        lastStart = text.length();
-        text.append("event: ").append(event.name()).append('\n');
-        text.append("data: ").append(json(event.data())).append("\n\n");
+        lastStart = append(text, event);
+        for (StreamEvent next : event.following()) {
+          lastStart = append(text, next);
+        }
       }
     }
     return lastStart < 0
         ? ""
         : text.insert(lastStart, "id: " + Math.max(sentRevision, events.get(0).revision()) + "\n")
             .toString();
+  }
+
+  /** Appends an event, and returns the index at which it starts. */
+  private static int append(StringBuilder text, StreamEvent event) {
+    int start = text.length();
+    text.append("event: ").append(event.name()).append('\n');
+    text.append("data: ").append(json(event.data())).append("\n\n");
+    return start;
   }
 
   /** Closes the stream if access was revoked, and returns whether it is still open. */

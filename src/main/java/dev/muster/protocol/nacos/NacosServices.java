@@ -53,7 +53,8 @@ final class NacosServices {
         metadata,
         current.protectionThreshold(),
         current.protectionMaxMillis(),
-        current.weights());
+        current.weights(),
+        current.failoverBelow());
   }
 
   /** Fails if the service has neither instances nor settings. */

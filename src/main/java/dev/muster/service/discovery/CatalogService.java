@@ -2,7 +2,6 @@ package dev.muster.service.discovery;
 
 import dev.muster.access.permission.Address;
 import dev.muster.discovery.catalog.Selection;
-import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -159,8 +158,8 @@ public class CatalogService {
       String view,
       Function<InstanceView, Object> render) {
     var point = new WatchPoint(Scope.CHILDREN, key.path());
-    var stream =
-        new ChangeStream(queries, call, point, event -> instanceEvent(event, selection, render));
+    var events = new InstanceEvents(store, key.path(), selection, render);
+    var stream = new ChangeStream(queries, call, point, events::describe);
     Long known = after < 0 ? null : after;
     return call.perform(Action.READ, key.address())
         .run(
@@ -172,7 +171,10 @@ public class CatalogService {
                     .open(
                         options,
                         after,
-                        state -> NamespaceChecks.requireExists(state, key.namespace())));
+                        state -> {
+                          NamespaceChecks.requireExists(state, key.namespace());
+                          events.start(state, after);
+                        }));
   }
 
   public Uni<Versioned<RegisteredInstance>> instance(
@@ -214,24 +216,5 @@ public class CatalogService {
     return new StreamEvent(
         created ? "created" : "deleted",
         Map.of("name", event.path().name(), "revision", event.revision()));
-  }
-
-  private @Nullable StreamEvent instanceEvent(
-      Event event, Selection selection, Function<InstanceView, Object> render) {
-    if (event.path().depth() != InstanceKey.SERVICE_DEPTH + 1) {
-      return null;
-    }
-    String id = event.path().name();
-    if (!InstanceKey.isId(id)) {
-      return new StreamEvent("service", Map.of("revision", event.revision()));
-    }
-    if (event.type() == Event.Type.DELETED || !selection.matches(id, event.node())) {
-      return new StreamEvent("deleted", Map.of("id", id, "revision", event.revision()));
-    }
-    // The current rules may be newer than the event. If so, a "service" event follows.
-    var settings = ServiceSettings.of(store.local().tree().find(event.path().parent()));
-    return new StreamEvent(
-        event.type() == Event.Type.CREATED ? "created" : "changed",
-        render.apply(InstanceView.ofEvent(id, event.node(), settings)));
   }
 }

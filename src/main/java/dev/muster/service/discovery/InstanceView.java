@@ -134,6 +134,15 @@ public final class InstanceView {
     return Copies.isCopy(node);
   }
 
+  /** Returns whether the instance is registered in another region. */
+  public boolean isRemote() {
+    return Copies.isRemote(node);
+  }
+
+  public boolean isUnreachable() {
+    return Copies.isUnreachable(node);
+  }
+
   public boolean acceptsTraffic() {
     return InstanceStatus.receivesTraffic(node, Health.WARNING);
   }

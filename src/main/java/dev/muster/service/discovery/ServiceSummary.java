@@ -3,6 +3,7 @@ package dev.muster.service.discovery;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
@@ -13,7 +14,7 @@ import dev.muster.store.core.Node;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A service with its instance counts. */
+/** A service with its instance counts. All but {@code remote} count only this region. */
 public record ServiceSummary(
     String name,
     @Nullable String owner,
@@ -26,6 +27,8 @@ public record ServiceSummary(
         @Nullable Long kept,
     @Schema(description = "The number of instances that are drained or in maintenance")
         @Nullable Long drained,
+    @Schema(description = "The number of instances in other regions, which no other count includes")
+        @Nullable Long remote,
     @JsonProperty("protected") @Nullable Protection protection,
     long revision) {
   /** Keyed by node identity, so that only changed services are counted again. */
@@ -36,19 +39,21 @@ public record ServiceSummary(
           .maximumSize(RequestLimits.COUNTED_SERVICES_MAX)
           .build();
 
-  private record HealthCounts(long passing, long kept, long drained) {}
+  private record HealthCounts(long own, long passing, long kept, long drained) {}
 
   static ServiceSummary of(String name, Node service) {
     var settings = ServiceSettings.SettingsSummary.of(service);
     HealthCounts counts = COUNTS.get(service, ServiceSummary::count);
+    long remote = InstanceKey.count(service) - counts.own;
     return new ServiceSummary(
         name,
         settings.owner().isEmpty() ? null : settings.owner(),
         settings.description().isEmpty() ? null : settings.description(),
-        InstanceKey.count(service),
+        counts.own,
         counts.passing,
         counts.kept == 0 ? null : counts.kept,
         counts.drained == 0 ? null : counts.drained,
+        remote == 0 ? null : remote,
         Protection.of(service),
         service.stat().subtreeRevision());
   }
@@ -56,7 +61,7 @@ public record ServiceSummary(
   /** Drained instances count as failures only if no instance is left in traffic. */
   static boolean isFailing(Node service) {
     HealthCounts counts = COUNTS.get(service, ServiceSummary::count);
-    return counts.passing - counts.kept + counts.drained < InstanceKey.count(service)
+    return counts.passing - counts.kept + counts.drained < counts.own
         || (counts.passing == 0 && counts.drained > 0)
         || Protection.stored(service) != null;
   }
@@ -65,7 +70,8 @@ public record ServiceSummary(
     int passing = 0;
     int kept = 0;
     int drained = 0;
-    for (Node instance : InstanceKey.instances(service).values()) {
+    var own = Failover.OWN.instances(service).values();
+    for (Node instance : own) {
       if (InstanceStatus.isDrained(instance)) {
         drained++;
       } else if (InstanceStatus.receivesTraffic(instance, Health.PASSING)) {
@@ -73,6 +79,6 @@ public record ServiceSummary(
         kept += InstanceStatus.isProtected(instance) ? 1 : 0;
       }
     }
-    return new HealthCounts(passing, kept, drained);
+    return new HealthCounts(own.size(), passing, kept, drained);
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.service.discovery;
 
+import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.instance.AgentOptions;
@@ -113,7 +114,9 @@ public final class ServiceView extends CatalogView {
     }
     if (selection.filtersOnlyByHealth() && ServiceSettings.of(node).weights().isEmpty()) {
       // Nothing has to be decoded or sorted.
+      Failover regions = selection.regionsOf(node);
       return InstanceKey.instances(node, after).entrySet().stream()
+          .filter(child -> regions.includes(child.getValue()))
           .filter(child -> selection.matches(child.getKey(), child.getValue()))
           .map(child -> InstanceView.asRegistered(state, child.getKey(), child.getValue()));
     }

@@ -19,6 +19,9 @@ public final class NamespaceNodes {
   public static final Path WEBHOOKS = Path.of("/muster/webhooks");
   public static final Path BRIDGES = Path.of("/muster/bridges");
 
+  /** The parent of the leases under which other regions export instances, by namespace. */
+  public static final Path REGIONS = Path.of("/muster/regions");
+
   /** The namespace of clients that name none. It is created on first use. */
   public static final String DEFAULT = "default";
 

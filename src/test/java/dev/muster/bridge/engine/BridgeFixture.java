@@ -118,7 +118,11 @@ public abstract class BridgeFixture {
             ? ""
             : credentials.decrypt(state, bridge.namespace(), owner, target.credential());
     connections.add(target.settings().url() + " " + credential);
-    return registries.get(target.settings().url());
+    return client(target.settings().url());
+  }
+
+  RemoteRegistry client(String url) {
+    return registries.get(url);
   }
 
   long write(Change... changes) {

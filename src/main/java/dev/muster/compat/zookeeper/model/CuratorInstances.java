@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
@@ -55,10 +57,14 @@ public final class CuratorInstances {
   private static final String HTTPS = "https";
 
   /**
-   * Added to the version while a weight rule changes {@code enabled}. Curator's caches ignore new
-   * data with the same version, and a rule does not write to the instance's node.
+   * Added to the version while a weight rule or the {@link Failover} changes {@code enabled}.
+   * Curator's caches ignore new data with the same version, and neither writes to the instance's
+   * node.
    */
   private static final int OVERRIDDEN_VERSION_OFFSET = 1 << 30;
+
+  /** Added to the version of a service's children for each step of a {@link Failover}. */
+  private static final int FAILOVER_VERSION_OFFSET = 1 << 24;
 
   private CuratorInstances() {}
 
@@ -140,8 +146,9 @@ public final class CuratorInstances {
     Node settings = ServiceSettings.node(service);
     Instance instance = StoredInstance.of(node).instance();
     boolean hasWeight = ServiceSettings.of(service).weight(path.name(), instance) > 0;
-    boolean isOverridden = hasWeight != (instance.weight() > 0);
-    boolean isEnabled = hasWeight && InstanceStatus.receivesTraffic(node, Health.WARNING);
+    boolean isEligible = hasWeight && Failover.of(service).includes(node);
+    boolean isOverridden = isEligible != (instance.weight() > 0);
+    boolean isEnabled = isEligible && InstanceStatus.receivesTraffic(node, Health.WARNING);
     Stat stat = node.stat();
     Stat newest =
         settings != null && settings.stat().modifiedRevision() > stat.modifiedRevision()
@@ -175,12 +182,19 @@ public final class CuratorInstances {
     ServiceSettings settings = ServiceSettings.of(service);
     PSortedMap<String, Node> listed = service.children();
     // Curator's caches list the children again only if their version differs.
-    int statusChanges = 0;
+    Failover regions = Failover.of(service);
+    int statusChanges =
+        switch (regions) {
+          case OWN -> 0;
+          case REACHABLE -> FAILOVER_VERSION_OFFSET;
+          case ALL -> 2 * FAILOVER_VERSION_OFFSET;
+        };
     for (Map.Entry<String, Node> child : InstanceKey.instances(service).entrySet()) {
       Node node = child.getValue();
       if (isForeign(node)) {
         statusChanges += node.stat().attributesVersion();
         if (settings.weight(child.getKey(), StoredInstance.of(node).instance()) == 0
+            || !regions.includes(node)
             || !InstanceStatus.receivesTraffic(node, Health.WARNING)) {
           listed = listed.minus(child.getKey());
         }
@@ -235,6 +249,14 @@ public final class CuratorInstances {
         && InstanceKey.isInstance(path)
         && Scope.NODE.lastChangeUpperBound(state, path.parent().child(ServiceSettings.NODE))
             > revision;
+  }
+
+  /** Returns whether this is another region's instance whose service changed after the revision. */
+  public static boolean mayHaveFailedOver(
+      State state, @Nullable Path path, Node node, long revision) {
+    return path != null
+        && Copies.isRemote(node)
+        && Scope.SUBTREE.lastChangeUpperBound(state, path.parent()) > revision;
   }
 
   private static String write(Path path, Node node, Instance instance, boolean isEnabled) {

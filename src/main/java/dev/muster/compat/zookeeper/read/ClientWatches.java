@@ -94,6 +94,8 @@ public final class ClientWatches {
       fire(WatchEvent.CHILDREN_CHANGED, path, Acl.of(node));
     } else if (type == WatchType.DATA
         && (node.stat().modifiedRevision() > seenRevision
+            || CuratorInstances.mayHaveFailedOver(
+                state, ZnodePaths.resolve(state, path), node, seenRevision)
             || CuratorInstances.mayHaveNewRules(
                 state, ZnodePaths.resolve(state, path), seenRevision))) {
       fire(WatchEvent.DATA_CHANGED, path, Acl.of(node));

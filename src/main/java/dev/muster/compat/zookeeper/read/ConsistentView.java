@@ -154,7 +154,7 @@ public final class ConsistentView implements AutoCloseable {
       from = batch.upTo();
     }
     isDispatching = true;
-    watches.fire(events, target);
+    watches.fire(events, state, target);
     isWatched = !watches.isEmpty();
     return true;
   }

@@ -8,6 +8,7 @@ import static dev.muster.compat.zookeeper.read.WatchEvent.DELETED;
 import dev.muster.compat.zookeeper.model.CuratorInstances;
 import dev.muster.compat.zookeeper.model.ZnodePaths;
 import dev.muster.compat.zookeeper.model.ZnodeVisibility;
+import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.Event;
@@ -34,8 +35,12 @@ final class ZnodeWatches {
     return data.isEmpty() && children.isEmpty();
   }
 
-  void fire(List<Event> events, State after) {
+  void fire(List<Event> events, State before, State after) {
+    Set<Path> services = new HashSet<>();
     for (Event event : events) {
+      if (InstanceKey.isInstance(event.path()) && services.add(event.path().parent())) {
+        fireFailover(event.path().parent(), event.revision(), before, after);
+      }
       if (!ZnodeVisibility.isHidden(event.path())) {
         fire(event, after);
       } else if (CuratorInstances.isSettings(event.path())) {
@@ -89,6 +94,25 @@ final class ZnodeWatches {
       if (instance.getValue().stat().createdRevision() < revision) {
         Path path = service.child(instance.getKey());
         deliver(data.trigger(path.toString()), DATA_CHANGED, path, revision, instance.getValue());
+      }
+    }
+  }
+
+  /** Reports the other regions' instances that the start or end of a failover shows or hides. */
+  private void fireFailover(Path service, long revision, State before, State after) {
+    Node node = after.tree().find(service);
+    Failover was = Failover.of(before.tree().find(service));
+    Failover now = Failover.of(node);
+    if (node == null || was == now) {
+      return;
+    }
+    deliver(children.trigger(service.toString()), CHILDREN_CHANGED, service, revision, node);
+    for (Map.Entry<String, Node> entry : InstanceKey.instances(node).entrySet()) {
+      Node instance = entry.getValue();
+      if (instance.stat().createdRevision() < revision
+          && was.includes(instance) != now.includes(instance)) {
+        Path path = service.child(entry.getKey());
+        deliver(data.trigger(path.toString()), DATA_CHANGED, path, revision, instance);
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.muster.protocol.rest.discovery;
 import static dev.muster.error.MusterException.invalidParameter;
 
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.instance.Health;
 import dev.muster.format.selector.Selector;
@@ -11,6 +12,7 @@ import dev.muster.service.RequestLimits;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -38,7 +40,15 @@ public record InstanceFilter(
         @Nullable String where,
     @Parameter(description = "Requires this named port. The compact form returns that port")
         @RestQuery
-        @Nullable String port) {
+        @Nullable String port,
+    @Parameter(
+            description =
+                "`own` returns only this region's instances, and `all` also those of other regions."
+                    + " By default, a list has other regions' instances only during a failover, and"
+                    + " Prometheus' targets never do")
+        @RestQuery
+        @Schema(enumeration = {"own", "all"})
+        @Nullable String regions) {
 
   /** The parameters that order instances by proximity to the client and select a subset. */
   public record Preferences(
@@ -80,11 +90,12 @@ public record InstanceFilter(
     }
   }
 
-  Selection selection() {
-    return selection(new Preferences(null, null, 0, 0, null), null);
+  Selection selection(@Nullable Failover defaultRegions) {
+    return selection(new Preferences(null, null, 0, 0, null), null, defaultRegions);
   }
 
-  Selection selection(Preferences preferences, @Nullable Health defaultHealth) {
+  Selection selection(
+      Preferences preferences, @Nullable Health defaultHealth, @Nullable Failover defaultRegions) {
     return new Selection(
         health == null ? defaultHealth : Health.find(health),
         tags(),
@@ -93,7 +104,8 @@ public record InstanceFilter(
         preferences.locality(),
         preferences.spillBelow(),
         preferences.subset(),
-        preferences.consumer());
+        preferences.consumer(),
+        regions == null ? defaultRegions : Failover.valueOf(regions.toUpperCase(Locale.ROOT)));
   }
 
   private SortedSet<String> tags() {

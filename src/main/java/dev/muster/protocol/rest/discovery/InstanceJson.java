@@ -105,6 +105,8 @@ final class InstanceJson {
       }
       field("maintenance", status.maintenance());
     }
+    field("remote", instance.isRemote() ? true : null);
+    field("unreachable", instance.isUnreachable() ? true : null);
     field("registeredBy", instance.registrant());
   }
 

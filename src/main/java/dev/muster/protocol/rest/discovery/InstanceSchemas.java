@@ -64,6 +64,8 @@ final class InstanceSchemas {
       @Nullable Boolean draining,
       @Nullable Long drainingSinceMillis,
       @Nullable String maintenance,
+      @Nullable Boolean remote,
+      @Nullable Boolean unreachable,
       @Nullable Registrant registeredBy,
       String address,
       long port,

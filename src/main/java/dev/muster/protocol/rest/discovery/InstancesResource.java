@@ -134,12 +134,12 @@ public class InstancesResource {
       @BeanParam ListFormat format,
       @BeanParam PollParams poll,
       @BeanParam StreamParams stream) {
-    if (stream.isRequested("health", "tag", "where", "port")) {
+    if (stream.isRequested("health", "tag", "where", "port", "regions")) {
       return catalog
           .watchInstances(
               call(),
               path.key(),
-              filter.selection(),
+              filter.selection(null),
               new ReadParams(poll.consistency()).options(),
               stream.resumeRevision(),
               poll.normalizedQuery(),
@@ -150,7 +150,7 @@ public class InstancesResource {
     boolean firstPage = format.cursor() == null;
     Cursor page = format.page();
     // The compact form cannot mark drained instances, so it must omit them.
-    Selection selection = filter.selection(preferences, compact ? Health.CRITICAL : null);
+    Selection selection = filter.selection(preferences, compact ? Health.CRITICAL : null, null);
     var json =
         new SharedJson<ServiceView>(
             cache,

@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.discovery;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -51,7 +52,7 @@ public class PrometheusResource {
           @Nullable String service,
       @BeanParam InstanceFilter filter,
       @BeanParam PollParams poll) {
-    Selection selection = filter.selection();
+    Selection selection = filter.selection(Failover.OWN);
     var json =
         new SharedJson<ServiceSet>(
             cache, "prometheus?" + poll.normalizedQuery(), all -> encode(all, selection));

@@ -27,7 +27,8 @@ public record ServiceBody(
     @Min(DiscoveryLimits.PROTECTION_MILLIS_MIN / 1_000)
         @Max(DiscoveryLimits.PROTECTION_MILLIS_MAX / 1_000)
         @Nullable Long protectionMaxSeconds,
-    @Schema(maxItems = DiscoveryLimits.WEIGHT_RULES_MAX) @Nullable List<Weight> weights) {
+    @Schema(maxItems = DiscoveryLimits.WEIGHT_RULES_MAX) @Nullable List<Weight> weights,
+    @Min(0) @Max(Integer.MAX_VALUE) @Nullable Integer failoverBelow) {
 
   /** The weight of the instances that match a selector. */
   public record Weight(
@@ -53,7 +54,8 @@ public record ServiceBody(
                 protectionMaxSeconds,
                 DiscoveryLimits.PROTECTION_MILLIS_MIN,
                 DiscoveryLimits.PROTECTION_MILLIS_MAX),
-        weights == null ? List.of() : rules(weights));
+        weights == null ? List.of() : rules(weights),
+        failoverBelow == null ? defaults.failoverBelow() : failoverBelow);
   }
 
   static List<WeightRule> rules(List<Weight> weights) {

@@ -95,7 +95,8 @@ public class ServicesResource {
       Map<String, String> metadata,
       double protectionThreshold,
       long protectionMaxSeconds,
-      List<ServiceBody.Weight> weights) {
+      List<ServiceBody.Weight> weights,
+      int failoverBelow) {
     static Versioned<Service> of(ServicePath path, Versioned<ServiceSettings> result) {
       return result.map(
           value ->
@@ -107,7 +108,8 @@ public class ServicesResource {
                   value.metadata(),
                   value.protectionThreshold(),
                   value.protectionMaxMillis() / 1_000,
-                  value.weights().stream().map(ServiceBody.Weight::of).toList()));
+                  value.weights().stream().map(ServiceBody.Weight::of).toList(),
+                  value.failoverBelow()));
     }
   }
 

@@ -1,0 +1,135 @@
+package dev.muster.bridge.engine;
+
+import dev.muster.discovery.instance.Copies;
+import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Marks the copies from a silent region as unreachable, and removes the mark when the region is
+ * back. It also removes what another region has exported, once that bridge's retention has ended.
+ * It runs in the leader's ticks for one term, and never blocks.
+ */
+final class RegionMonitor {
+  /** How long a region may be silent before it counts as unreachable. */
+  static final long SILENCE_MILLIS = 10_000;
+
+  private static final int TRANSACTION_CHANGES_MAX = 1_000;
+
+  enum Contact {
+    REACHABLE,
+    UNREACHABLE,
+    /** Unreachable for longer than the retention. */
+    LOST
+  }
+
+  /** A bridge that maintains copies in a namespace of this cluster. */
+  record Link(String namespace, String bridgeId) {}
+
+  private final SyncContext context;
+
+  /** The contact that all copies of each link are known to show. */
+  private final Map<Link, Contact> settled = new HashMap<>();
+
+  private CompletableFuture<?> write = CompletableFuture.completedFuture(null);
+
+  RegionMonitor(SyncContext context) {
+    this.context = context;
+  }
+
+  /**
+   * Starts at most one transaction. One that fails is planned again in a later tick.
+   *
+   * @param imports the contact of this cluster's own bridges, as far as this leader knows it
+   */
+  void tick(Map<Link, Contact> imports) {
+    if (!write.isDone()) {
+      return;
+    }
+    State state = context.store().local();
+    Map<Link, Contact> contacts = new HashMap<>(imports);
+    children(state, NamespaceNodes.REGIONS)
+        .forEach(
+            (namespace, leases) ->
+                leases
+                    .children()
+                    .forEach((id, lease) -> contacts.put(new Link(namespace, id), contact(lease))));
+    settled.entrySet().retainAll(contacts.entrySet());
+    for (var link : contacts.entrySet()) {
+      if (!settled.containsKey(link.getKey())) {
+        List<Change> changes = plan(state, link.getKey(), link.getValue());
+        if (!changes.isEmpty()) {
+          var guards = List.of(context.term().fence());
+          write = context.store().submit(new Command.Transact(guards, changes));
+          return;
+        }
+        settled.put(link.getKey(), link.getValue());
+      }
+    }
+  }
+
+  private Contact contact(Node lease) {
+    if (RegionLeases.isAlive(lease)) {
+      return Contact.REACHABLE;
+    }
+    long expiredMillis = context.clock().ageMillis(lease.stat().childrenMillis());
+    return expiredMillis < RegionLeases.retainMillis(lease) ? Contact.UNREACHABLE : Contact.LOST;
+  }
+
+  /**
+   * Returns the changes that make a link's copies show its contact. An expired lease is deleted
+   * once it has no copies.
+   */
+  private static List<Change> plan(State state, Link link, Contact contact) {
+    boolean isUnreachable = contact != Contact.REACHABLE;
+    boolean hasCopies = false;
+    List<Change> changes = new ArrayList<>();
+    Path services = NamespaceNodes.services(link.namespace);
+    for (var service : children(state, services).entrySet()) {
+      for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
+        Node copy = instance.getValue();
+        if (!link.bridgeId.equals(Copies.regionBridgeId(copy))) {
+          continue;
+        }
+        hasCopies = true;
+        if (changes.size() < TRANSACTION_CHANGES_MAX
+            && (contact == Contact.LOST || Copies.isUnreachable(copy) != isUnreachable)) {
+          Path path = services.child(service.getKey()).child(instance.getKey());
+          changes.add(new Change.Require(GuardedWrites.unchanged(path, copy)));
+          changes.add(
+              contact == Contact.LOST
+                  ? new Change.Delete(path)
+                  : new Change.SetAttributes(
+                      path, Copies.asRemote(copy.attributes(), link.bridgeId, isUnreachable)));
+        }
+      }
+    }
+    Path lease = RegionLeases.path(link.namespace, link.bridgeId);
+    if (isUnreachable && state.tree().find(lease) != null) {
+      if (!hasCopies) {
+        changes.add(new Change.Delete(lease));
+      }
+      if (!changes.isEmpty()) {
+        // The bridge may come back before the transaction commits.
+        changes.add(0, new Change.Require(new Guard.Unchanged(lease, state.revision())));
+      }
+    }
+    return changes;
+  }
+
+  private static Map<String, Node> children(State state, Path path) {
+    Node node = state.tree().find(path);
+    return node == null ? Map.of() : node.children();
+  }
+}
