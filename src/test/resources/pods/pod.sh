@@ -8,6 +8,7 @@
 set -eu
 network=$1 address=$2 search=$3 volume=$4 secrets=$5 server=$6 java=$7 user=$8
 shift 8
+dist=$(dirname "$0")/../../../main/dist
 
 port=pod-${address##*.}
 ip link set lo up
@@ -31,7 +32,11 @@ mkdir -p data tls dev proc tmp opt/muster opt/java/openjdk
 mount --rbind /dev dev
 mount --rbind /proc proc
 mount --bind "$secrets" tls
-mount --bind "$server" opt/muster
+cp "$dist/image/muster" "$dist"/jvm/options* "$server"/*.jar opt/muster
+for folder in app lib quarkus; do
+  mkdir "opt/muster/$folder"
+  mount --bind "$server/$folder" "opt/muster/$folder"
+done
 mount --rbind "$java" opt/java/openjdk
 cp -a /etc .
 rm -f etc/resolv.conf

@@ -2,9 +2,6 @@ package dev.muster.cluster;
 
 import dev.muster.kubernetes.Dockerfile;
 import dev.muster.kubernetes.Manifests;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,6 +22,16 @@ record Container(Dockerfile.Stage image, PodNetwork network, Path secrets) {
 
   /** Returns the command that runs a container, with variables that override the image's. */
   List<String> command(String address, Path volume, Map<String, String> variables) {
+    return command(address, volume, variables, image.only("USER"), image.entryPoint());
+  }
+
+  /** Returns the command that runs a container with another user, as UID:GID, and program. */
+  List<String> command(
+      String address,
+      Path volume,
+      Map<String, String> variables,
+      String user,
+      List<String> program) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -39,33 +46,19 @@ record Container(Dockerfile.Stage image, PodNetwork network, Path secrets) {
                 secrets.toString(),
                 MusterProcess.jar().getParent().toString(),
                 System.getProperty("java.home"),
-                image.only("USER"),
+                user,
                 "env",
                 "--ignore-environment",
                 "--chdir=" + image.only("WORKDIR")));
     Map<String, String> environment = new LinkedHashMap<>();
     environment.put("JAVA_HOME", JAVA_HOME);
-    environment.put("PATH", JAVA_HOME + "/bin:/usr/bin:/bin");
     environment.put("JDK_JAVA_OPTIONS", JVM_OPTIONS);
     environment.putAll(image.environment());
+    environment.compute(
+        "PATH", (name, path) -> path.replace("$PATH", JAVA_HOME + "/bin:/usr/bin:/bin"));
     environment.putAll(variables);
     environment.forEach((name, value) -> command.add(name + "=" + value));
-    for (String word : image.entryPoint()) {
-      command.addAll(word.startsWith("@") ? imageOptions(word.substring(1)) : List.of(word));
-    }
+    command.addAll(program);
     return command;
-  }
-
-  /**
-   * Reads an argument file of the image, which is not part of the package that containers mount.
-   */
-  private static List<String> imageOptions(String file) {
-    try {
-      return Files.readAllLines(Path.of("src/main/dist/jvm", file)).stream()
-          .filter(line -> line.startsWith("-"))
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

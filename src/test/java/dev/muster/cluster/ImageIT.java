@@ -11,15 +11,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the last stage of {@code Dockerfile.jvm} outside a container. Skipped without a JDK 25. */
 @Tag("extended")
@@ -29,22 +33,27 @@ class ImageIT {
   private static final String PACKAGE_IN_IMAGE = "/muster/target/quarkus-app/";
   private static final long TRAINED_WITHIN_MINUTES = 4;
 
-  @TempDir Path folder;
+  @TempDir static Path folder;
+  private static Dockerfile.Stage image;
+  private static String path;
 
-  @Test
-  void startsWithAotCache() throws Exception {
+  @BeforeAll
+  static void build() throws Exception {
     String java = System.getenv("JAVA25_HOME");
     assumeTrue(java != null, "needs a JDK of 25 or newer, which JAVA25_HOME names");
-    String path = Path.of(java, "bin") + ":" + System.getenv("PATH");
-    Dockerfile.Stage image = Dockerfile.of("Dockerfile.jvm").image();
+    path = Path.of(java, "bin") + ":" + System.getenv("PATH");
+    image = Dockerfile.of("Dockerfile.jvm").image();
     for (Instruction step : image.instructions()) {
       if (step.name().equals("COPY")) {
         copy(Dockerfile.Stage.copy(step.arguments()));
       } else if (step.name().equals("RUN") && step.arguments().startsWith("./")) {
-        run(step.arguments(), path);
+        run(step.arguments());
       }
     }
+  }
 
+  @Test
+  void startsWithAotCache() throws Exception {
     try (MusterProcess server = new MusterProcess("image", folder.resolve("data"), LOGS)) {
       Map<String, String> environment = new TreeMap<>(image.environment());
       environment.put("PATH", path);
@@ -54,13 +63,46 @@ class ImageIT {
       environment.put("JDK_JAVA_OPTIONS", "-XX:AOTMode=on");
       List<String> command = new ArrayList<>(List.of("env", "--chdir=" + folder));
       environment.forEach((name, value) -> command.add(name + "=" + value));
-      command.addAll(image.entryPoint());
+      command.add(entryPoint());
       server.command(command).start().awaitReady();
       assertTrue(server.output().contains("-XX:AOTMode=on"), server.output());
     }
   }
 
-  private void copy(Copy copy) throws IOException {
+  /**
+   * With 64 GiB, the heap is too large for the compressed pointers that the cache was made with.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "-XX:MaxRAM=64g"})
+  void commandPrintsOnlyItsResult(String options) throws Exception {
+    String output =
+        run("cd / && JDK_JAVA_OPTIONS=%s %s --version".formatted(options, entryPoint()));
+    assertTrue(output.matches("(?i)muster \\S+\n"), output);
+  }
+
+  @Test
+  void commandUsesOptionsFromTheEnvironment() throws Exception {
+    for (String options : List.of("-Dnote=1", "-Dnote=\"a b\"")) {
+      String output =
+          run(
+              "JDK_JAVA_OPTIONS='%s -XshowSettings:properties' %s --version"
+                  .formatted(options, entryPoint()));
+      assertTrue(output.contains("note = " + options.replaceAll("-Dnote=|\"", "")), output);
+    }
+  }
+
+  @Test
+  void anyUserCanReadTheCache() throws Exception {
+    assertTrue(
+        Files.getPosixFilePermissions(folder.resolve("muster.aot"))
+            .contains(PosixFilePermission.OTHERS_READ));
+  }
+
+  private static String entryPoint() {
+    return String.join(" ", image.entryPoint()).replace(image.only("WORKDIR"), folder.toString());
+  }
+
+  private static void copy(Copy copy) throws IOException {
     Path source =
         copy.from().isEmpty()
             ? Path.of(copy.source())
@@ -80,7 +122,8 @@ class ImageIT {
     }
   }
 
-  private void run(String command, String path) throws Exception {
+  /** Runs a command that must succeed, and returns both of its output streams. */
+  private static String run(String command) throws Exception {
     Files.createDirectories(LOGS);
     Path log = LOGS.resolve("build.log");
     ProcessBuilder builder =
@@ -94,6 +137,7 @@ class ImageIT {
     try {
       assertTrue(process.waitFor(TRAINED_WITHIN_MINUTES, TimeUnit.MINUTES), command);
       assertEquals(0, process.exitValue(), () -> command + ", see " + log);
+      return Files.readString(log);
     } finally {
       process.destroy();
     }

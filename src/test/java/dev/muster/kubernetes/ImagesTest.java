@@ -39,7 +39,7 @@ class ImagesTest {
     Set<Integer> versions = versions(dockerfile, JAVA);
     assertEquals(1, versions.size(), versions::toString);
     int needed = number(Path.of("pom.xml"), "<maven.compiler.release>(\\d+)<");
-    if (dockerfile.image().only("ENTRYPOINT").contains("AOTCache")) {
+    if (dockerfile.image().all("RUN").toString().contains("AOTCache")) {
       needed = Math.max(needed, JAVA_WITH_AOT_CACHE);
     }
     assertTrue(versions.iterator().next() >= needed, versions + " is older than " + needed);
@@ -89,28 +89,24 @@ class ImagesTest {
         () -> "not in " + script + ": " + words);
   }
 
+  /** {@code ImageIT} covers the files that the JVM image's script uses. */
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
-  void entryPointUsesFilesFromEarlierSteps(String file) throws IOException {
+  void entryPointIsCopiedToThePath(String file) throws IOException {
     Stage image = Dockerfile.of(file).image();
-    List<String> made =
-        image.instructions().stream()
-            .takeWhile(each -> !each.name().equals("USER"))
-            .filter(each -> Set.of("COPY", "RUN").contains(each.name()))
-            .map(Instruction::arguments)
-            .flatMap(arguments -> List.of(arguments.split(" ")).stream())
-            .toList();
     List<String> files =
-        image.entryPoint().stream()
-            .map(word -> word.replaceFirst("^-.*=", ""))
-            .filter(word -> word.matches("[^-].*[./].*"))
+        image.copies().stream()
+            .map(
+                copy ->
+                    copy.target().equals("./")
+                        ? Path.of(image.only("WORKDIR"))
+                            .resolve(Path.of(copy.source()).getFileName())
+                            .toString()
+                        : copy.target())
             .toList();
-    assertTrue(!files.isEmpty());
-    for (String each : files) {
-      assertTrue(
-          made.stream().anyMatch(word -> word.equals(each) || word.endsWith("/" + each)),
-          () -> each + " is made by none of " + made);
-    }
+    Path program = Path.of(image.entryPoint().get(0));
+    assertTrue(files.contains(program.toString()), () -> program + " is none of " + files);
+    assertTrue(image.environment().get("PATH").startsWith(program.getParent() + ":"));
   }
 
   @ParameterizedTest
@@ -139,13 +135,17 @@ class ImagesTest {
     assertEquals(data, image.only("VOLUME"));
     assertEquals(data, image.environment().get("MUSTER_DATA_DIR"));
     assertEquals(data, manifests.environment("muster-0", "10.0.0.1").get("MUSTER_DATA_DIR"));
-    // An anonymous volume inherits the owner of its directory in the image.
+    // An anonymous volume inherits the owner and mode of its directory in the image. An arbitrary
+    // user id has group 0.
     String owner = Long.toString(context.getRunAsUser());
     assertTrue(
         image.instructions().stream()
             .map(Instruction::arguments)
-            .anyMatch(each -> each.endsWith(" " + data) && each.contains(owner)),
-        () -> data + " does not belong to " + owner);
+            .anyMatch(
+                each ->
+                    each.endsWith(" " + data)
+                        && each.matches(".*" + owner + "( -g |:)0 .*0770 .*")),
+        () -> data + " is not writable for " + owner + " and group 0");
   }
 
   private static Set<Integer> versions(Dockerfile dockerfile, Pattern pattern) {
