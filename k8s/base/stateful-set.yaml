@@ -10,6 +10,8 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
+    # Without this, a pod that is deleted during an update may come back with the old template.
+    rollingUpdate: {partition: 0}
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -121,6 +123,8 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # Shows in the pod's status why the server exited.
+          terminationMessagePolicy: FallbackToLogsOnError
           # The heap is 75% of this and limits the data size: see "Memory" in docs/operations/cluster.md.
           resources:
             requests:

@@ -5,13 +5,29 @@ image:
   repository: muster
   # Defaults to the chart's appVersion.
   tag: ""
+  # Pins the image, as in sha256:... The tag is then only informative.
+  digest: ""
   pullPolicy: ""
 imagePullSecrets: []
 
-# The number of members. A single member cannot become a cluster later.
+# Replace "muster" in names and labels, or the whole prefix of names. Neither can change after the installation.
+nameOverride: ""
+fullnameOverride: ""
+
+# The number of members. A single member cannot become a cluster later. replicaCount is an alias.
 replicas: 3
 # New members wait to be added instead of founding a cluster. Required to raise replicas.
 join: false
+# Lowering replicas is refused unless the last pods have logged that they were removed from the cluster.
+# List here those that cannot, because they are down or were never added.
+removedMembers: []
+# Pods sleep instead of running the server, so that you can restore a backup to their volumes.
+maintenance: false
+
+scaleGuard:
+  # The API server refuses "kubectl scale" below the number of members, except to 0.
+  # Requires Kubernetes 1.30, and permission to create a cluster-wide ValidatingAdmissionPolicy.
+  enabled: false
 
 # The heap is 75% of the memory limit, and limits the data size.
 resources:
@@ -40,6 +56,19 @@ serviceAccountTokens:
   # Lets pods sign in with projected service account tokens. Members then read public keys from the API server.
   enabled: false
   audience: muster
+
+serviceAccount:
+  create: true
+  # Defaults to the prefix of names, or to "default" if create is false.
+  name: ""
+  annotations: {}
+  # The token is also mounted for serviceAccountTokens and bridge.
+  automount: false
+
+bridge:
+  # The namespaces that bridges of type kubernetes may watch, and whether they may fill ConfigMaps and Secrets there:
+  # [{name: shop, configMaps: true, secrets: false}]
+  namespaces: []
 
 healthChecks:
   # The CIDR ranges that health checks may probe: usually the pod network, such as [10.244.0.0/16].
@@ -81,19 +110,71 @@ monitoring:
   # The labels by which your Prometheus selects monitors and rules.
   labels: {}
 
+# The main Service. Also takes nodePort, clusterIP, externalTrafficPolicy and loadBalancer{Class,IP,SourceRanges}.
+service:
+  type: ClusterIP
+  # Nacos clients use this port plus 1000.
+  port: 8080
+  annotations: {}
+
+ingress:
+  enabled: false
+  className: ""
+  annotations: {}
+  # [{host: muster.example, paths: [{path: /, pathType: Prefix}]}]. The paths are optional.
+  hosts: []
+  tls: []
+
+# A route of the Gateway API.
+httpRoute:
+  enabled: false
+  annotations: {}
+  parentRefs: []
+  hostnames: []
+  # The chart adds the backend to each rule. The default rule matches all requests.
+  rules: []
+
 networkPolicy:
+  # With ingress, httpRoute or a Service that is not a ClusterIP, the policy admits any peer to the exposed ports.
   enabled: true
   # NetworkPolicy peers that may use the client ports, in addition to the pods of this namespace.
   extraClients: []
 
 # "required" leaves a pod pending instead of scheduling two members on one node.
 antiAffinity: preferred
+# A podAntiAffinity here replaces that of antiAffinity.
+affinity: {}
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
 podAnnotations: {}
+podLabels: {}
+
+# Any user id works. On OpenShift, set runAsUser, runAsGroup and fsGroup to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: [ALL]
+
+# A probe without a handler, such as httpGet, uses the server's health check.
+startupProbe: {periodSeconds: 2, failureThreshold: 300}
+readinessProbe: {periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 2}
+livenessProbe: {periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
 
 # Any other setting of docs/reference/configuration.md, as container environment variables, and the files that it needs.
+# volumes and volumeMounts are aliases.
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
+
+# Do not set this. It is missing after "helm upgrade --reuse-values" from a chart that had fewer values.
+valuesVersion: 2

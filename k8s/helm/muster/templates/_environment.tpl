@@ -20,9 +20,9 @@
       key: {{ .Values.masterKey.key | quote }}
       optional: {{ empty .Values.masterKey.existingSecret }}
 
-{{- if gt (int .Values.replicas) 1 }}
+{{- if gt .Values.replicas 1 }}
 {{- $members := list }}
-{{- range until (int .Values.replicas) }}
+{{- range until .Values.replicas }}
 {{- $members = append $members (printf "%s-%d@%s-%d.%s-members:7800" $name . $name . $name) }}
 {{- end }}
 - {name: MUSTER_CLUSTER_MEMBERS, value: {{ join "," $members | quote }}}

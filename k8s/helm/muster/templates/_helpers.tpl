@@ -1,3 +1,22 @@
+{{/*
+Completes .Values. A template that reads replicas or a newer value calls this first, because
+Helm renders them in no fixed order.
+
+"helm upgrade --reuse-values" replaces this chart's defaults with those of the installed chart, so newer defaults are
+added here. resources is left out, because a user may have deleted one of its entries.
+*/}}
+{{- define "muster.completeValues" -}}
+{{- if not .Values.valuesVersion -}}
+{{- range $key, $value := mergeOverwrite (omit (.Files.Get "files/values.yaml" | fromYaml) "resources") .Values -}}
+{{- $_ := set $.Values $key $value -}}
+{{- end -}}
+{{- end -}}
+{{- if and .Values.replicaCount (not (has (int .Values.replicas) (list 3 (int .Values.replicaCount)))) -}}
+{{- fail "replicas and replicaCount differ. Set only one of them." -}}
+{{- end -}}
+{{- $_ := set .Values "replicas" (.Values.replicaCount | default .Values.replicas | int) -}}
+{{- end -}}
+
 {{/* Takes a text and a maximum length. A longer text ends in a hash, so that it stays unique. */}}
 {{- define "muster.shorten" -}}
 {{- $text := first . -}}
@@ -9,16 +28,27 @@
 {{- end -}}
 
 {{/*
-The prefix of all object names. A Service name starts with a letter and has no dots, a StatefulSet name has at most
-52 characters, and the alert rules find the Prometheus job by "muster".
+The prefix of all object names. A Service name starts with a letter and has no dots, and a StatefulSet name has at
+most 52 characters.
 */}}
 {{- define "muster.name" -}}
 {{- $release := .Release.Name | replace "." "-" -}}
-{{- include "muster.shorten" (list (ternary $release (print "muster-" $release) (hasPrefix "muster" $release)) 52) -}}
+{{- $app := .Values.nameOverride | default "muster" -}}
+{{- $name := ternary $release (print $app "-" $release) (hasPrefix $app $release) -}}
+{{- .Values.fullnameOverride | default (include "muster.shorten" (list $name 52)) -}}
+{{- end -}}
+
+{{/* Names an object outside the release's namespace, where the prefix alone is not unique. */}}
+{{- define "muster.qualifiedName" -}}
+{{ include "muster.name" . }}.{{ .Release.Namespace }}
+{{- end -}}
+
+{{- define "muster.serviceAccount" -}}
+{{- .Values.serviceAccount.name | default (ternary (include "muster.name" .) "default" .Values.serviceAccount.create) | quote -}}
 {{- end -}}
 
 {{- define "muster.selector" -}}
-app.kubernetes.io/name: muster
+app.kubernetes.io/name: {{ .Values.nameOverride | default "muster" | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 

@@ -16,6 +16,11 @@ spec:
     - port: http
       path: /q/metrics
       interval: 15s
+      {{- if not (contains "muster" $name) }}
+      # The alert rules find the job by "muster".
+      relabelings:
+        - {action: replace, targetLabel: job, replacement: muster-{{ $name }}}
+      {{- end }}
       {{- if .Values.tls.enabled }}
       scheme: https
       # Prometheus scrapes pod IP addresses, which the certificate does not list.

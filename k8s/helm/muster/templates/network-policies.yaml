@@ -1,3 +1,4 @@
+{{- include "muster.completeValues" . -}}
 {{- if .Values.networkPolicy.enabled -}}
 # Without TLS, any peer that reaches the Raft port can join the cluster. Egress is not restricted.
 apiVersion: networking.k8s.io/v1
@@ -9,21 +10,28 @@ spec:
       {{- include "muster.selector" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-    - from:
+    - ports:
+        {{- range include "muster.clientPorts" . | fromYamlArray }}
+        - port: {{ .name }}
+        {{- end }}
+      {{- if eq .Values.service.type "ClusterIP" }}
+      from:
         - podSelector: {}
         {{- range .Values.networkPolicy.extraClients }}
         - {{ toJson . }}
         {{- end }}
-      ports:
-        {{- range include "muster.clientPorts" . | fromYamlArray }}
-        - port: {{ .name }}
-        {{- end }}
+      {{- end }}
     - from:
         - podSelector:
             matchLabels:
               {{- include "muster.selector" . | nindent 14 }}
       ports:
         - port: raft
+    {{- if or .Values.ingress.enabled .Values.httpRoute.enabled }}
+    # The proxy may run in any namespace, on a node's network or outside the cluster.
+    - ports:
+        - port: http
+    {{- end }}
 {{- if .Values.dns.enabled }}
 ---
 # Allows queries from this namespace and from CoreDNS.

@@ -1,4 +1,5 @@
-{{- if gt (int .Values.replicas) 1 -}}
+{{- include "muster.completeValues" . -}}
+{{- if gt .Values.replicas 1 -}}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 {{ include "muster.metadata" (list . "") }}

@@ -1,4 +1,14 @@
+{{- include "muster.completeValues" . -}}
+{{- if .Values.serviceAccount.create -}}
 apiVersion: v1
 kind: ServiceAccount
-{{ include "muster.metadata" (list . "") }}
+metadata:
+  name: {{ include "muster.serviceAccount" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "muster.labels" . | nindent 4 }}
+  {{- with .Values.serviceAccount.annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 automountServiceAccountToken: false
+{{- end }}

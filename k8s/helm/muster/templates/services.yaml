@@ -1,13 +1,28 @@
+{{- include "muster.completeValues" . -}}
+{{- $service := .Values.service -}}
 # Routes to members that are in a quorum and up to date.
 apiVersion: v1
 kind: Service
 {{ include "muster.metadata" (list . "") }}
+  {{- with $service.annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 spec:
+  {{- range $field, $value := omit $service "port" "nodePort" "annotations" }}
+  {{- if $value }}
+  {{ $field }}: {{ toJson $value }}
+  {{- end }}
+  {{- end }}
   selector:
     {{- include "muster.selector" . | nindent 4 }}
   ports:
     {{- range include "muster.clientPorts" . | fromYamlArray }}
-    - {name: {{ .name }}, port: {{ .port }}, targetPort: {{ .name }}}
+    - name: {{ .name }}
+      port: {{ get (dict "http" $service.port "nacos" (add $service.port 1000)) .name | default .port }}
+      targetPort: {{ .name }}
+      {{- if and (eq .name "http") $service.nodePort }}
+      nodePort: {{ $service.nodePort }}
+      {{- end }}
     {{- end }}
 ---
 # Routes to every member, so local reads and the dashboard keep working without a quorum.
@@ -19,7 +34,7 @@ spec:
   selector:
     {{- include "muster.selector" . | nindent 4 }}
   ports:
-    - {name: http, port: 8080, targetPort: http}
+    - {name: http, port: {{ $service.port }}, targetPort: http}
 ---
 # Gives each member a name. Members must find each other before any can be ready.
 apiVersion: v1

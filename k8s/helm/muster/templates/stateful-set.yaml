@@ -1,7 +1,9 @@
+{{- include "muster.completeValues" . -}}
 {{- /* The comments in k8s/base/stateful-set.yaml give the reasons for these settings. */ -}}
 {{- $name := include "muster.name" . -}}
 {{- $selector := include "muster.selector" . | fromYaml | toJson -}}
 {{- $scheme := ternary "HTTPS" "HTTP" .Values.tls.enabled -}}
+{{- $image := print .Values.image.repository ":" (.Values.image.tag | default .Chart.AppVersion) -}}
 apiVersion: apps/v1
 kind: StatefulSet
 {{ include "muster.metadata" (list . "") }}
@@ -11,6 +13,7 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
+    rollingUpdate: {partition: 0}
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -30,28 +33,22 @@ spec:
             storage: {{ .Values.persistence.size }}
   template:
     metadata:
-      labels:
-        {{- include "muster.labels" . | nindent 8 }}
+      labels: {{ merge (include "muster.labels" . | fromYaml) (.Values.podLabels | default dict) | toJson }}
       {{- with .Values.podAnnotations }}
       annotations: {{ toJson . }}
       {{- end }}
     spec:
-      serviceAccountName: {{ $name }}
-      automountServiceAccountToken: {{ .Values.serviceAccountTokens.enabled }}
+      serviceAccountName: {{ include "muster.serviceAccount" . }}
+      automountServiceAccountToken: {{ or .Values.serviceAccount.automount .Values.serviceAccountTokens.enabled (not (empty .Values.bridge.namespaces)) }}
       enableServiceLinks: false
       {{- range $field, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "priorityClassName" }}
       {{- if $value }}
       {{ $field }}: {{ toJson $value }}
       {{- end }}
       {{- end }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
+      {{- with .Values.podSecurityContext }}
+      securityContext: {{ toJson . }}
+      {{- end }}
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -59,6 +56,10 @@ spec:
           labelSelector:
             matchLabels: {{ $selector }}
       affinity:
+        {{- range $kind, $rules := .Values.affinity }}
+        {{ $kind }}: {{ toJson $rules }}
+        {{- end }}
+        {{- if not (.Values.affinity).podAntiAffinity }}
         podAntiAffinity:
           {{- if eq .Values.antiAffinity "required" }}
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -73,10 +74,12 @@ spec:
                 labelSelector:
                   matchLabels: {{ $selector }}
           {{- end }}
-      terminationGracePeriodSeconds: 30
+        {{- end }}
+      {{- /* As the first process, sleep ignores SIGTERM. */}}
+      terminationGracePeriodSeconds: {{ ternary 1 30 .Values.maintenance }}
       containers:
         - name: muster
-          image: {{ print .Values.image.repository ":" (.Values.image.tag | default .Chart.AppVersion) | quote }}
+          image: {{ list $image .Values.image.digest | compact | join "@" | quote }}
           {{- with .Values.image.pullPolicy }}
           imagePullPolicy: {{ . }}
           {{- end }}
@@ -91,26 +94,21 @@ spec:
             - {name: dns, containerPort: 8600, protocol: UDP}
             - {name: dns-tcp, containerPort: 8600, protocol: TCP}
             {{- end }}
-          startupProbe:
-            httpGet: {path: /q/health/started, port: http, scheme: {{ $scheme }}}
-            periodSeconds: 2
-            failureThreshold: 300
-          readinessProbe:
-            httpGet: {path: /q/health/ready, port: http, scheme: {{ $scheme }}}
-            periodSeconds: 5
-            timeoutSeconds: 3
-            failureThreshold: 2
-          livenessProbe:
-            httpGet: {path: /q/health/live, port: http, scheme: {{ $scheme }}}
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
+          {{- if .Values.maintenance }}
+          command: [sleep, infinity]
+          {{- else }}
+          {{- range $field, $check := dict "startupProbe" "started" "readinessProbe" "ready" "livenessProbe" "live" }}
+          {{- with get $.Values $field }}
+          {{- $httpGet := dict "path" (print "/q/health/" $check) "port" "http" "scheme" $scheme }}
+          {{ $field }}: {{ ternary (merge dict . (dict "httpGet" $httpGet)) . (empty (or .exec .tcpSocket .grpc)) | toJson }}
+          {{- end }}
+          {{- end }}
+          {{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
           resources: {{ toJson .Values.resources }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          {{- with .Values.securityContext }}
+          securityContext: {{ toJson . }}
+          {{- end }}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: tmp, mountPath: /tmp}
@@ -121,7 +119,7 @@ spec:
             {{- if .Values.backups.enabled }}
             - {name: backups, mountPath: /backups, subPathExpr: $(MUSTER_NODE_NAME)}
             {{- end }}
-            {{- range .Values.extraVolumeMounts }}
+            {{- range concat (.Values.extraVolumeMounts | default list) (.Values.volumeMounts | default list) }}
             - {{ toJson . }}
             {{- end }}
       volumes:
@@ -137,6 +135,6 @@ spec:
         - name: backups
           persistentVolumeClaim: {claimName: {{ $name }}-backups}
         {{- end }}
-        {{- range .Values.extraVolumes }}
+        {{- range concat (.Values.extraVolumes | default list) (.Values.volumes | default list) }}
         - {{ toJson . }}
         {{- end }}

@@ -1,23 +1,72 @@
+{{- include "muster.completeValues" . -}}
 {{- if and .Values.zookeeper.tls (not .Values.tls.enabled) }}
 {{- fail "zookeeper.tls requires tls.enabled" }}
 {{- end }}
-{{- if and (gt (int .Values.replicas) 7) (not .Values.join) }}
+{{- if and (gt .Values.replicas 7) (not .Values.join) }}
 {{- fail "A new cluster has at most 7 replicas. More members need join=true." }}
+{{- end }}
+{{- if (.Values.autoscaling).enabled }}
+{{- fail "autoscaling is not supported: each member must be added to the cluster or removed from it." }}
+{{- end }}
+{{- if and .Values.ingress.enabled (not .Values.ingress.hosts) }}
+{{- fail "ingress.enabled requires ingress.hosts" }}
+{{- end }}
+{{- if and .Values.httpRoute.enabled (not .Values.httpRoute.parentRefs) }}
+{{- fail "httpRoute.enabled requires httpRoute.parentRefs" }}
+{{- end }}
+{{- range $label, $_ := include "muster.selector" . | fromYaml }}
+{{- if hasKey ($.Values.podLabels | default dict) $label }}
+{{- fail (printf "podLabels cannot set %s, which selects the pods." $label) }}
+{{- end }}
+{{- end }}
+{{- if and .Values.bridge.namespaces (eq (include "muster.serviceAccount" .) (quote "default")) }}
+{{- fail "bridge.namespaces requires serviceAccount.name: other pods share the default service account." }}
+{{- end }}
+{{- $name := include "muster.name" . }}
+{{- range until .Values.replicas }}
+{{- if has (printf "%s-%d" $name .) $.Values.removedMembers }}
+{{- fail (printf "removedMembers lists %s-%d, but replicas includes it." $name .) }}
+{{- end }}
 {{- end }}
 
 {{- /* Rejects upgrades after which members would not start. "helm template" sees no installed release. */}}
-{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "muster.name" .) }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
 {{- $installed := 1 }}
 {{- range (first .spec.template.spec.containers).env }}
 {{- if eq .name "MUSTER_CLUSTER_MEMBERS" }}
 {{- $installed = splitList "," .value | len }}
 {{- end }}
 {{- end }}
-{{- $wanted := int $.Values.replicas }}
+{{- $wanted := $.Values.replicas }}
 {{- if ne (eq $installed 1) (eq $wanted 1) }}
 {{- fail "replicas cannot change to or from 1. Install another release and restore a backup into it." }}
 {{- end }}
 {{- if and (gt $wanted $installed) (not $.Values.join) }}
 {{- fail "Raising replicas requires join=true. Then add and promote each new member: see docs/operations/kubernetes.md." }}
+{{- end }}
+
+{{- /* A removed member exits at each start, and the kubelet copies its last log lines to the pod's status. */}}
+{{- range untilStep $wanted $installed 1 }}
+{{- $member := printf "%s-%d" $name . }}
+{{- $isRemoved := has $member $.Values.removedMembers }}
+{{- range (lookup "v1" "Pod" $.Release.Namespace $member | dig "status" "containerStatuses" list) }}
+{{- if eq .name "muster" }}
+{{- $hasLogged := toJson . | contains (print $member " was removed from the cluster") }}
+{{- $isRemoved = and (not .ready) (or $isRemoved $hasLogged) }}
+{{- end }}
+{{- end }}
+{{- if not $isRemoved }}
+{{- fail (printf "Lowering replicas would stop %s, which may still vote. Run 'muster cluster remove %[1]s' and wait until its pod has restarted. If the pod is down and 'muster cluster' does not list it, add it to removedMembers." $member) }}
+{{- end }}
+{{- end }}
+
+{{- else }}
+{{- if .Release.IsUpgrade }}
+{{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
+{{- $isOwn := eq (dig "labels" "app.kubernetes.io/instance" "" .metadata) $.Release.Name }}
+{{- if and $isOwn (eq (first .spec.template.spec.containers).name "muster") }}
+{{- fail (printf "nameOverride and fullnameOverride cannot rename %s to %s, which would start with empty volumes." .metadata.name $name) }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- end }}

@@ -39,3 +39,11 @@ items:
       names: {kind: PrometheusRule, plural: prometheusrules}
       scope: Namespaced
       versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+  - apiVersion: apiextensions.k8s.io/v1
+    kind: CustomResourceDefinition
+    metadata: {name: httproutes.gateway.networking.k8s.io, annotations: {api-approved.kubernetes.io: unapproved}}
+    spec:
+      group: gateway.networking.k8s.io
+      names: {kind: HTTPRoute, plural: httproutes}
+      scope: Namespaced
+      versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]

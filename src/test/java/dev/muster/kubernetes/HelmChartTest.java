@@ -11,11 +11,13 @@ import io.fabric8.certmanager.api.model.v1.Certificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +37,7 @@ class HelmChartTest {
   private static final Pattern IGNORED =
       Pattern.compile(
           ".*/(app.kubernetes.io/(instance|version|managed-by)=.*|helm.sh/resource-policy=.*"
-              + "|protocol=\"TCP\"|httpGet/scheme=\"HTTP\"|metadata/namespace=\"muster\")"
+              + "|protocol=\"TCP\"|spec/type=\"ClusterIP\"|httpGet/scheme=\"HTTP\"|metadata/namespace=\"muster\")"
               + "|\\w+/[\\w-]+/metadata/labels/app.kubernetes.io/name=\"muster\"");
 
   @TempDir Path home;
@@ -133,11 +135,119 @@ class HelmChartTest {
     "replicas=9, join=true",
     "healthChecks.allow={pods}, healthChecks",
     "outbound.allow=10.0.0.0/8, outbound",
+    "image.digest=1a2b, digest",
+    "fullnameOverride=My.Muster, fullnameOverride",
+    "'replicas=5,replicaCount=7', replicaCount",
+    "autoscaling.enabled=true, autoscaling",
+    "ingress.enabled=true, ingress.hosts",
+    "httpRoute.enabled=true, httpRoute.parentRefs",
+    "podLabels.app\\.kubernetes\\.io/name=x, podLabels",
+    "removedMembers={muster-2}, removedMembers",
+    "'bridge.namespaces[0].name=shop,serviceAccount.create=false', serviceAccount.name",
     "zookeeper.tls=true, tls.enabled"
   })
   void rejectsInvalidValues(String values, String named) throws Exception {
     String error = helm().fail("template muster " + CHART + " --set " + values);
     assertTrue(error.contains(named), error);
+  }
+
+  @Test
+  void acceptsTheValuesOfHelmCreate() throws Exception {
+    helm().run("create " + home.resolve("scaffold"));
+    Set<String> fields =
+        rendered(
+            "-f %s/scaffold/values.yaml --set ingress.enabled=true,httpRoute.enabled=true"
+                .formatted(home));
+    assertHas(
+        fields,
+        """
+        StatefulSet/muster/spec/replicas=1
+        Service/muster/spec/ports/http/port=80
+        Service/muster/spec/ports/nacos/port=1080
+        Ingress/muster/spec/rules/0/http/paths/0/backend/service/name="muster"
+        HTTPRoute/muster/spec/rules/0/backendRefs/muster/port=80
+        NetworkPolicy/muster/spec/ingress/2/ports/0/port="http"
+        POD/securityContext/runAsNonRoot=true
+        POD/containers/muster/securityContext/readOnlyRootFilesystem=true
+        """);
+  }
+
+  @Test
+  void appliesConventionalValues() throws Exception {
+    String digest = "sha256:" + "0".repeat(64);
+    Set<String> fields =
+        rendered("-f src/test/resources/kubernetes/conventions.yaml --set image.digest=" + digest);
+    assertHas(
+        fields,
+        """
+        StatefulSet/config/spec/selector/matchLabels/app.kubernetes.io/name="registry"
+        StatefulSet/config/spec/template/metadata/labels/team="platform"
+        POD/containers/muster/image="muster:0.2.0@%s"
+        POD/containers/muster/livenessProbe/tcpSocket/port="http"
+        POD/containers/muster/readinessProbe/httpGet/path="/q/health/ready"
+        POD/containers/muster/readinessProbe/periodSeconds=1
+        POD/containers/muster/volumeMounts/more/mountPath="/more"
+        POD/serviceAccountName="identity"
+        POD/securityContext/runAsNonRoot=true
+        ServiceAccount/identity/metadata/annotations/role="reader"
+        Service/config/spec/type="LoadBalancer"
+        Service/config/spec/ports/http/nodePort=30080
+        Ingress/config/spec/rules/0/http/paths/0/path="/"
+        HTTPRoute/config/spec/rules/0/timeouts/request="0s"
+        ServiceMonitor/config/spec/endpoints/0/relabelings/0/replacement="muster-config"
+        """
+            .formatted(digest));
+    assertEquals(
+        List.of(),
+        matching(
+            fields,
+            ".*(runAsUser|runAsGroup|fsGroup)=.*|.*livenessProbe/httpGet.*|.*/ingress/0/from.*"));
+    assertEquals(2, matching(fields, "POD/affinity/.*/(topologyKey|key)=.*").size());
+  }
+
+  @Test
+  void grantsTheBridgeOnlyWhatEachNamespaceEnables() throws Exception {
+    assertEquals(List.of(), matching(rendered(""), "(Cluster)?Role.*|.*automount.*=true"));
+    String yaml =
+        helm()
+            .run(
+                "template muster %s -n muster --set bridge.namespaces[0].name=a,bridge.namespaces[1].name=b,bridge.namespaces[1].secrets=true"
+                    .formatted(CHART));
+    List<String> grants = new ArrayList<>();
+    for (JsonNode object : Manifests.documents(yaml)) {
+      for (JsonNode rule : object.path("rules")) {
+        grants.add(
+            object.at("/metadata/namespace").asText()
+                + " "
+                + rule.get("resources")
+                + " "
+                + rule.get("verbs"));
+      }
+    }
+    assertEquals(
+        """
+        a [endpointslices] [list,watch]
+        a [pods] [list,watch]
+        b [endpointslices] [list,watch]
+        b [pods] [list,watch]
+        b [secrets] [list,watch,patch]""",
+        String.join("\n", grants).replace("\"", ""));
+    assertTrue(yaml.contains("automountServiceAccountToken: true"));
+  }
+
+  /** Renders the chart as {@link #fields}, with the path of the pod's spec shortened to POD. */
+  private Set<String> rendered(String options) throws Exception {
+    return fields(helm().run("template muster " + CHART + " -n muster " + options)).stream()
+        .map(field -> field.replaceFirst("^StatefulSet/\\w+/spec/template/spec", "POD"))
+        .collect(Collectors.toSet());
+  }
+
+  private static void assertHas(Set<String> fields, String lines) {
+    assertEquals(List.of(), lines.lines().filter(line -> !fields.contains(line)).toList());
+  }
+
+  private static List<String> matching(Set<String> fields, String pattern) {
+    return fields.stream().filter(field -> field.matches(pattern)).toList();
   }
 
   private Program helm() {

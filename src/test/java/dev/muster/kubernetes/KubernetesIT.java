@@ -42,6 +42,7 @@ class KubernetesIT {
   private static final MusterClient CLIENT = new MusterClient(MusterProcess.READY_WITHIN);
   private static final String SECRET = "0123456789".repeat(4);
   private static final String ADMIN = "muster_admin_" + SECRET;
+  private static final String RELEASE = "95b6642d79b4a8872fa04b58fe529d173ecad745";
   private static final String ME = "/api/v1/access/me";
 
   @TempDir static Path home;
@@ -119,10 +120,15 @@ class KubernetesIT {
     assertTrue(helm.fail("upgrade" + chart + ",replicas=5").contains("requires join=true"));
     assertTrue(helm.fail("upgrade" + chart + ",replicas=1").contains("to or from 1"));
     helm.run("upgrade" + chart + ",replicas=5,join=true --reuse-values");
+    String name = kubectl.run("get statefulset -n 123 -o jsonpath={.items[0].metadata.name}");
+    // No controller runs, so the pods are down, and only the operator knows that they are no
+    // members.
+    String shrink = "upgrade" + chart + ",replicas=3 --reuse-values --set removedMembers=";
+    assertTrue(helm.fail(shrink + "{" + name + "-3}").contains(name + "-4, which may still vote"));
+    helm.run(shrink + "{%s-3,%1$s-4}".formatted(name));
 
     // The API server validates more of a pod than of a template, and the namespace enforces the
     // "restricted" Pod Security Standard.
-    String name = kubectl.run("get statefulset -n 123 -o jsonpath={.items[0].metadata.name}");
     ObjectNode spec = podSpec("123", name);
     assertEquals("ssd", spec.at("/nodeSelector/disk").asText());
     spec.withArray("volumes").addObject().put("name", "data").putObject("emptyDir");
@@ -135,6 +141,44 @@ class KubernetesIT {
     assertEquals(
         "persistentvolumeclaim/" + name + "-backups\n",
         kubectl.run("get pvc,statefulset,service,certificate -n 123 -o name"));
+  }
+
+  /** With {@code --reuse-values}, Helm ignores the new chart's defaults. */
+  @Test
+  void upgradesFromTheReleasedChart() throws Exception {
+    Path archive = home.resolve("released.tar");
+    new Program("git", home)
+        .run("-c safe.directory=* archive -o %s %s k8s".formatted(archive, RELEASE));
+    new Program("tar", home).run("-xf %s -C %s".formatted(archive, home));
+    String values =
+        " -n shop -f src/test/resources/kubernetes/values.yaml --set " + HelmChartTest.FULL;
+    helm.run("install old " + home.resolve(CHART) + values);
+    ObjectNode expected = podSpec("shop", "muster-old");
+    expected.withObject("/containers/0").put("terminationMessagePolicy", "FallbackToLogsOnError");
+
+    String upgrade = "upgrade old " + CHART;
+    helm.run(upgrade + " -n shop --reuse-values");
+    assertEquals(expected, podSpec("shop", "muster-old"));
+
+    helm.run(
+        upgrade
+            + " -n shop --reuse-values --set podSecurityContext.runAsUser=7,securityContext.readOnlyRootFilesystem=false");
+    ObjectNode changed = expected.deepCopy();
+    changed.withObject("/securityContext").put("runAsUser", 7);
+    changed.withObject("/containers/0/securityContext").put("readOnlyRootFilesystem", false);
+    assertEquals(changed, podSpec("shop", "muster-old"));
+
+    helm.run(upgrade + values);
+    assertEquals(expected, podSpec("shop", "muster-old"));
+    assertTrue(helm.fail(upgrade + values + ",fullnameOverride=new").contains("cannot rename"));
+  }
+
+  @Test
+  void installsConventionalValues() throws Exception {
+    helm.run(
+        "install usual " + CHART + " -n shop -f src/test/resources/kubernetes/conventions.yaml");
+    assertEquals(
+        3, kubectl.run("get statefulset,ingress,httproute config -n shop -o name").lines().count());
   }
 
   @Test

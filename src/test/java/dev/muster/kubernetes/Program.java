@@ -18,24 +18,29 @@ import java.util.concurrent.TimeUnit;
  * @param home holds the program's output and {@code kubeconfig}, so that it never sees the user's
  *     clusters
  */
-record Program(String name, Path home) {
-  static final String CHART = "k8s/helm/muster";
+public record Program(String name, Path home) {
+  public static final String CHART = "k8s/helm/muster";
 
   /** Runs a command that must succeed, and returns its output. Spaces separate the arguments. */
-  String run(String arguments) throws IOException, InterruptedException {
+  public String run(String arguments) throws IOException, InterruptedException {
     assertEquals(0, exitCode(arguments), name + " " + arguments + ": " + errors());
     return Files.readString(home.resolve(name + ".out"));
   }
 
   /** Runs a command that must fail, and returns its error output. */
-  String fail(String arguments) throws IOException, InterruptedException {
+  public String fail(String arguments) throws IOException, InterruptedException {
     assertNotEquals(0, exitCode(arguments), name + " " + arguments);
     return errors();
   }
 
   Process start(String arguments) throws IOException {
+    return start(List.of(arguments.strip().split("\\s+")));
+  }
+
+  /** Starts the program, and replaces the output of its previous command. */
+  public Process start(List<String> arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(name));
-    command.addAll(List.of(arguments.strip().split("\\s+")));
+    command.addAll(arguments);
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectOutput(home.resolve(name + ".out").toFile())
@@ -53,7 +58,7 @@ record Program(String name, Path home) {
   }
 
   /** Returns the error output of the latest command. */
-  String errors() throws IOException {
+  public String errors() throws IOException {
     return Files.readString(home.resolve(name + ".err"));
   }
 

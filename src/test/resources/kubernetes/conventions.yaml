@@ -1,0 +1,18 @@
+# The values that other charts have too, without user ids as on OpenShift.
+nameOverride: registry
+fullnameOverride: config
+replicaCount: 5
+podLabels: {team: platform}
+podSecurityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}
+serviceAccount: {name: identity, annotations: {role: reader}}
+service: {type: LoadBalancer, port: 80, nodePort: 30080, annotations: {internal: "true"}, loadBalancerSourceRanges: [10.0.0.0/8]}
+ingress: {enabled: true, className: nginx, hosts: [{host: muster.example}], tls: [{hosts: [muster.example], secretName: tls}]}
+httpRoute: {enabled: true, parentRefs: [{name: gateway}], hostnames: [muster.example]}
+monitoring: {enabled: true}
+livenessProbe: {tcpSocket: {port: http}}
+readinessProbe: {periodSeconds: 1}
+affinity:
+  nodeAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: Exists}]}]}
+volumes: [{name: more, emptyDir: {}}]
+volumeMounts: [{name: more, mountPath: /more}]
