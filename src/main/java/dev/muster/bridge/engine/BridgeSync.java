@@ -55,10 +55,10 @@ final class BridgeSync {
   private volatile boolean hasRemoteChange;
 
   /**
-   * The revision of the services from which the latest pass exported to a region, or -1 if it
-   * failed or exports to none.
+   * The revision of the services that the latest pass has acted on, for a region that it exports to
+   * or a platform. It is -1 for other registries, and after a failure.
    */
-  private volatile long exportedRevision = -1;
+  private volatile long handledRevision = -1;
 
   private final long startMillis;
 
@@ -119,7 +119,8 @@ final class BridgeSync {
    */
   boolean pass() {
     hasRemoteChange = false;
-    exportedRevision = -1;
+    handledRevision = -1;
+    long startRevision = servicesRevision();
     Connection open;
     Listing listing;
     Reconciled reconciled;
@@ -152,8 +153,10 @@ final class BridgeSync {
     }
     importedMillis = context.monotonicMillis();
     SyncResult exports = reconciled == null ? export(open, current) : SyncResult.of(reconciled);
-    if (open.regionExporter != null && settings.exports() && exports.error == null) {
-      exportedRevision = current.servicesRevision;
+    if (reconciled != null) {
+      handledRevision = startRevision;
+    } else if (open.regionExporter != null && settings.exports() && exports.error == null) {
+      handledRevision = current.servicesRevision;
     }
     List<Problem> problems = new ArrayList<>(current.imports.problems);
     problems.addAll(exports.problems);
@@ -171,8 +174,8 @@ final class BridgeSync {
 
   /** Returns whether a change on either side should be copied without the usual pause. */
   boolean hasChange() {
-    long exported = exportedRevision;
-    return hasRemoteChange || (exported >= 0 && exported != servicesRevision());
+    long handled = handledRevision;
+    return hasRemoteChange || (handled >= 0 && handled != servicesRevision());
   }
 
   /** Returns whether the imports are being kept up to date, or null if it is too early to tell. */
