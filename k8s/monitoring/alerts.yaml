@@ -123,6 +123,13 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "A bridge does not follow some keys, so the two servers differ. Its status says why."
+        - alert: MusterRegionLagging
+          # Each node reports an upper bound.
+          expr: min by (namespace, job) (muster_bridge_lag_seconds) > 300
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "A failover to this region would lose more than 5 minutes of configuration changes. See 'muster bridge status'."
         - alert: MusterClockBehind
           expr: muster_clock_behind_seconds > 30
           for: 5m

@@ -43,6 +43,8 @@ tests:
         values: 0x70
       - series: 'muster_bridge_config_unsynced{job="muster"}'
         values: 0x10 1x60
+      - series: 'muster_bridge_lag_seconds{job="muster"}'
+        values: 0x10 400x60
       - series: 'muster_clock_behind_seconds{job="muster"}'
         values: 0x10 90x60
       - series: 'muster_clock_skew_seconds{job="muster"}'
@@ -81,6 +83,7 @@ tests:
           - {labels: '{alertname="MusterBridgeFailing"}', value: 1}
           - {labels: '{alertname="MusterBridgeIncomplete"}', value: 1}
           - {labels: '{alertname="MusterBridgeConfigUnsynced"}', value: 1}
+          - {labels: '{alertname="MusterRegionLagging"}', value: 1}
           - {labels: '{alertname="MusterClockBehind"}', value: 1}
           - {labels: '{alertname="MusterClockSkew"}', value: 1}
           - {labels: '{alertname="MusterBackupFailing"}', value: 1}
