@@ -3,6 +3,7 @@ package dev.muster.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -10,6 +11,20 @@ import java.util.Map;
 public record Operator(URI uri, String namespace) {
   public Operator createNamespace() {
     return send("PUT", "", "");
+  }
+
+  /**
+   * Returns a client whose timers never fire, and whose long polls last longer than {@link Await}
+   * waits. Whatever a test sees it do was therefore caused by a response.
+   */
+  public Muster clientWithoutTimers() {
+    return Muster.builder()
+        .server(uri)
+        .namespace(namespace)
+        .connectTimeout(Duration.ofMinutes(1))
+        .pollWait(Duration.ofSeconds(Limits.POLL_WAIT_SECONDS_MAX))
+        .with(new ManualTimer(), new FixedRandom(0.5))
+        .build();
   }
 
   public Operator put(String item, String content) {

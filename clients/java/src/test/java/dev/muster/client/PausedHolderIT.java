@@ -135,8 +135,8 @@ class PausedHolderIT {
       assertEquals("the successor's", config.text());
       assertEquals(written.revision(), config.revision());
       assertEquals(written.revision(), newestRelease());
-      // Copy first, because a sublist of a growing list throws.
-      List<String> after = List.copyOf(output).subList(before, output.size());
+      // A stream reads one snapshot of the list, which still grows.
+      List<String> after = output.stream().skip(before).toList();
       // One response from before the pause may be printed after it.
       assertTrue(after.stream().filter(line -> line.endsWith("200")).count() <= 1, after::toString);
       assertTrue(after.stream().filter(line -> line.endsWith("put")).count() <= 1, after::toString);

@@ -266,7 +266,7 @@ class RealNodeIT {
       // The client detects the operator's deregistration with its next heartbeat.
       int before = sizes.size();
       new Operator(node.uri()).deregister("shop", "cart", "cart-1");
-      Await.until("gone", () -> sizes.subList(before, sizes.size()).contains(0));
+      Await.until("gone", () -> sizes.stream().skip(before).anyMatch(size -> size == 0));
       Await.until("back", () -> consumer.instances("cart").instances().equals(List.of(cart)));
 
       registration.close();

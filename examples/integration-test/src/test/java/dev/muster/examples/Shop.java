@@ -5,6 +5,7 @@ import static io.restassured.RestAssured.given;
 import io.restassured.specification.RequestSpecification;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -47,8 +48,16 @@ final class Shop implements AutoCloseable {
     }
   }
 
+  /** Stays below the ephemeral range, where another socket could take the port before its use. */
   private static ServerSocket freePort() throws IOException {
-    return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    for (int port = 12_000; port < 15_000; port++) {
+      try {
+        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+      } catch (BindException taken) {
+        // Try the next port.
+      }
+    }
+    throw new IOException("No port is free");
   }
 
   RequestSpecification muster() {

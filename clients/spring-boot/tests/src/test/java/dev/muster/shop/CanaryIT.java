@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,10 +53,7 @@ class CanaryIT extends Fixture {
 
     // An instance that used this value would divide by zero in each call.
     operator.canary("shop.yml", "shop.pool-size: 0");
-    long startNanos = System.nanoTime();
-    String reason = operator.awaitHalt("shop.yml");
-    assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(2));
-    assertThat(reason).contains("shop.pool-size");
+    assertThat(operator.awaitHalt("shop.yml")).contains("shop.pool-size");
     awaitBatches(100);
 
     operator.canary("shop.yml", "shop.pool-size: 4");
@@ -101,7 +97,7 @@ class CanaryIT extends Fixture {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Shop.class.getName()));
-    command.addAll(List.of(arguments("muster.instance-id=" + name, "muster.start-timeout=60s")));
+    command.addAll(List.of(arguments("muster.instance-id=" + name)));
     shops.add(
         new ProcessBuilder(command)
             .redirectErrorStream(true)

@@ -41,8 +41,11 @@ class DiscoveryIT extends Fixture {
     assertThat(context.getBean(ReactiveDiscoveryClient.class).getInstances("shop").blockFirst())
         .isEqualTo(self);
     RestClient shop = context.getBean(RestClient.Builder.class).baseUrl("http://shop").build();
-    assertThat(shop.get().uri("/actuator/health/muster").retrieve().body(String.class))
-        .contains("\"UP\"", "REGISTERED");
+    // The watch can show the instance before the registration has its response.
+    eventually(
+        () ->
+            assertThat(shop.get().uri("/actuator/health/muster").retrieve().body(String.class))
+                .contains("\"UP\"", "REGISTERED"));
 
     Files.delete(disk);
     eventually(() -> assertThat(instances("health")).containsExactly("critical"));

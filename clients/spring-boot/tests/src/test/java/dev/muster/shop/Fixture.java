@@ -47,6 +47,7 @@ abstract class Fixture {
     Map<String, String> all = new LinkedHashMap<>();
     all.put("muster.url", NODE.uri().toString());
     all.put("muster.namespace", operator.namespace());
+    all.put("muster.start-timeout", "60s"); // Other JVMs start at the same time.
     all.put("muster.cache-directory", directory.resolve("cache").toString());
     for (String setting : settings) {
       all.put(

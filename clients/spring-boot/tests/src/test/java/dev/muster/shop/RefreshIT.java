@@ -2,12 +2,17 @@ package dev.muster.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.client.Muster;
+import dev.muster.spring.config.LiveConfiguration;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.logging.LogFactory;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 
 /** Tests what a running application does with each kind of change, and what it reports. */
@@ -64,6 +69,35 @@ class RefreshIT extends Fixture {
     assertThat(shop.settings.getHosts()).isEmpty();
     assertThat(shop.pricing.cents()).isEqualTo(1);
     assertThat(LogFactory.getLog("com.Acme").isDebugEnabled()).isFalse();
+  }
+
+  @Test
+  void appliesAndReportsWithoutWaitingForATimerOrTheNextPoll() throws Exception {
+    operator.put("shop.yml", "shop.pool-size: 2");
+    try (Muster client = operator.clientWithoutTimers()) {
+      // The starter's own client has real timers, so the test connects this one in its place.
+      var configuration = new AtomicReference<LiveConfiguration>();
+      var application =
+          new SpringApplicationBuilder(Shop.class)
+              .web(WebApplicationType.NONE)
+              .initializers(
+                  starting -> {
+                    configuration.set(
+                        new LiveConfiguration(
+                            client, starting.getEnvironment(), LogFactory.getLog(getClass())));
+                    configuration.get().load(Duration.ofSeconds(60), false);
+                    configuration.get().prepare(starting.getBeanFactory());
+                  });
+      try (var context = application.run(arguments("muster.enabled=false"))) {
+        configuration.get().start(context);
+        operator.awaitReport("shop.yml", "applied");
+
+        publish("shop.pool-size: 3", "applied");
+        assertThat(context.getBean(Shop.Settings.class).getPoolSize()).isEqualTo(3);
+        operator.canary("shop.yml", "shop.pool-size: 0");
+        assertThat(operator.awaitHalt("shop.yml")).contains("shop.pool-size");
+      }
+    }
   }
 
   @Test
