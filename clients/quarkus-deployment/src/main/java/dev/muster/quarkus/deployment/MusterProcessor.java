@@ -1,12 +1,17 @@
 package dev.muster.quarkus.deployment;
 
 import dev.muster.quarkus.Connection;
+import dev.muster.quarkus.config.BuildTimeSettings;
 import dev.muster.quarkus.internal.DevServicesSettings;
 import io.quarkus.deployment.IsDevelopment;
+import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.builditem.ApplicationInfoBuildItem;
+import io.quarkus.deployment.builditem.ConfigurationBuildItem;
 import io.quarkus.deployment.builditem.DevServicesLauncherConfigResultBuildItem;
 import io.quarkus.deployment.builditem.FeatureBuildItem;
+import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
+import io.quarkus.deployment.builditem.nativeimage.NativeImageResourceBuildItem;
 import io.quarkus.devui.spi.page.CardPageBuildItem;
 import io.quarkus.devui.spi.page.ExternalPageBuilder;
 import io.quarkus.devui.spi.page.Page;
@@ -15,15 +20,35 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Announces the extension and adds its card to the Dev UI. */
+/**
+ * Announces the extension, lists the build-time settings for it, and adds its card to the Dev UI.
+ */
 public final class MusterProcessor {
   public static final String FEATURE = "muster";
 
   @BuildStep
   FeatureBuildItem feature() {
     return new FeatureBuildItem(FEATURE);
+  }
+
+  /** Records only names, because a value such as a registry's password must stay out of the jar. */
+  @BuildStep
+  GeneratedResourceBuildItem buildTimeSettings(
+      ConfigurationBuildItem configuration, BuildProducer<NativeImageResourceBuildItem> included) {
+    var read = configuration.getReadResult();
+    String names =
+        Stream.concat(
+                read.getBuildTimeMappings().stream(), read.getBuildTimeRunTimeMappings().stream())
+            .flatMap(mapping -> mapping.getProperties().keySet().stream())
+            .sorted()
+            .collect(Collectors.joining("\n"));
+    included.produce(new NativeImageResourceBuildItem(BuildTimeSettings.RESOURCE));
+    return new GeneratedResourceBuildItem(
+        BuildTimeSettings.RESOURCE, names.getBytes(StandardCharsets.UTF_8));
   }
 
   @BuildStep(onlyIf = IsDevelopment.class)

@@ -123,6 +123,9 @@ class ConfigIT {
           stock.floors: 3                             | needs-restart
           stock.shelves: [1, 2]                       | needs-restart
           quarkus.log.category."io.acme".level: DEBUG | needs-restart
+          quarkus.http.root-path: /shop               | needs-restart
+          quarkus.application.name: other             | needs-restart
+          quarkus.http.root-path: /                   | applied
           pool.size: 4                                | applied
           shop.retries: 9                             | applied
           order.limit: 9                              | applied
@@ -131,6 +134,11 @@ class ConfigIT {
     operator.put(ITEM, yaml).awaitReport(ITEM, result);
     assertEquals(4, warehouse.pool.size());
     publish("{}");
+  }
+
+  @Test
+  void aBuildTimeSettingIsNotAppliedEvenAtStartup() throws Exception {
+    operator.awaitReport("checkout.properties", "needs-restart");
   }
 
   @Test

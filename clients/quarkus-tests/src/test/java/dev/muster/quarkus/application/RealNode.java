@@ -25,6 +25,7 @@ public final class RealNode implements QuarkusTestResourceLifecycleManager {
           .put(
               "application.properties",
               "stock.timeout=5s\nstock.hosts=z\nstock.limits.eu=9\nshop.banner=${shop.greeting}!")
+          .put("checkout.properties", "quarkus.arc.remove-unused-beans=none")
           .put("application.yaml", "{pool: {size: 4, ports: [1, 2]}, stock.floors: 2}")
           .canary("application.yaml", "{pool.size: banana, stock.floors: banana}");
       return Map.ofEntries(

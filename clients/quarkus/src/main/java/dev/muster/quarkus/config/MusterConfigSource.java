@@ -32,11 +32,13 @@ final class MusterConfigSource extends ValuesConfigSource {
   private final UpdateValidator validator;
   private final StartupValues startupValues;
   private final ClassLoader applicationLoader = Thread.currentThread().getContextClassLoader();
+  private final BuildTimeSettings buildTime = new BuildTimeSettings(applicationLoader);
   private volatile Cleaner.Cleanable subscription = () -> {};
   private volatile Consumer<ConfigChangeEvent> observer = event -> {};
   private @Nullable SmallRyeConfig application;
   private @Nullable EffectiveConfig applied;
   private @Nullable EffectiveConfig firstOffered;
+  private Set<String> needingBuild = Set.of();
   private boolean isStarted;
 
   MusterConfigSource(Settings settings, TrialConfigs trials, InjectionPoints points) {
@@ -146,7 +148,22 @@ final class MusterConfigSource extends ValuesConfigSource {
         Stream.concat(before.keySet().stream(), after.keySet().stream())
             .filter(key -> !Objects.equals(before.get(key), after.get(key)))
             .collect(Collectors.toSet());
-    return new Update(changed, startupValues.update(changed, before, after));
+    Set<String> unused = new HashSet<>(startupValues.update(changed, before, after));
+    unused.addAll(checkBuildTimeKeys(next));
+    return new Update(changed, unused);
+  }
+
+  /** Returns the keys that not even a restart applies, and warns about new ones. */
+  private Set<String> checkBuildTimeKeys(ConfigValues values) {
+    Set<String> keys = buildTime.ignoredIn(values, trials);
+    if (!needingBuild.containsAll(keys)) {
+      LOG.log(
+          Level.WARNING,
+          "Quarkus reads these keys only at build time. Set them in the application and rebuild it: {0}",
+          list(keys));
+    }
+    needingBuild = keys;
+    return keys;
   }
 
   /**

@@ -96,6 +96,13 @@ final class TrialConfigs {
     ConfigMappings.registerConfigProperties(trial.build(), additional);
   }
 
+  /** Removes the prefix of an active profile, such as {@code %prod.}, from a key. */
+  String withoutProfile(String key) {
+    return profiles.stream().anyMatch(profile -> key.startsWith("%" + profile + "."))
+        ? key.substring(key.indexOf('.') + 1)
+        : key;
+  }
+
   /** Returns the application's config mappings. */
   Stream<ConfigClass> mappings() {
     var mappings = template.getMappingsBuilder();
