@@ -1,8 +1,11 @@
 package dev.muster.boot;
 
+import dev.muster.audit.AuditLog;
+import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -14,6 +17,7 @@ import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Disposes;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
@@ -55,8 +59,18 @@ class SubscriberProducer {
 
   @Produces
   @Singleton
-  DeliveryRecorder deliveryRecorder(ReplicatedStore store, Peers peers) {
-    return DeliveryRecorder.open(store, peers.self(), store.clock());
+  DeliveryRecorder deliveryRecorder(
+      ReplicatedStore store, Peers peers, Instance<AuditLog> auditLog) {
+    var rollouts =
+        new RolloutProgress(
+            store,
+            new RegisteredInstances(),
+            store.clock(),
+            entry -> {
+              // The audit log reports its own failures.
+              var unused = auditLog.get().record(entry);
+            });
+    return DeliveryRecorder.open(store, peers.self(), store.clock(), rollouts::haltIfFailed);
   }
 
   /**

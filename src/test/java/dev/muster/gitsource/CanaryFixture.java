@@ -38,7 +38,13 @@ abstract class CanaryFixture extends SourceFixture {
   final RolloutWriter rollouts = new RolloutWriter(store, secrets);
   private final EffectiveConfigs configs = new EffectiveConfigs(secrets);
   private final DeliveryRecorder deliveries =
-      new DeliveryRecorder(store, "here", this::clock, (task, delay) -> task.run(), () -> {});
+      new DeliveryRecorder(
+          store,
+          "here",
+          this::clock,
+          (task, delay) -> task.run(),
+          () -> {},
+          DeliveryRecorder.FailureHandler.NONE);
   private final RolloutProgress controller =
       new RolloutProgress(store, new RegisteredInstances(), this::clock, event -> {});
 

@@ -3,6 +3,7 @@ package dev.muster.config.controller;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
+import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ConfigEvents;
 import dev.muster.config.change.RolloutWriter;
@@ -30,6 +31,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -112,6 +114,26 @@ public final class RolloutProgress implements LeaderTask {
         take(RolloutStep.next(state, rollout, registry, clock), state, rollout);
       }
     }
+  }
+
+  /**
+   * Halts an item's rollout if too many clients have reported a failure. The node that commits a
+   * report calls this, leader or not, so the halt waits for no tick. If that node fails first, the
+   * leader's next tick finds the report.
+   */
+  public CompletableFuture<?> haltIfFailed(String namespace, String item) {
+    State state = store.local();
+    ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
+    if (rollout == null || rollout.first().isHalted()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return ParseExecutor.run(
+            rollout.items().size() > 1 || Deliveries.isExpensiveToScan(state, namespace, item),
+            () -> Optional.ofNullable(RolloutStep.haltOnReports(state, rollout)))
+        .thenCompose(
+            step ->
+                step.map(halt -> updatePlan(List.of(), rollout, halt.plan(), halt.item()))
+                    .orElse(CompletableFuture.completedFuture(null)));
   }
 
   private void take(RolloutStep step, State state, ChangeRollout rollout) {

@@ -11,6 +11,7 @@ import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What a rollout does next, decided from its reports, its health and the time. */
 sealed interface RolloutStep {
@@ -29,15 +30,9 @@ sealed interface RolloutStep {
   static RolloutStep next(
       State state, ChangeRollout rollout, HealthGate.Registry registry, ClusterClock clock) {
     RolloutPlan plan = rollout.plan();
-    List<CanaryFailure> failures = CanaryProgress.failures(state, rollout);
-    long failedClients = failures.stream().map(CanaryFailure::client).distinct().count();
-    if (failedClients > plan.failuresMax()) {
-      CanaryFailure first = failures.get(0);
-      String where = rollout.items().size() == 1 ? "" : " (" + first.item() + ")";
-      String reason =
-          "%d client(s) failed to apply the new content. %s%s: %s"
-              .formatted(failedClients, first.client(), where, first.reason());
-      return new Update(plan.withStatus(RolloutStatus.HALTED, reason), first.item());
+    Update reported = haltOnReports(state, rollout);
+    if (reported != null) {
+      return reported;
     }
     List<ApplicationProgress> gated =
         plan.service().isEmpty()
@@ -75,6 +70,22 @@ sealed interface RolloutStep {
       }
     }
     return advance(state, rollout, percent);
+  }
+
+  /** Returns the halt if more clients have reported a failure than the plan tolerates. */
+  static @Nullable Update haltOnReports(State state, ChangeRollout rollout) {
+    RolloutPlan plan = rollout.plan();
+    List<CanaryFailure> failures = CanaryProgress.failures(state, rollout);
+    long failedClients = failures.stream().map(CanaryFailure::client).distinct().count();
+    if (failedClients > plan.failuresMax()) {
+      CanaryFailure first = failures.get(0);
+      String where = rollout.items().size() == 1 ? "" : " (" + first.item() + ")";
+      String reason =
+          "%d client(s) failed to apply the new content. %s%s: %s"
+              .formatted(failedClients, first.client(), where, first.reason());
+      return new Update(plan.withStatus(RolloutStatus.HALTED, reason), first.item());
+    }
+    return null;
   }
 
   private static Update halt(RolloutPlan plan, ApplicationProgress application, String reason) {

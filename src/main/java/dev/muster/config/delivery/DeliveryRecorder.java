@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class DeliveryRecorder implements AutoCloseable {
-  /** The batching delay for client reports about the same item. */
+  /** The batching delay for client reports about the same item. A failure is not delayed. */
   static final long REPORT_DELAY_MILLIS = 50;
 
   /** The batching delay for records that no caller waits for. A crash loses this window. */
@@ -55,6 +55,14 @@ public final class DeliveryRecorder implements AutoCloseable {
     void run(Runnable task, long delayMillis);
   }
 
+  /** Acts on committed failure reports. They are acknowledged once it completes. */
+  @FunctionalInterface
+  public interface FailureHandler {
+    FailureHandler NONE = (namespace, item) -> CompletableFuture.completedFuture(null);
+
+    CompletableFuture<?> onFailure(String namespace, String item);
+  }
+
   /** Stored instead of a client's failure reason if the item is or was secret. */
   private static final String REDACTED_REASON =
       "The reason is not stored because it may contain a secret.";
@@ -64,6 +72,7 @@ public final class DeliveryRecorder implements AutoCloseable {
   private final ClusterClock clock;
   private final Timer timer;
   private final Runnable stopTimer;
+  private final FailureHandler failures;
 
   /** Pending records. Guarded by this, as is the mutable state below. */
   private final Map<Item, Batch> batches = new HashMap<>();
@@ -97,23 +106,30 @@ public final class DeliveryRecorder implements AutoCloseable {
    *
    * @param node this node's name, which must be unique because it determines the write path
    */
-  public static DeliveryRecorder open(ReplicatedStore store, String node, ClusterClock clock) {
+  public static DeliveryRecorder open(
+      ReplicatedStore store, String node, ClusterClock clock, FailureHandler failures) {
     Scheduler thread = new Scheduler("muster-deliveries");
     thread.setRejectedExecutionHandler(new DiscardPolicy());
     Timer timer =
         (task, delayMillis) -> {
           var unused = thread.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
         };
-    return new DeliveryRecorder(store, node, clock, timer, thread::shutdownNow);
+    return new DeliveryRecorder(store, node, clock, timer, thread::shutdownNow, failures);
   }
 
   public DeliveryRecorder(
-      ReplicatedStore store, String node, ClusterClock clock, Timer timer, Runnable stopTimer) {
+      ReplicatedStore store,
+      String node,
+      ClusterClock clock,
+      Timer timer,
+      Runnable stopTimer,
+      FailureHandler failures) {
     this.store = store;
     this.node = node;
     this.clock = clock;
     this.timer = timer;
     this.stopTimer = stopTimer;
+    this.failures = failures;
   }
 
   private record Item(String namespace, String name) {}
@@ -122,7 +138,11 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   /** A queued record, and the future for its write's result if a caller waits for it. */
   private record PendingRecord(
-      DeliveryRecord record, @Nullable CompletableFuture<WriteResult> reply) {}
+      DeliveryRecord record, @Nullable CompletableFuture<WriteResult> reply) {
+    boolean isFailureReport() {
+      return reply != null && record.result() == Result.FAILED;
+    }
+  }
 
   private static final class Batch {
     private final Deque<PendingRecord> entries = new ArrayDeque<>();
@@ -274,9 +294,9 @@ public final class DeliveryRecorder implements AutoCloseable {
             report.result(),
             mustRedact ? REDACTED_REASON : report.failure(),
             clock.millis());
-    if (offer(
-        item, new PendingRecord(record, reply), Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX))) {
-      writeWithin(item, REPORT_DELAY_MILLIS);
+    var pending = new PendingRecord(record, reply);
+    if (offer(item, pending, Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX))) {
+      writeWithin(item, pending.isFailureReport() ? 0 : REPORT_DELAY_MILLIS);
     } else {
       reply.completeExceptionally(
           notDone("This node is overloaded or shutting down. Send the report again."));
@@ -373,7 +393,14 @@ public final class DeliveryRecorder implements AutoCloseable {
             .thenCompose(
                 batchRecords ->
                     ConfigWrites.run(store, state -> planWrite(state, item, batchRecords)))
+            .thenCompose(result -> handleFailures(item, entries).handle((done, ignored) -> result))
             .whenComplete((result, failure) -> onWritten(item, entries, result, failure));
+  }
+
+  private CompletableFuture<?> handleFailures(Item item, List<PendingRecord> written) {
+    return written.stream().anyMatch(PendingRecord::isFailureReport)
+        ? failures.onFailure(item.namespace, item.name)
+        : CompletableFuture.completedFuture(null);
   }
 
   private PlannedWrite planWrite(State state, Item item, List<DeliveryRecord> records) {
@@ -391,6 +418,7 @@ public final class DeliveryRecorder implements AutoCloseable {
             && (failure instanceof UnavailableException
                 || failure.getCause() instanceof UnavailableException);
     boolean hasMore;
+    long delayMillis;
     boolean isFinished;
     Item next = null;
     synchronized (this) {
@@ -409,13 +437,15 @@ public final class DeliveryRecorder implements AutoCloseable {
         }
       }
       hasMore = !batch.entries.isEmpty();
+      delayMillis =
+          batch.entries.stream().anyMatch(PendingRecord::isFailureReport) ? 0 : REPORT_DELAY_MILLIS;
       if (!hasMore) {
         batches.remove(item);
       }
       isFinished = isClosed && batches.isEmpty();
     }
     if (hasMore) {
-      writeWithin(item, shouldRetry ? RETRY_MILLIS : REPORT_DELAY_MILLIS);
+      writeWithin(item, shouldRetry ? RETRY_MILLIS : delayMillis);
     }
     if (next != null) {
       write(next);

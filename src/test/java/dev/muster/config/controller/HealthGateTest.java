@@ -45,7 +45,13 @@ class HealthGateTest {
   private long now = 1_000_000;
   private final LocalStore store = new LocalStore(() -> now, Runnable::run);
   private final DeliveryRecorder deliveries =
-      new DeliveryRecorder(store, "here", () -> now, (task, delay) -> task.run(), () -> {});
+      new DeliveryRecorder(
+          store,
+          "here",
+          () -> now,
+          (task, delay) -> task.run(),
+          () -> {},
+          DeliveryRecorder.FailureHandler.NONE);
   private final RolloutProgress progress =
       new RolloutProgress(store, new RegisteredInstances(), () -> now, event -> {});
 

@@ -1,6 +1,7 @@
 package dev.muster.config.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -59,7 +60,12 @@ class RolloutProgressTest {
   private final RolloutWriter rollouts = new RolloutWriter(store);
   private final DeliveryRecorder deliveries =
       new DeliveryRecorder(
-          store, "here", () -> clockMillis, (task, delayMillis) -> task.run(), () -> {});
+          store,
+          "here",
+          () -> clockMillis,
+          (task, delayMillis) -> task.run(),
+          () -> {},
+          DeliveryRecorder.FailureHandler.NONE);
   private final List<String> auditEvents = new ArrayList<>();
   private final RolloutProgress progress = progress();
   private final AuditOutbox outbox =
@@ -141,6 +147,31 @@ class RolloutProgressTest {
     Node item = Configs.find(store.local(), "n", "x");
     assertNotNull(item);
     return item.data().utf8();
+  }
+
+  @Test
+  void aFailureReportHaltsWithoutATickOrATimer() {
+    DeliveryRecorder.Timer frozen =
+        (task, delayMillis) -> {
+          if (delayMillis == 0) {
+            task.run();
+          }
+        };
+    // This node is not the leader, and the leader never ticks.
+    var follower =
+        new DeliveryRecorder(
+            store, "there", () -> clockMillis, frozen, () -> {}, progress()::haltIfFailed);
+    startRollout("5:10m,100", 1);
+    long canary = rollout().revision();
+    assertTrue(follower.recordReport("n", "x", "a", canary, "tolerated").isDone());
+    assertFalse(rollout().isHalted());
+    assertTrue(follower.recordReport("n", "x", "b", canary, "one too many").isDone());
+    assertTrue(rollout().isHalted());
+
+    follower.recordReport("n", "x", "c", canary, "late").join();
+    advanceTime(0);
+    outbox.tick(0);
+    assertEquals(List.of("rollout.halt namespaces/n/rollouts/x 5"), auditEvents);
   }
 
   @Test

@@ -32,7 +32,12 @@ abstract class DeliveryFixture {
 
   DeliveryRecorder recorder(String node) {
     return new DeliveryRecorder(
-        store, node, () -> clockMillis, (task, delayMillis) -> scheduled.add(task), () -> {});
+        store,
+        node,
+        () -> clockMillis,
+        (task, delayMillis) -> scheduled.add(task),
+        () -> {},
+        DeliveryRecorder.FailureHandler.NONE);
   }
 
   /**
