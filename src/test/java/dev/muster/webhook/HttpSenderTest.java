@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Ports;
+import dev.muster.outbound.FloodingServer;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.outbox.Delivery;
 import dev.muster.outbox.Delivery.Attempt;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class HttpSenderTest {
   /** The test vector of the Standard Webhooks libraries. */
@@ -121,6 +123,16 @@ class HttpSenderTest {
     timeout = Duration.ofMillis(300);
     receiver.respondWith(Receiver.HANG);
     assertEquals("No response within 300 ms", send(receiver.url("/token")).error());
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.muster.outbound.FloodingServer#responses")
+  void stopsReadingAHugeResponse(String start, String repeated, boolean isBody) throws Exception {
+    try (var server = new FloodingServer(start, repeated)) {
+      String error = send("http://127.0.0.1:" + server.port()).error();
+      assertTrue(error.startsWith(isBody ? "HTTP 500" : "No valid HTTP response"), error);
+      server.assertCutOff();
+    }
   }
 
   @Test
