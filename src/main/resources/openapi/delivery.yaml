@@ -56,7 +56,7 @@ RequestSummary, RequestWritten:
 
 RequestSummary:
   state: One of `open`, `scheduled`, `published`, `rejected` and `withdrawn`
-  outcome: "What became of the published request's rollout: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (promoted before any client had received it) or `aborted`; absent without one"
+  outcome: "What became of the published request: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (promoted before any client had received it), `aborted` or `rolled-back`; absent without a rollout or rollback"
   version: The version to pass when approving or rejecting; an edit or a rebase increases it
   makers: The identities that created or edited the request, which cannot review it
   author: The request's author; may be empty

@@ -31,7 +31,7 @@ import org.pcollections.PSortedMap;
  * deleted items.
  */
 public final class Releases {
-  static final Path ALL = Path.of("/history");
+  public static final Path ALL = Path.of("/history");
 
   private static final String PREFIX = "r";
   private static final String ACTION = "action";

@@ -315,6 +315,23 @@ public record ChangeRequest(
     return isPublished ? node.stat().modifiedRevision() : 0;
   }
 
+  /** Returns the revision by which all published items had been rolled back, or 0 if one stands. */
+  public long rollbackRevision(State state, String namespace) {
+    long revision = 0;
+    for (String segment : node.children().keySet()) {
+      String item = Segments.decode(segment);
+      Release own = Releases.createdBy(state, namespace, item, node.stat().modifiedRevision());
+      if (own != null) {
+        Release next = Releases.find(state, namespace, item, own.number() + 1);
+        if (next == null || !next.isRollback()) {
+          return 0;
+        }
+        revision = Math.max(revision, next.revision());
+      }
+    }
+    return revision == 0 || publishedRevision() == 0 ? 0 : revision;
+  }
+
   /** Returns the message of the request's releases. */
   public String releaseMessage() {
     String message = publication.message();

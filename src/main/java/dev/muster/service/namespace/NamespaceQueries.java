@@ -12,6 +12,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -58,17 +59,31 @@ public class NamespaceQueries {
       String namespace,
       Function<String, Path> subtree,
       BiFunction<State, Long, P> reader) {
+    return poll(call, options, namespace, subtree, List.of(), reader);
+  }
+
+  /** Like the other {@code poll}, for entries that also depend on other subtrees. */
+  public <P> Uni<Versioned<P>> poll(
+      Call call,
+      ReadOptions options,
+      String namespace,
+      Function<String, Path> subtree,
+      List<Path> others,
+      BiFunction<State, Long, P> reader) {
     Path path = subtree.apply(NamespaceChecks.requireName(namespace));
     return queries.poll(
         call,
         options,
         WatchPoint.subtree(path),
-        state -> {
-          NamespaceChecks.requireExists(state, namespace);
-          Node node = state.tree().find(path);
-          long version = node == null ? Versioned.ABSENT : node.stat().subtreeRevision();
-          return Observation.of(version, () -> reader.apply(state, version));
-        });
+        watching(
+            others,
+            state -> {
+              NamespaceChecks.requireExists(state, namespace);
+              Node node = state.tree().find(path);
+              long version = node == null ? Versioned.ABSENT : version(state, node, others);
+              return Observation.of(version, () -> reader.apply(state, version))
+                  .slowIf(!others.isEmpty());
+            }));
   }
 
   /** Polls the entries of all namespaces, sorted by namespace and name. Pages are shared. */
@@ -76,6 +91,7 @@ public class NamespaceQueries {
       Call call,
       ReadOptions options,
       Path branch,
+      List<Path> others,
       Cursor cursor,
       EntryReader<T> reader,
       BiFunction<List<T>, @Nullable String, P> page) {
@@ -83,7 +99,13 @@ public class NamespaceQueries {
       throw Cursor.invalid();
     }
     return pollShared(
-        call, options, null, branch, cursor, state -> scan(state, branch, cursor, reader, page));
+        call,
+        options,
+        null,
+        branch,
+        others,
+        cursor,
+        state -> scan(state, branch, cursor, reader, page));
   }
 
   /**
@@ -99,29 +121,62 @@ public class NamespaceQueries {
       Path branch,
       Cursor cursor,
       Function<State, P> reader) {
+    return pollShared(call, options, namespace, branch, List.of(), cursor, reader);
+  }
+
+  private <P> Uni<Versioned<P>> pollShared(
+      Call call,
+      ReadOptions options,
+      @Nullable String namespace,
+      Path branch,
+      List<Path> others,
+      Cursor cursor,
+      Function<State, P> reader) {
     return queries.poll(
         call,
         options,
         WatchPoint.subtree(branch),
-        state -> {
-          if (namespace != null) {
-            NamespaceChecks.requireExists(state, namespace);
-          }
-          Node node = state.tree().find(branch);
-          if (node == null) {
-            return Observation.of(Versioned.ABSENT, () -> reader.apply(state));
-          }
-          // Deleting a namespace hides its entries before they are removed.
-          long version =
-              Math.max(
-                  node.stat().subtreeRevision(),
-                  namespace == null ? Namespaces.listRevision(state) : 0);
-          var key = new PageKey(branch, version, cursor.toString(), cursor.limit());
-          return Observation.of(version, () -> shared(key, () -> reader.apply(state)))
-              .slowIf(
-                  node.subtreeNodes() > RequestLimits.PAGE_ITEMS_MAX
-                      && pages.getIfPresent(key) == null);
-        });
+        watching(
+            others,
+            state -> {
+              if (namespace != null) {
+                NamespaceChecks.requireExists(state, namespace);
+              }
+              Node node = state.tree().find(branch);
+              if (node == null) {
+                return Observation.of(Versioned.ABSENT, () -> reader.apply(state));
+              }
+              // Deleting a namespace hides its entries before they are removed.
+              long version =
+                  Math.max(
+                      version(state, node, others),
+                      namespace == null ? Namespaces.listRevision(state) : 0);
+              var key = new PageKey(branch, version, cursor.toString(), cursor.limit());
+              return Observation.of(version, () -> shared(key, () -> reader.apply(state)))
+                  .slowIf(
+                      node.subtreeNodes() > RequestLimits.PAGE_ITEMS_MAX
+                          && pages.getIfPresent(key) == null);
+            }));
+  }
+
+  private static long version(State state, Node node, List<Path> others) {
+    return others.stream()
+        .mapToLong(state.tree()::subtreeRevision)
+        .reduce(node.stat().subtreeRevision(), Math::max);
+  }
+
+  private static <P> StateQuery<P> watching(List<Path> others, StateQuery<P> query) {
+    return new StateQuery<>() {
+      @Override
+      public Observation<P> observe(State state) {
+        return query.observe(state);
+      }
+
+      @Override
+      public List<WatchPoint> dependencies() {
+        return others.stream().map(WatchPoint::subtree).toList();
+      }
+    };
   }
 
   /** Returns a cached page. Concurrent misses each scan, so that no event loop waits for a lock. */

@@ -5,7 +5,6 @@ import dev.muster.config.controller.CanaryProgress.CanaryFailure;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.history.Releases;
-import dev.muster.config.history.Releases.Release;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.rollout.ChangeRollout;
@@ -102,7 +101,7 @@ public class ChangeProgressQueries {
             long ownRevision =
                 Math.max(
                     request.node().stat().subtreeRevision(),
-                    rollbackRevision(state, namespace, request));
+                    request.rollbackRevision(state, namespace));
             long version =
                 canary.stream()
                     .filter(each -> !parts.isEmpty() || each.equals(Rollouts.path(namespace)))
@@ -152,7 +151,7 @@ public class ChangeProgressQueries {
           List.of(),
           List.of(),
           published == 0 ? null : published,
-          rollbackRevision(state, namespace, request) != 0,
+          request.rollbackRevision(state, namespace) != 0,
           version);
     }
     var rollout = new ChangeRollout(namespace, parts);
@@ -169,26 +168,6 @@ public class ChangeProgressQueries {
         null,
         false,
         version);
-  }
-
-  /** Returns the revision by which all published items had been rolled back, or 0 if one stands. */
-  private static long rollbackRevision(State state, String namespace, ChangeRequest request) {
-    long published = request.publishedRevision();
-    if (published == 0) {
-      return 0;
-    }
-    long revision = 0;
-    for (String item : request.itemNames().toList()) {
-      Release own = Releases.createdBy(state, namespace, item, published);
-      if (own != null) {
-        Release next = Releases.find(state, namespace, item, own.number() + 1);
-        if (next == null || !next.isRollback()) {
-          return 0;
-        }
-        revision = Math.max(revision, next.revision());
-      }
-    }
-    return revision;
   }
 
   /** Items with rollouts of their own leave no outcome, only releases. */

@@ -6,6 +6,7 @@ import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.review.ChangeRequest;
@@ -25,6 +26,7 @@ import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -96,12 +98,22 @@ public class ChangeRequestQueries {
     BiFunction<State, Long, RequestPage> reader =
         (state, version) -> {
           var page = ChangeRequest.page(state, namespace, before, openOnly, limit);
-          var found = page.entries().stream().map(RequestSummary::of).toList();
-
+          var found =
+              page.entries().stream()
+                  .map(each -> RequestSummary.of(state, namespace, each))
+                  .toList();
           return new RequestPage(namespace, found, page.next(ChangeRequest::number), version);
         };
     return call.perform(Action.READ, Addresses.configs(namespace))
-        .run(() -> lists.poll(call, options, namespace, ChangeRequest::path, reader));
+        .run(
+            () ->
+                lists.poll(
+                    call,
+                    options,
+                    namespace,
+                    ChangeRequest::path,
+                    rollbacks(openOnly, Releases.path(NamespaceChecks.requireName(namespace))),
+                    reader));
   }
 
   public Uni<Versioned<AllRequestsPage>> listAll(
@@ -113,13 +125,24 @@ public class ChangeRequestQueries {
           return (openOnly && request.resolution() != null)
                   || (missedOnly && request.scheduleFailure().isEmpty())
               ? null
-              : new NamespacedRequest(namespace, RequestSummary.of(request));
+              : new NamespacedRequest(namespace, RequestSummary.of(state, namespace, request));
         };
     return call.perform(Action.READ, Addresses.NAMESPACES)
         .run(
             () ->
                 lists.pollAll(
-                    call, options, ChangeRequest.ALL, cursor, reader, AllRequestsPage::new));
+                    call,
+                    options,
+                    ChangeRequest.ALL,
+                    rollbacks(openOnly, Releases.ALL),
+                    cursor,
+                    reader,
+                    AllRequestsPage::new));
+  }
+
+  /** A rollback changes the outcome of a closed request, but writes only to the history. */
+  private static List<Path> rollbacks(boolean openOnly, Path history) {
+    return openOnly ? List.of() : List.of(history);
   }
 
   /**
@@ -156,7 +179,7 @@ public class ChangeRequestQueries {
         plan == null || !after.isEmpty() ? PlanEffects.Effects.NONE : effects.of(call, plan);
     return new RequestDetail(
         namespace,
-        RequestSummary.of(request),
+        RequestSummary.of(state, namespace, request),
         page.entries().stream()
             .map(
                 item ->

@@ -1,6 +1,7 @@
 package dev.muster.service.config.review;
 
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.store.core.State;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +32,15 @@ public record RequestSummary(
   /** An approval of the current version. */
   public record Approval(String by, String at) {}
 
-  static RequestSummary of(ChangeRequest request) {
+  static RequestSummary of(State state, String namespace, ChangeRequest request) {
     ChangeRequest.Outcome outcome = request.outcome();
+    boolean isRolledBack =
+        request.resolution() == ChangeRequest.Resolution.PUBLISHED
+            && request.rollbackRevision(state, namespace) != 0;
     return new RequestSummary(
         request.number(),
         request.state(),
-        outcome == null ? null : outcome.text(),
+        isRolledBack ? "rolled-back" : outcome == null ? null : outcome.text(),
         request.version(),
         List.copyOf(request.editors()),
         request.publication().author(),

@@ -127,7 +127,9 @@ public class RolloutService {
         };
     return call.perform(Action.READ, Addresses.NAMESPACES)
         .run(
-            () -> lists.pollAll(call, options, Rollouts.ALL, cursor, reader, AllRolloutsPage::new));
+            () ->
+                lists.pollAll(
+                    call, options, Rollouts.ALL, List.of(), cursor, reader, AllRolloutsPage::new));
   }
 
   /** Returns an item's rollout and, if a client is given, whether the rollout targets it. */

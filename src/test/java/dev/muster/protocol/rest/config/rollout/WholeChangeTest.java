@@ -15,6 +15,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import java.net.http.HttpResponse;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -164,7 +165,32 @@ class WholeChangeTest {
 
     String rollback = "/rollback?revision=" + revision;
     post(rollback + "&dryRun=true").body("steps.action", contains("create", "delete", "replace"));
+    Map<String, String> outcomes =
+        Map.of(
+            url + "/change-requests",
+            "requests[0].outcome",
+            "/api/v1/change-requests?limit=1000",
+            "requests.find { '%s'.endsWith('/' + it.namespace) }.request.outcome".formatted(url));
+    Map<String, String> tags = new HashMap<>();
+    outcomes.forEach(
+        (list, outcome) ->
+            tags.put(
+                list,
+                given()
+                    .get(list)
+                    .then()
+                    .body(outcome, equalTo("untried"))
+                    .extract()
+                    .header("ETag")));
     post(rollback).statusCode(200);
+    outcomes.forEach(
+        (list, outcome) ->
+            given()
+                .header("If-None-Match", tags.get(list))
+                .get(list)
+                .then()
+                .statusCode(200)
+                .body(outcome, equalTo("rolled-back")));
     assertEquals(Map.of("pool", "1", "old", "1"), values(read(effective(), "other")));
     post(rollback).statusCode(409).body("code", equalTo("base-moved"));
     post("/rollback?revision=1").statusCode(404).body("code", equalTo("unknown-release"));
