@@ -54,7 +54,9 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
     print(connection.open().json(connection.request("GET", "source")));
   }
 
-  @Command(description = "Sync now. Exits with 3 if not all clients have the newest commit yet.")
+  @Command(
+      description =
+          "Sync now. Exits with 3 if not all clients have the newest commit yet, or a label does not.")
   int sync(
       @Option(names = "--reapply", description = "Apply the commit even if it is not new.")
           boolean reapply,
@@ -73,7 +75,21 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       source = connection.open().json(connection.request("GET", "source").linearizable());
     }
     print(source);
-    return source.path("state").asText().equals("synced") ? 0 : Cli.EXIT_CHECK_FAILED;
+    List<JsonNode> behind =
+        source.path("servedLabels").valueStream().filter(label -> !isSynced(label)).toList();
+    for (JsonNode label : behind) {
+      terminal.note(
+          "Label '%s' is %s. 'muster source status -n %s' says why."
+              .formatted(
+                  label.path("label").asText(),
+                  label.path("state").asText(),
+                  label.path("namespace").asText()));
+    }
+    return isSynced(source) && behind.isEmpty() ? 0 : Cli.EXIT_CHECK_FAILED;
+  }
+
+  private static boolean isSynced(JsonNode sourceOrLabel) {
+    return sourceOrLabel.path("state").asText().equals("synced");
   }
 
   @Command(description = "Stop following Git, and keep the items.")

@@ -86,6 +86,13 @@ class SourceCommandsTest extends CliFixture {
     assertEquals("size: 1", ok("config", "get", "cart.yml").out());
     assertFalse(doctor().contains(namespace));
 
+    repository.git("checkout", "next");
+    repository.commit("Break the label", "cart.yml", "size: [");
+    repository.git("checkout", "main");
+    assertContains("Label 'next' is failed", exits(3, "source", "sync").err());
+    repository.git("branch", "-f", "next", "main");
+    ok("source", "sync");
+
     repository.commit("Break", "cart.yml", "size: [");
     assertContains("cart.yml", exits(1, "source", "set", settings, "--dry-run").err());
     assertContains("cart.yml", exits(1, "source", "sync").err());
