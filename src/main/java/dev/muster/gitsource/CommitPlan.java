@@ -10,6 +10,7 @@ import dev.muster.config.change.request.Submission;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
@@ -18,6 +19,8 @@ import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.InvalidFiles;
 import dev.muster.gitsource.git.Commit;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,15 +52,23 @@ final class CommitPlan {
   private final StoppedFiles stopped;
   private final Submission submission;
   private final Set<String> secrets;
+  private final Fingerprints fingerprints;
+  private final boolean lacksFingerprintKey;
 
   /**
    * Plans a commit without writing anything.
    *
    * @param openRequest the request of an earlier commit, which gets a new version, or 0
+   * @param fingerprintKey if empty, a change to a secret is not told from the one before it
    * @throws SyncException if the metadata file is invalid or the names are too long
    */
   CommitPlan(
-      ChangePipeline pipeline, State state, Source source, SourceFiles checkout, long openRequest) {
+      ChangePipeline pipeline,
+      State state,
+      Source source,
+      SourceFiles checkout,
+      long openRequest,
+      String fingerprintKey) {
     SourceSettings settings = source.settings();
     this.state = state;
     this.namespace = source.namespace();
@@ -73,6 +84,11 @@ final class CommitPlan {
             .collect(Collectors.toSet());
     this.bundle = InvalidFiles.keep(state, namespace, files);
     Fingerprints.checkNames(bundle.items().keySet());
+    this.fingerprints = fingerprint(files, fingerprintKey);
+    this.lacksFingerprintKey =
+        fingerprintKey.isEmpty()
+            && !secrets.isEmpty()
+            && state.settings().has(Feature.WHOLE_CHANGES);
     this.publication = publication(checkout.commit());
     var changes =
         BundleChanges.of(state, namespace, settings.prefix(), bundle, BundleChanges.Mode.MIRROR)
@@ -88,7 +104,7 @@ final class CommitPlan {
     this.stopped =
         source.wantsReapply()
             ? StoppedFiles.NONE
-            : StoppedFiles.in(fingerprints(), differing(), state, SourceProgress.of(state, source));
+            : StoppedFiles.in(fingerprints, differing(), state, SourceProgress.of(state, source));
     Plan plan = stopped.removeFrom(whole);
     SourceSettings.Canary canary = settings.canary();
     // A revert restores what all clients had before, so it needs no canary.
@@ -113,6 +129,11 @@ final class CommitPlan {
 
   static Publication publication(Commit commit) {
     return new Publication(commit.author(), commit.subject() + " (commit " + commit.id() + ")");
+  }
+
+  /** Returns whether a release has the {@link #publication} of a commit. */
+  static boolean isOfCommit(Release release) {
+    return release.publication().message().contains(" (commit ");
   }
 
   private boolean isSecret(Bundle.Item item) {
@@ -215,16 +236,27 @@ final class CommitPlan {
   }
 
   Fingerprints fingerprints() {
+    return fingerprints;
+  }
+
+  /** Returns whether the commit must be planned again, with a key to fingerprint its secrets. */
+  boolean lacksFingerprintKey() {
+    return lacksFingerprintKey;
+  }
+
+  private Fingerprints fingerprint(Bundle files, String key) {
+    boolean isWhole = state.settings().has(Feature.WHOLE_CHANGES);
     SortedMap<String, String> hashes = new TreeMap<>();
-    bundle
-        .items()
-        .forEach(
-            (name, item) ->
-                hashes.put(
-                    name,
-                    secrets.contains(name)
-                        ? Fingerprints.SECRET
-                        : Fingerprints.hash(item.content().data())));
+    for (Bundle.Item item : bundle.items().values()) {
+      Bytes content = item.content().data();
+      boolean isSecret = secrets.contains(item.name());
+      Bundle.Item file = files.items().getOrDefault(item.name(), item);
+      hashes.put(
+          item.name(),
+          isWhole
+              ? Fingerprints.of(file, content, isSecret, key)
+              : Fingerprints.basic(content, isSecret));
+    }
     return new Fingerprints(hashes);
   }
 }

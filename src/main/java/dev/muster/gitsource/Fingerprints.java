@@ -2,15 +2,17 @@ package dev.muster.gitsource;
 
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.transfer.Bundle;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.hash.Sha256;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -22,15 +24,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A hash of each item in a commit. With it, any node finds drift without the repository.
  *
- * @param hashes by item name. A secret has {@link #SECRET}, because a hash would let a reader guess
- *     its value.
+ * <p>A plain item has the hash of its content, followed by a short hash of its metadata. A secret
+ * has {@link #SECRET}, followed by a hash of both under the source's encrypted key: a plain hash
+ * would let a reader guess its value. Older members store and read only the first part.
+ *
+ * @param hashes by item name
  */
 public record Fingerprints(SortedMap<String, String> hashes) {
   /** With this many bytes of names, the hashes of a commit's 10,000 files fit in one tree node. */
   public static final int NAMES_BYTES_MAX = 800 << 10;
 
-  static final String SECRET = "-";
+  private static final String SECRET = "-";
   private static final int HASH_CHARS = 16;
+  private static final int METADATA_CHARS = 4;
 
   /** How an item differs from the commit. */
   public enum Drift {
@@ -51,7 +57,31 @@ public record Fingerprints(SortedMap<String, String> hashes) {
     }
   }
 
-  static String hash(Bytes content) {
+  /** Returns the first part of a fingerprint. */
+  static String basic(Bytes content, boolean isSecret) {
+    return isSecret ? SECRET : hash(content);
+  }
+
+  /**
+   * Returns a whole fingerprint, or only the first part of a secret's if there is no key.
+   *
+   * @param file as in the commit, so that the result does not depend on the namespace's items
+   */
+  static String of(Bundle.Item file, Bytes content, boolean isSecret, String key) {
+    MetadataChange change = file.change();
+    String type = file.isTypeInferred() ? "" : file.content().type();
+    String metadata =
+        String.join("\0", change.owner(), change.description(), "" + change.labels(), type);
+    if (!isSecret) {
+      byte[] digest = Sha256.of(Bytes.utf8(metadata).array());
+      return hash(content)
+          + Base64.getEncoder().encodeToString(digest).substring(0, METADATA_CHARS);
+    }
+    String keyed = String.join("\0", key, file.name(), metadata, Sha256.hex(content.array()));
+    return key.isEmpty() ? SECRET : SECRET + hash(Bytes.utf8(keyed));
+  }
+
+  private static String hash(Bytes content) {
     return Sha256.hex(content.array()).substring(0, HASH_CHARS);
   }
 
@@ -71,18 +101,25 @@ public record Fingerprints(SortedMap<String, String> hashes) {
   /** Returns the items that only one of two commits has, or that are known to differ. */
   SortedSet<String> differences(Fingerprints other) {
     return Stream.concat(hashes.keySet().stream(), other.hashes.keySet().stream())
-        .filter(name -> !Objects.equals(hashes.get(name), other.hashes.get(name)))
+        .filter(name -> !agree(hashes.get(name), other.hashes.get(name)))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns whether an item, or its absence, is as in the commit. */
+  /** Compares two fingerprints as far as both go. */
+  private static boolean agree(@Nullable String first, @Nullable String second) {
+    return first != null
+        && second != null
+        && (first.startsWith(second) || second.startsWith(first));
+  }
+
+  /** Returns whether an item's content, or its absence, is as in the commit. */
   boolean matches(String name, @Nullable Node item) {
     String expected = hashes.get(name);
     if (item == null) {
       return expected == null;
     }
     // A sync neither deletes secrets nor can compare them.
-    return Content.of(item).isEncrypted() || hash(item.data()).equals(expected);
+    return Content.of(item).isEncrypted() || agree(hash(item.data()), expected);
   }
 
   /** Compares the items that have a prefix. Hashes all of them, so it can be slow. */

@@ -2,11 +2,13 @@ package dev.muster.gitsource;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -19,14 +21,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A namespace's source in one state. The node {@code /muster/sources/{namespace}} holds the {@link
  * Definition}. Its children are {@code trigger}, whose change asks the leader to sync, {@code
- * status}, the warnings of its {@link LabelNamespaces} as {@code labels}, and the {@link
- * Fingerprints} of the status's commits as {@code tree-{id}}.
+ * status}, the warnings of its {@link LabelNamespaces} as {@code labels}, the {@link Fingerprints}
+ * of the status's commits as {@code tree-{id}}, and their encrypted {@code key}.
  */
 public record Source(String namespace, Node node) {
   static final String CREDENTIAL = "source/credential";
@@ -36,6 +39,8 @@ public record Source(String namespace, Node node) {
   private static final String TRIGGER = "trigger";
   private static final String LABELS = "labels";
   private static final String TREE = "tree-";
+  private static final String KEY = "key";
+  private static final String KEY_OWNER = "source/fingerprint-key";
   private static final String REAPPLY = "reapply";
   private static final ObjectMapper JSON =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -151,6 +156,28 @@ public record Source(String namespace, Node node) {
   Fingerprints fingerprints(@Nullable Commit commit) {
     Node tree = commit == null ? null : node.child(TREE + commit.tree());
     return tree == null ? new Fingerprints(new TreeMap<>()) : Fingerprints.decode(tree.data());
+  }
+
+  /** Returns the revision at which a sync last planned a commit's files, or 0. */
+  long plannedRevision(Commit commit) {
+    Node tree = node.child(TREE + commit.tree());
+    return tree == null ? 0 : tree.stat().modifiedRevision();
+  }
+
+  /** Returns the key for the fingerprints of secrets, or "" if none was needed yet. May block. */
+  String fingerprintKey(State state, Credentials credentials) {
+    Node key = node.child(KEY);
+    return key == null ? "" : credentials.decrypt(state, namespace, KEY_OWNER, key.data().utf8());
+  }
+
+  /** Returns the command that stores a random key. May block. */
+  Command.Transact newFingerprintKey(State state, Credentials credentials) {
+    List<Guard> guards = new ArrayList<>();
+    List<Change> changes = new ArrayList<>();
+    String key = UUID.randomUUID().toString();
+    String encrypted = credentials.encrypt(state, namespace, KEY_OWNER, key, guards, changes);
+    changes.add(put(path().child(KEY), Bytes.utf8(encrypted)));
+    return new Command.Transact(guards, changes);
   }
 
   Path path() {

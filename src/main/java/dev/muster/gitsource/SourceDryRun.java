@@ -60,11 +60,11 @@ public class SourceDryRun {
     State state = sources.preview(current, namespace, settings, update);
     Source source = Source.require(state, namespace);
     Commit commit = null;
-    try (var fetch = new SourceFetch(git.get(), secrets, state, source)) {
+    try (var fetch = new SourceFetch(git.get(), secrets, state, source, id -> {})) {
       SourceFiles files = Objects.requireNonNull(fetch.files(source.status().latest(), false));
       commit = files.commit();
       var pipeline = new ChangePipeline(new ChangeRequests(store, secrets));
-      var plan = new CommitPlan(pipeline, state, source, files, 0);
+      var plan = new CommitPlan(pipeline, state, source, files, 0, "");
       plan.checkFiles();
       plan.checkApplications(new EffectiveConfigs(secrets));
       return describe(commit, plan);

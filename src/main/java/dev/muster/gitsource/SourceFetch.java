@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ final class SourceFetch implements AutoCloseable {
   private final SourceSettings settings;
   private final boolean isLabel;
   private final Source credentialHolder;
+  private final Consumer<String> beforeDownload;
 
   /** The repositories whose download is more than one commit away from the current one. */
   private final Set<SourceRepository> farAhead = new HashSet<>();
@@ -43,12 +45,15 @@ final class SourceFetch implements AutoCloseable {
   /**
    * Prepares a fetch.
    *
+   * @param beforeDownload receives the id of each commit that is about to be downloaded
    * @throws ObsoleteSyncException if the source is a label's, and its owner's settings have
    *     changed. The owner's credentials may be meant for another server then.
    */
-  SourceFetch(GitClient git, Secrets secrets, State state, Source source) {
+  SourceFetch(
+      GitClient git, Secrets secrets, State state, Source source, Consumer<String> beforeDownload) {
     Source.Definition definition = source.definition();
     this.git = git;
+    this.beforeDownload = beforeDownload;
     this.credentials = new Credentials(secrets);
     this.state = state;
     this.settings = definition.settings();
@@ -105,7 +110,9 @@ final class SourceFetch implements AutoCloseable {
       throws IOException {
     close(); // A fetch that waits for memory while it holds some could wait forever.
     try {
-      download = git.fetch(remote(repository), repository.ref(), repository.pin(), known);
+      download =
+          git.fetch(
+              remote(repository), repository.ref(), repository.pin(), known, 1, beforeDownload);
       if (download == null) {
         return false;
       }
@@ -145,7 +152,9 @@ final class SourceFetch implements AutoCloseable {
       Commit after = SourceFiles.parts(fetched).get(repository.name());
       if (before != null && after != null && farAhead.contains(repository)) {
         close();
-        download = git.fetch(remote(repository), repository.ref(), after.id(), null, depth);
+        download =
+            git.fetch(
+                remote(repository), repository.ref(), after.id(), null, depth, beforeDownload);
         commits.addAll(Objects.requireNonNull(download).commitsSince(before.id()));
       } else if (after != null && (before == null || !before.id().equals(after.id()))) {
         commits.add(after);

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  * @param rollouts those of the proposal that have not ended
  */
 public record SourceProgress(
-    Source source, SourceStatus status, Phase stage, List<Rollout> rollouts) {
+    State state, Source source, SourceStatus status, Phase stage, List<Rollout> rollouts) {
   /** The one-word summary of a source. */
   public enum Phase {
     SYNCING,
     SYNCED,
     IN_REVIEW,
     ROLLING_OUT,
-    /** The rollout has halted, or the commit has files that were stopped earlier. */
+    /** The rollout has halted, or the commit has files that were stopped or rolled back. */
     HALTED,
     /** The request was rejected or withdrawn, or its rollout was aborted. */
     REJECTED,
@@ -50,7 +51,7 @@ public record SourceProgress(
     SourceStatus status = source.status();
     Proposal proposal = status.proposal();
     if (proposal == null) {
-      return new SourceProgress(source, status, Phase.SYNCED, List.of());
+      return new SourceProgress(state, source, status, Phase.SYNCED, List.of());
     }
     String namespace = source.namespace();
     ChangeRequest request = ChangeRequest.find(state, namespace, proposal.request());
@@ -59,7 +60,7 @@ public record SourceProgress(
       // A sync publishes a request that needs no approval.
       Phase waiting =
           ChangeRule.of(state, namespace).approvals() == 0 ? Phase.SYNCING : Phase.IN_REVIEW;
-      return new SourceProgress(source, status, open ? waiting : Phase.REJECTED, List.of());
+      return new SourceProgress(state, source, status, open ? waiting : Phase.REJECTED, List.of());
     }
     List<Rollout> rollouts =
         request
@@ -70,12 +71,12 @@ public record SourceProgress(
     if (!rollouts.isEmpty()) {
       boolean halted = rollouts.stream().anyMatch(Rollout::isHalted);
       return new SourceProgress(
-          source, status, halted ? Phase.HALTED : Phase.ROLLING_OUT, rollouts);
+          state, source, status, halted ? Phase.HALTED : Phase.ROLLING_OUT, rollouts);
     }
     return wasPromoted(state, source, proposal, request)
         ? new SourceProgress(
-            source, status.withCommits(proposal.commit(), null), Phase.SYNCED, List.of())
-        : new SourceProgress(source, status, Phase.REJECTED, List.of());
+            state, source, status.withCommits(proposal.commit(), null), Phase.SYNCED, List.of())
+        : new SourceProgress(state, source, status, Phase.REJECTED, List.of());
   }
 
   private static boolean wasPromoted(
@@ -96,6 +97,24 @@ public record SourceProgress(
     return stage == Phase.IN_REVIEW || stage == Phase.SYNCING;
   }
 
+  /** Returns the files of the current commit that clients do not get. May be slow. */
+  private List<String> stoppedItems() {
+    Commit current = status.current();
+    return current == null || !status.withheld().isEmpty()
+        ? status.withheld()
+        : StoppedFiles.rolledBackSince(current, state, source);
+  }
+
+  /** Returns the recorded warnings, after one about a rollback that no sync has seen. */
+  public List<String> warnings() {
+    List<String> rolledBack =
+        stage == Phase.SYNCED && status.withheld().isEmpty() ? stoppedItems() : List.of();
+    return rolledBack.isEmpty()
+        ? status.warnings()
+        : Stream.concat(Stream.of(StoppedFiles.describe(rolledBack)), status.warnings().stream())
+            .toList();
+  }
+
   public Phase phase() {
     Failure failure = status.failure();
     if (source.isTriggered()) {
@@ -104,7 +123,7 @@ public record SourceProgress(
     if (failure != null) {
       return failure.blocked() ? Phase.BLOCKED : Phase.FAILED;
     }
-    if (stage == Phase.SYNCED && !status.withheld().isEmpty()) {
+    if (stage == Phase.SYNCED && !stoppedItems().isEmpty()) {
       return Phase.HALTED;
     }
     return stage == Phase.SYNCED && status.deletionsPostponed() ? Phase.SYNCING : stage;
@@ -131,7 +150,7 @@ public record SourceProgress(
       throw new MusterException(
           ErrorCode.SYNC_FAILED,
           withItems
-              ? StoppedFiles.describe(status.withheld())
+              ? StoppedFiles.describe(stoppedItems())
               : "Some files of the commit were stopped, and stay unpublished.");
     }
     if (proposal != null && (phase == Phase.HALTED || phase == Phase.REJECTED)) {

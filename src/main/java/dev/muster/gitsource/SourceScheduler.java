@@ -185,7 +185,9 @@ public final class SourceScheduler implements LeaderTask {
           LabelNamespaces.delete(guarded, source);
         } else {
           supervisor.run(
-              () -> new SourceSync(guarded, secrets, git.get(), clockMillis, source).run());
+              () ->
+                  new SourceSync(guarded, secrets, git.get(), clockMillis, source)
+                      .run(supervisor::announce));
         }
         crashed = false;
       } catch (RuntimeException failure) {

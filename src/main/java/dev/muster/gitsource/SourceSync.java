@@ -11,6 +11,7 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.SourceStatus.Failure;
@@ -35,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -77,12 +79,16 @@ final class SourceSync {
     this.namespace = source.namespace();
   }
 
-  /** Throws only if the result could not be recorded. */
-  void run() {
+  /**
+   * Throws only if the result could not be recorded.
+   *
+   * @param beforeDownload receives the id of each commit that is about to be downloaded
+   */
+  void run(Consumer<String> beforeDownload) {
     SourceProgress progress = progress(store.local());
     record(progress.source(), progress.status(), List.of());
     try {
-      var fetch = new SourceFetch(git, secrets, store.local(), atStart);
+      var fetch = new SourceFetch(git, secrets, store.local(), atStart, beforeDownload);
       Heap.FETCHES.run(() -> fetchAndApply(fetch, progress));
       if (proposed != null) {
         RequestCommits.add(store, fetch, namespace, proposed);
@@ -157,9 +163,20 @@ final class SourceSync {
     var pipeline = new ChangePipeline(new ChangeRequests(guarded, secrets));
     var plan =
         new CommitPlan(
-            pipeline, state, progress.source(), checkout, open == null ? 0 : open.number());
+            pipeline,
+            state,
+            progress.source(),
+            checkout,
+            open == null ? 0 : open.number(),
+            progress.source().fingerprintKey(state, new Credentials(secrets)));
     plan.checkFiles();
     plan.checkApplications(new EffectiveConfigs(secrets));
+    if (plan.lacksFingerprintKey()) {
+      var key = progress.source().newFingerprintKey(state, new Credentials(secrets));
+      RejectedException.requireDone(store.submit(key).join());
+      apply(checkout);
+      return;
+    }
     if (!progress.rollouts().isEmpty()) {
       endRollouts(state, progress, plan, checkout.commit());
       apply(checkout);

@@ -6,6 +6,7 @@ import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.controller.CanaryProgress.CanaryFailure;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.item.Configs;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Resolution;
 import dev.muster.config.rollout.ChangeRollout;
@@ -13,7 +14,9 @@ import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.SourceStatus.Proposal;
 import dev.muster.gitsource.SourceStatus.Stopped;
 import dev.muster.gitsource.git.Commit;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Keeps what was halted, aborted or rolled back from returning with a later commit. The files of a
@@ -100,6 +104,37 @@ record StoppedFiles(List<Stopped> changes, SortedSet<String> items) {
         .map(Release::revision)
         .distinct()
         .map(revision -> Releases.createdBy(state, namespace, revision).keySet())
+        .toList();
+  }
+
+  /** Returns the files of a commit whose items were rolled back after a sync last planned it. */
+  static List<String> rolledBackSince(Commit commit, State state, Source source) {
+    String namespace = source.namespace();
+    long planned = source.plannedRevision(commit);
+    Node histories = state.tree().find(Releases.path(namespace));
+    if (histories == null || histories.stat().subtreeRevision() <= planned) {
+      return List.of();
+    }
+    SourceSettings settings = source.settings();
+    Fingerprints files = source.fingerprints(commit);
+    Predicate<String> isRolledBack =
+        item -> {
+          Release latest = Releases.latest(state, namespace, item);
+          if (latest == null || !latest.isRollback() || latest.revision() <= planned) {
+            return false;
+          }
+          // A fingerprint cannot be compared with a secret or with metadata, but the history can.
+          Release undone = Releases.find(state, namespace, item, latest.number() - 1);
+          return !files.matches(item, Configs.find(state, namespace, item))
+              || (undone != null
+                  && CommitPlan.isOfCommit(undone)
+                  && !CommitPlan.isOfCommit(latest));
+        };
+    return histories.children().entrySet().stream()
+        .filter(history -> history.getValue().stat().subtreeRevision() > planned)
+        .map(history -> Segments.decode(history.getKey()))
+        .filter(item -> item.startsWith(settings.prefix()))
+        .filter(isRolledBack.and(settings.excludedItems().negate()))
         .toList();
   }
 

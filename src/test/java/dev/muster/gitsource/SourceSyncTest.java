@@ -15,6 +15,8 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.secret.Credentials;
+import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -210,7 +212,10 @@ class SourceSyncTest extends SourceFixture {
     assertTrue(Content.of(Configs.find(store.local(), NS, "manual.yaml")).isEncrypted());
     assertEquals(Map.of(), progress().drift(store.local()));
     var hashes = progress().source().fingerprints(progress().current()).hashes();
-    assertEquals(Fingerprints.SECRET, hashes.get("db.yaml"));
+    String plainHash = Fingerprints.basic(Bytes.utf8("password: hunter2"), false);
+    assertFalse(hashes.get("db.yaml").contains(plainHash), hashes::toString);
+    String key = progress().source().fingerprintKey(store.local(), new Credentials(secrets));
+    assertFalse(progress().source().node().child("key").data().utf8().contains(key));
     push("db.yaml", "password: *hunter2");
     assertEquals(Phase.FAILED, progress().phase());
     assertFalse(progress().status().toString().contains("hunter2"));
@@ -264,13 +269,15 @@ class SourceSyncTest extends SourceFixture {
   void fingerprintsAtTheLimitsFitInOneNode() {
     var hashes = new TreeMap<String, String>();
     int files = TransferLimits.FILES_MAX;
+    var empty = new Bundle.Item("a", new Content("text/plain", Bytes.EMPTY), ItemMetadata.NONE);
+    String longest = Fingerprints.of(empty, Bytes.EMPTY, false, "");
     for (int i = 0; i < files; i++) {
       int bytes = (Fingerprints.NAMES_BYTES_MAX + i) / files; // Adds up to exactly the limit.
-      hashes.put(("%0" + bytes + "d").formatted(i), Fingerprints.hash(Bytes.EMPTY));
+      hashes.put(("%0" + bytes + "d").formatted(i), longest);
     }
     Fingerprints.checkNames(hashes.keySet());
     assertTrue(new Fingerprints(hashes).encode().length() <= Limits.NODE_DATA_BYTES_MAX);
-    hashes.put("a", Fingerprints.SECRET);
+    hashes.put("a", longest);
     assertThrows(SyncException.class, () -> Fingerprints.checkNames(hashes.keySet()));
   }
 

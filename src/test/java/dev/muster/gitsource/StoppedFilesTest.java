@@ -1,19 +1,28 @@
 package dev.muster.gitsource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.Undo;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.config.transfer.Bundle;
 import dev.muster.error.ErrorCode;
 import dev.muster.gitsource.SourceProgress.Phase;
+import dev.muster.store.core.Bytes;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,16 +41,20 @@ class StoppedFilesTest extends CanaryFixture {
       case "halt" -> halt("cart.yml");
       case "abort" -> abort();
       default -> {
+        long request = rollout().first().request();
         promote();
-        long revision = ChangeRequest.find(store.local(), NS, 1).publishedRevision();
-        var undo = new ChangeSet(NS, Undo.of(store.local(), NS, revision), Publication.ANONYMOUS);
-        var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.NEVER, null, "ann", 0);
-        new ChangePipeline(new ChangeRequests(store, secrets))
-            .prepare(store.local(), undo, route)
-            .run()
-            .join();
+        rollBack(ChangeRequest.find(store.local(), NS, request).publishedRevision());
       }
     }
+  }
+
+  private void rollBack(long revision) {
+    var undo = new ChangeSet(NS, Undo.of(store.local(), NS, revision), Publication.ANONYMOUS);
+    var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.NEVER, null, "ann", 0);
+    new ChangePipeline(new ChangeRequests(store, secrets))
+        .prepare(store.local(), undo, route)
+        .run()
+        .join();
   }
 
   private void assertOldCart() {
@@ -88,6 +101,67 @@ class StoppedFilesTest extends CanaryFixture {
     tick();
     assertEquals("0", values("cart", true).get("pool"));
     assertEquals("1", values("cart", false).get("pool"));
+  }
+
+  @Test
+  void aRollbackHaltsTheSourceAtOnceAndUndoingItEndsThat() {
+    stop("rollback");
+    assertEquals(Phase.HALTED, progress().phase());
+    assertEquals(List.of(syncError().detail()), progress().warnings());
+    poll();
+    assertIdle();
+    assertEquals(Phase.HALTED, progress().phase());
+
+    rollBack(Releases.latest(store.local(), NS, "cart.yml").revision());
+    assertEquals(Phase.SYNCED, progress().phase());
+    edit("pay.yml", "fee: 9");
+    assertEquals(Phase.SYNCED, progress().phase(), "an edit is only drift");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"halt", "abort", "rollback"})
+  void aFixToOnlyASecretOrMetadataReleasesIt(String how) {
+    promote();
+    String metadata = "items: {db.txt: {secret: true}, cart.yml: {owner: %s}}";
+    push("db.txt", "first", ".muster.yaml", metadata.formatted("ann"));
+    promote();
+    for (String[] change :
+        new String[][] {
+          {"db.txt", "db.txt", "bad", "good"},
+          {"cart.yml", ".muster.yaml", metadata.formatted("nobody"), metadata.formatted("bob")}
+        }) {
+      push(change[1], change[2]);
+      if (how.equals("halt")) {
+        halt(change[0]);
+      } else {
+        stop(how);
+      }
+      assertNotEquals(Phase.SYNCED, progress().phase());
+      push("README.md", change[0]);
+      assertEquals(List.of("README.md"), rollout().itemNames());
+      promote();
+
+      push(change[1], change[3]);
+      assertEquals(List.of(change[0]), rollout().itemNames());
+      promote();
+      assertEquals(Phase.SYNCED, progress().phase());
+    }
+  }
+
+  @Test
+  void aSecretsFingerprintDependsOnTheKeyAndMatchesThatOfAnOlderMember() {
+    Bytes content = Bytes.utf8("hunter2");
+    var file = new Bundle.Item("db", new Content("text/plain", content), ItemMetadata.NONE);
+    Function<String, Fingerprints> commit =
+        hash -> new Fingerprints(new TreeMap<>(Map.of("db", hash)));
+    Fingerprints keyed = commit.apply(Fingerprints.of(file, content, true, "a"));
+    assertEquals(
+        Set.of("db"), keyed.differences(commit.apply(Fingerprints.of(file, content, true, "b"))));
+    for (boolean isSecret : List.of(true, false)) {
+      Fingerprints older = commit.apply(Fingerprints.basic(content, isSecret));
+      assertEquals(
+          Set.of(), older.differences(commit.apply(Fingerprints.of(file, content, isSecret, "a"))));
+    }
   }
 
   @Test

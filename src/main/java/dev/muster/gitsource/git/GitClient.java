@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.eclipse.jgit.internal.storage.dfs.DfsBlockCache;
 import org.eclipse.jgit.internal.storage.dfs.DfsBlockCacheConfig;
@@ -139,12 +140,21 @@ public final class GitClient {
    */
   public @Nullable Download fetch(Remote remote, String refName, String pin, @Nullable Commit known)
       throws IOException {
-    return fetch(remote, refName, pin, known, 1);
+    return fetch(remote, refName, pin, known, 1, commit -> {});
   }
 
-  /** Like {@link #fetch(Remote, String, String, Commit)}, with this many generations of commits. */
+  /**
+   * Like {@link #fetch(Remote, String, String, Commit)}, with this many generations of commits.
+   *
+   * @param beforeDownload receives the commit's id, unless nothing is downloaded
+   */
   public @Nullable Download fetch(
-      Remote remote, String refName, String pin, @Nullable Commit known, int depth)
+      Remote remote,
+      String refName,
+      String pin,
+      @Nullable Commit known,
+      int depth,
+      Consumer<String> beforeDownload)
       throws IOException {
     var budget = new FetchBudget(policy, limits, unpacking);
     var repository = new MemoryRepository(limits, budget);
@@ -162,6 +172,7 @@ public final class GitClient {
               : new ObjectIdRef.Unpeeled(Ref.Storage.NETWORK, pin, ObjectId.fromString(pin));
       ObjectId commit = target(ref);
       if (known == null || !commit.name().equals(known.id()) || !names.equals(known.refNames())) {
+        beforeDownload.accept(commit.name());
         connection.fetch(NullProgressMonitor.INSTANCE, List.of(ref), Set.of());
         budget.endParsing();
         download = new Download(repository, budget, ref, names);

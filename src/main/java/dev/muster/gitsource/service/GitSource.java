@@ -1,5 +1,6 @@
 package dev.muster.gitsource.service;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.gitsource.LabelNamespaces;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceProgress;
@@ -72,32 +73,14 @@ public record GitSource(
   }
 
   public record FurtherRepository(
-      String name,
-      String url,
-      String ref,
-      String pin,
-      String folder,
-      List<String> exclude,
-      List<String> patterns,
-      String username,
-      String hostKeys,
-      String caCertificate,
+      @JsonUnwrapped SourceRepository repository,
       boolean hasCredential,
       @Nullable SourceCommit commit) {
     static FurtherRepository of(
         SourceRepository repository, Source.Definition definition, @Nullable Commit current) {
       Map<String, Commit> parts = current == null ? null : current.parts();
       return new FurtherRepository(
-          repository.name(),
-          repository.url(),
-          repository.ref(),
-          repository.pin(),
-          repository.folder(),
-          repository.exclude(),
-          repository.patterns(),
-          repository.username(),
-          repository.hostKeys(),
-          repository.caCertificate(),
+          repository,
           !definition.credentialOf(repository).isEmpty(),
           SourceCommit.of(parts == null ? null : parts.get(repository.name())));
     }
@@ -159,7 +142,7 @@ public record GitSource(
         proposal == null ? null : proposal.request(),
         failure == null ? null : SourceError.of(failure),
         withItems
-            ? Stream.concat(source.labelWarnings().stream(), status.warnings().stream()).toList()
+            ? Stream.concat(source.labelWarnings().stream(), progress.warnings().stream()).toList()
             : List.of(),
         drift.size(),
         drift.entrySet().stream()

@@ -7,7 +7,10 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
@@ -17,9 +20,10 @@ import org.jboss.logging.Logger;
  *
  * <p>A job that throws repeatedly pauses for longer each time. A job could also end the process,
  * for example by exhausting the heap, and would then do the same to the next leader. So the job's
- * first run in each term is counted in the tree until it ends. A leader that finds such a count
- * waits before it starts the job, twice as long for each leader that did not survive. That leaves
- * those nodes time to restart, and an operator time to change or delete the job.
+ * first run in each term, and each run that announces new input, is counted in the tree until it
+ * ends. A leader that finds such a count waits before it starts the job, twice as long for each
+ * leader that did not survive. That leaves those nodes time to restart, and an operator time to
+ * change or delete the job.
  */
 public final class JobSupervisor {
   static final Path UNFINISHED = Path.of("/muster/unfinished-jobs");
@@ -40,6 +44,12 @@ public final class JobSupervisor {
   private volatile boolean hasSurvived;
   private volatile long pausedSinceMillis = -1;
   private boolean hasWarned;
+
+  /** Whether the current run is counted. Only runs use this and the two sets. */
+  private boolean isCounted;
+
+  private Set<String> inputs = new HashSet<>();
+  private Set<String> survivedInputs = Set.of();
 
   /**
    * Creates the supervisor of one revision of a job's settings, so new settings run at once.
@@ -72,9 +82,9 @@ public final class JobSupervisor {
 
   /** Runs the job on the calling thread, and rethrows its failure. Blocks. */
   public void run(Runnable job) {
-    boolean isFirst = !hasSurvived;
-    if (isFirst) {
-      count();
+    if (!hasSurvived) {
+      count().join();
+      isCounted = true;
     }
     boolean hasSucceeded = false;
     try {
@@ -86,8 +96,13 @@ public final class JobSupervisor {
     } finally {
       backoff.record(hasSucceeded);
       pausedSinceMillis = -1;
-      if (isFirst) {
-        hasSurvived = true;
+      hasSurvived = true;
+      if (!inputs.isEmpty()) {
+        survivedInputs = inputs;
+        inputs = new HashSet<>();
+      }
+      if (isCounted) {
+        isCounted = false;
         // This is not fenced, because a deposed leader has survived the job too.
         var unused =
             store.submit(new Command.Transact(List.of(), List.of(new Change.Delete(path))));
@@ -95,14 +110,27 @@ public final class JobSupervisor {
     }
   }
 
+  /**
+   * Counts the current run before it works on an input, such as a commit, unless this leader has
+   * just survived that input. Only the job calls this. Blocks.
+   */
+  public void announce(String input) {
+    inputs.add(input);
+    if (!isCounted && !survivedInputs.contains(input)) {
+      isCounted = true;
+      count().exceptionally(outage -> null).join(); // The job's own writes report an outage.
+    }
+  }
+
   /** Counts this run. A rejection is ignored, so that a full cluster still runs the job. */
-  private void count() {
+  private CompletableFuture<?> count() {
+    int runs = hasSurvived ? 1 : unfinishedRuns() + 1;
     List<Change> changes =
         List.of(
             new Change.Ensure(UNFINISHED, NodeLifetime.persistent()),
             new Change.Ensure(path, COUNT_LIFETIME),
-            new Change.SetData(path, Bytes.utf8(Integer.toString(unfinishedRuns() + 1))));
-    store.submit(new Command.Transact(List.of(term.fence()), changes)).join();
+            new Change.SetData(path, Bytes.utf8(Integer.toString(runs))));
+    return store.submit(new Command.Transact(List.of(term.fence()), changes));
   }
 
   private int unfinishedRuns() {

@@ -47,11 +47,24 @@ class JobSupervisorTest {
   }
 
   @Test
-  void onlyTheFirstRunWrites() {
+  void aLaterRunOnNewInputPausesTheFirstSuccessor() {
     JobSupervisor supervisor = nextLeader(7);
-    supervisor.run(() -> {});
+    supervisor.run(() -> supervisor.announce("a"));
+    supervisor.run(
+        () -> {
+          supervisor.announce("b");
+          assertPause(nextLeader(7), 15_000);
+        });
+    assertFalse(nextLeader(7).isPaused(0));
+  }
+
+  @Test
+  void aLaterRunWithoutNewInputDoesNotWrite() {
+    JobSupervisor supervisor = nextLeader(7);
+    supervisor.run(() -> supervisor.announce("a"));
     long revision = store.local().revision();
     supervisor.run(() -> {});
+    supervisor.run(() -> supervisor.announce("a"));
     assertEquals(revision, store.local().revision());
   }
 
