@@ -1,7 +1,7 @@
 package dev.muster.webhook;
 
+import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.instance.Health;
-import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.outbox.EventType;
 import dev.muster.outbox.Notification;
@@ -111,7 +111,7 @@ public final class ServiceMonitor implements LeaderTask {
 
   private List<Change> update(
       State state, String namespace, String name, @Nullable Node service, @Nullable Node marker) {
-    Map<String, Node> instances = service == null ? Map.of() : InstanceKey.instances(service);
+    Map<String, Node> instances = service == null ? Map.of() : Failover.OWN.instances(service);
     boolean isUp = instances.values().stream().anyMatch(ServiceMonitor::isHealthy);
     Bytes status = isUp ? UP : DOWN;
     if (marker != null && marker.data().equals(status)) {

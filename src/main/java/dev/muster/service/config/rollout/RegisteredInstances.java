@@ -2,6 +2,7 @@ package dev.muster.service.config.rollout;
 
 import dev.muster.config.controller.HealthGate;
 import dev.muster.config.controller.HealthGate.InstanceHealth;
+import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
@@ -17,7 +18,7 @@ public final class RegisteredInstances implements HealthGate.Registry {
     Node parent = state.tree().find(InstanceKey.servicePath(namespace, service));
     return parent == null
         ? List.of()
-        : InstanceKey.instances(parent).entrySet().stream()
+        : Failover.OWN.instances(parent).entrySet().stream()
             .map(child -> health(child.getKey(), child.getValue()))
             .toList();
   }
