@@ -1,8 +1,10 @@
 package dev.muster.boot;
 
+import dev.muster.bridge.follow.RegionLag;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.peer.Peers;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Disposes;
@@ -33,6 +35,15 @@ public class TestStore {
       store.submitFromOtherNode(new Command.EnableFeature(feature));
     }
     return store;
+  }
+
+  /** The real bean belongs to the Raft node, and would start it. */
+  @Produces
+  @Singleton
+  @Alternative
+  @Priority(1)
+  RegionLag regionLag(LocalStore store, Peers peers) {
+    return new RegionLag(store, peers);
   }
 
   void close(@Disposes LocalStore store) {
