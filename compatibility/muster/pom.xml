@@ -24,6 +24,12 @@
       <artifactId>awaitility</artifactId>
       <version>${awaitility.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <version>${junit.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -62,6 +68,9 @@
             <include>dev/muster/cluster/Guardian.java</include>
             <include>dev/muster/cluster/Ports.java</include>
             <include>dev/muster/cluster/Await.java</include>
+            <include>dev/muster/kubernetes/ApiServer.java</include>
+            <include>dev/muster/kubernetes/Program.java</include>
+            <include>dev/muster/kubernetes/Shop.java</include>
             <include>dev/muster/gitsource/git/GitDaemon.java</include>
             <include>dev/muster/gitsource/git/TestRepository.java</include>
           </includes>
