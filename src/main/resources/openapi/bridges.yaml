@@ -83,7 +83,8 @@ BridgePreview:
   config: The status after a sync, with the changes as `pending`; absent without `config`
 
 ConfigSnapshot:
-  version: A text that changes whenever an item, a schema or `upstream` does
+  epoch: A text that changes when the namespace is created again or its cluster is restored from a backup
+  version: A text that changes whenever an item, a schema, `epoch` or `upstream` does
   upstream: The ids of the bridges through which these items arrive from other regions
   items: The published items, and the deleted ones whose history is retained, by name
   schemas: The schemas of the selected items and folders

@@ -20,12 +20,18 @@ import org.jspecify.annotations.Nullable;
  * The published items and the schemas of a namespace at one revision, as another region reads them.
  * The contents of running canaries are not included.
  *
- * @param version changes whenever an item, a schema or {@code upstream} does
+ * @param epoch changes when the namespace is created again or its cluster is restored from a
+ *     backup. Only revisions of one epoch can be compared.
+ * @param version changes whenever an item, a schema, {@code epoch} or {@code upstream} does
  * @param upstream the ids of the bridges through which these items arrive from other regions,
  *     directly or indirectly
  */
 public record ConfigSnapshot(
-    String version, List<String> upstream, List<SnapshotItem> items, List<SnapshotSchema> schemas) {
+    String epoch,
+    String version,
+    List<String> upstream,
+    List<SnapshotItem> items,
+    List<SnapshotSchema> schemas) {
 
   /**
    * An item, or the deletion of an item whose history is retained.

@@ -276,8 +276,14 @@ public final class FollowPlan {
    * an edit: {@link HeldChanges} keeps the item as it is, but only until the region changes it.
    */
   boolean isRolledBack(String item) {
-    Release latest = target.region != null && marks.containsKey(item) ? latestRelease(item) : null;
-    return latest != null && latest.isRollback() && latest.revision() == Math.abs(version(item));
+    Release latest = target.region == null ? null : latestRelease(item);
+    if (latest == null || !latest.isRollback() || latest.revision() != Math.abs(version(item))) {
+      return false;
+    }
+    // An item that the bridge has deleted has no mark.
+    Release undone = Releases.find(state, target.namespace, item, latest.number() - 1);
+    return marks.containsKey(item)
+        || (undone != null && undone.publication().author().equals(target.author()));
   }
 
   /** Returns whether this bridge published the release that gave an item its version. */

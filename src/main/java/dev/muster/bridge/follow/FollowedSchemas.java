@@ -16,7 +16,6 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +35,6 @@ record FollowedSchemas(ReplicatedStore store, FollowPlan.Target target, RemoteKe
     snapshot.schemas().forEach(schema -> wanted.put(schema.target(), schema));
     var names = new TreeSet<>(marks.keySet());
     names.addAll(wanted.keySet());
-    Set<String> followed = record.marks().keySet();
-    boolean hasLostItems =
-        !followed.isEmpty()
-            && snapshot.items().stream().noneMatch(item -> followed.contains(item.name()));
     List<KeyProblem> problems = new ArrayList<>();
     for (String name : names) {
       Schema local = Schemas.find(state, target.namespace(), name);
@@ -56,9 +51,6 @@ record FollowedSchemas(ReplicatedStore store, FollowPlan.Target target, RemoteKe
         }
       } else if (!isAtMark && !isForced) {
         problem = "Edited in this region. Make both regions equal, or force a sync.";
-      } else if (remote == null && hasLostItems && !isForced) {
-        problem =
-            "Not deleted, because the other region may have lost its data. Check it, or force a sync.";
       } else {
         problem = write(record, name, remote, revision);
       }

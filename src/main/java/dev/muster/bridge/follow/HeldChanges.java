@@ -39,10 +39,8 @@ final class HeldChanges {
   private final Map<String, SnapshotItem> source = new HashMap<>();
   private final List<Stopped> stopped = new ArrayList<>();
   private final SortedSet<String> items = new TreeSet<>();
-  private final long latestRevision;
 
   private HeldChanges(ConfigSnapshot snapshot) {
-    this.latestRevision = snapshot.latestRevision();
     snapshot.items().forEach(item -> source.put(item.name(), item));
   }
 
@@ -144,9 +142,6 @@ final class HeldChanges {
     }
     SortedSet<String> leftOut = new TreeSet<>(items);
     leftOut.addAll(problems);
-    // A region that was rebuilt has lower revisions, of which none is known to be complete.
-    long completeRevision =
-        progress.completeRevision() > latestRevision ? 0 : progress.completeRevision();
     Map<Long, String> unfinished = new HashMap<>();
     for (String other : leftOut) {
       SnapshotItem item = source.get(other);
@@ -154,7 +149,7 @@ final class HeldChanges {
         return inseparable(free.get(0), "It may have changed together with", other);
       }
       item.sharedRevisions().stream()
-          .filter(revision -> revision > completeRevision)
+          .filter(revision -> revision > progress.completeRevision())
           .forEach(revision -> unfinished.put(revision, other));
     }
     Map<String, Set<String>> readers = items.isEmpty() ? Map.of() : PlanReaders.of(whole).readers();

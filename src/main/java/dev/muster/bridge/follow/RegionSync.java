@@ -60,7 +60,7 @@ final class RegionSync {
 
   /**
    * Reads the other region, writes the schemas and then the items, and returns the status to store.
-   * Fails if the region cannot be read, or follows this one.
+   * Fails if the region cannot be read, may have lost data, or follows this one.
    */
   FollowStatus run(RemoteKeys keys, long forcedRevision) {
     confirmPublishedRequest();
@@ -68,7 +68,14 @@ final class RegionSync {
     RemoteKeys.Listing listing = keys.list(store.local(), namespace);
     ConfigSnapshot snapshot = Objects.requireNonNull(listing.snapshot());
     FollowRecord record = FollowRecord.find(store.local(), target.recordId());
-    save(record, record.progress().withUpstream(snapshot.upstream()));
+    String epoch = record.progress().epoch();
+    if (!epoch.isEmpty() && !epoch.equals(snapshot.epoch()) && forcedRevision == 0) {
+      throw new RemoteException(
+          "The other region was rebuilt or restored from a backup, and may lack changes that this"
+              + " one has. Cut over, or force a sync to follow it anyway.");
+    }
+    // This precedes the refusal, so that every region in a cycle learns of the cycle.
+    save(record, record.progress().afterReading(snapshot));
     if (snapshot.upstream().contains(target.recordId())) {
       throw new RemoteException(
           "The regions follow each other's configuration. Cut over in the one where it is edited.");
@@ -282,7 +289,7 @@ final class RegionSync {
     private RegionProgress submitted(long request) {
       long complete = isComplete && request == 0 ? latestRevision : before.completeRevision();
       return new RegionProgress(
-          latestRevision, complete, request, held.stopped(), before.upstream());
+          latestRevision, complete, request, held.stopped(), before.epoch(), before.upstream());
     }
 
     /** Returns the progress if nothing is submitted. A request that has ended is forgotten. */
@@ -292,6 +299,7 @@ final class RegionSync {
           before.completeRevision(),
           open == null && rollout == null ? 0 : before.request(),
           held.stopped(),
+          before.epoch(),
           before.upstream());
     }
 

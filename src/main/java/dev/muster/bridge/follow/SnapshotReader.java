@@ -46,17 +46,12 @@ public record SnapshotReader(State state, String namespace, List<String> prefixe
   /** Returns a snapshot without items and schemas, at a cost that does not depend on them. */
   public ConfigSnapshot versionOnly() {
     List<String> upstream = upstream();
-    // The creation time distinguishes a rebuilt cluster, whose revisions start again.
-    String version =
-        "%x-%x-%x-%x"
-            .formatted(
-                Objects.requireNonNull(NamespaceNodes.find(state, namespace))
-                    .stat()
-                    .createdMillis(),
-                lastChanged(NamespaceNodes.configs(namespace)),
-                lastChanged(Schemas.path(namespace)),
-                upstream.hashCode());
-    return new ConfigSnapshot(version, upstream, List.of(), List.of());
+    Node node = Objects.requireNonNull(NamespaceNodes.find(state, namespace));
+    String epoch = "%x.%x".formatted(node.stat().createdMillis(), state.restoredRevision());
+    long items = lastChanged(NamespaceNodes.configs(namespace));
+    long schemas = lastChanged(Schemas.path(namespace));
+    String version = "%s-%x-%x-%x".formatted(epoch, items, schemas, upstream.hashCode());
+    return new ConfigSnapshot(epoch, version, upstream, List.of(), List.of());
   }
 
   /**
@@ -78,7 +73,7 @@ public record SnapshotReader(State state, String namespace, List<String> prefixe
       items.add(item(entry.getKey(), node, own.get(own.size() - 1), shared, secrets, mayReveal));
     }
     ConfigSnapshot head = versionOnly();
-    return new ConfigSnapshot(head.version(), head.upstream(), items, schemas());
+    return new ConfigSnapshot(head.epoch(), head.version(), head.upstream(), items, schemas());
   }
 
   /** Returns the revisions of the retained changes, oldest first, of each item or deleted item. */

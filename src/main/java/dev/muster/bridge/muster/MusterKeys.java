@@ -16,35 +16,28 @@ final class MusterKeys implements RemoteKeys {
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   private final RemoteServer server;
-  private final String remoteNamespace;
   private final List<String> prefixes;
-  private String path = "";
+  private final String path;
   private String version = "";
 
-  /**
-   * Creates a client.
-   *
-   * @param remoteNamespace the followed namespace, or empty if it has the name of the follower's
-   */
   MusterKeys(RemoteServer server, String remoteNamespace, List<String> prefixes) {
     this.server = server;
-    this.remoteNamespace = remoteNamespace;
+    this.path =
+        RemoteServer.encode(
+            "/api/v1/namespaces/%s/snapshot?prefixes=%s&",
+            remoteNamespace, String.join("\n", prefixes));
     this.prefixes = prefixes;
   }
 
   @Override
   public Listing list(State state, String namespace) {
-    path =
-        RemoteServer.encode(
-            "/api/v1/namespaces/%s/snapshot?prefixes=%s&",
-            remoteNamespace.isEmpty() ? namespace : remoteNamespace, String.join("\n", prefixes));
     RemoteResponse response = server.send("GET", path + "versionOnly=false", "");
     if (response.status() == 400) {
       throw response.failure(
           "HTTP 400: a prefix is invalid, or the items exceed a snapshot's limits");
     }
-    // A response that lacks one of the lists must not look like an empty namespace.
-    List.of("/items", "/schemas", "/upstream").forEach(response::json);
+    // A response that lacks one of these must not look like an empty namespace.
+    List.of("/items", "/schemas", "/upstream", "/epoch").forEach(response::json);
     version = response.json("/version").asText();
     try {
       return JSON.treeToValue(response.json(""), ConfigSnapshot.class).toListing(state, namespace);
@@ -55,12 +48,11 @@ final class MusterKeys implements RemoteKeys {
 
   @Override
   public boolean hasChanged() {
-    return path.isEmpty()
-        || !server
-            .send("GET", path + "versionOnly=true", "")
-            .json("/version")
-            .asText()
-            .equals(version);
+    return !server
+        .send("GET", path + "versionOnly=true", "")
+        .json("/version")
+        .asText()
+        .equals(version);
   }
 
   @Override

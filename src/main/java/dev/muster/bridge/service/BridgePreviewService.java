@@ -110,7 +110,8 @@ public class BridgePreviewService {
   }
 
   private Versioned<BridgePreview> read(
-      State state, BridgeKey key, BridgeSettings settings, @Nullable String given, boolean force) {
+      State state, BridgeKey key, BridgeSettings requested, @Nullable String given, boolean force) {
+    BridgeSettings settings = requested.inNamespace(key.namespace());
     BridgeRules.check(settings, given, outbound);
     Bridge stored = key.findActive(state);
     String credential = writer.previewCredential(state, key, settings, given);

@@ -197,17 +197,22 @@ class FollowRegionTest extends RegionFixture {
   }
 
   @Test
-  void aRegionThatLostItsDataDeletesNothing() {
+  void aRegionThatMayHaveLostDataIsFollowedOnlyByForce() {
     primary.publish("a", "1");
     putSchema(primary, "app", NEEDS_PORT);
     standby.poll();
+    primary.store.restoreFromBackup();
+    assertTrue(assertStatus("failed", standby.poll()).error().contains("restored"));
+    assertStatus("synced", standby.force());
+
     Region rebuilt = new Region("c", 0);
-    standby.follow(rebuilt, null);
-    assertStatus("incomplete", standby.poll(), "a", "schema:app");
     rebuilt.publish("b", "1");
-    assertEquals("blocked", standby.poll().state().text());
+    standby.follow(rebuilt, null);
+    assertStatus("failed", standby.poll());
     assertEquals("1 -", standby.contents("a", "b"));
     assertEquals(NEEDS_PORT, schema("app"));
+    assertStatus("synced", standby.force());
+    assertEquals("- 1", standby.contents("a", "b"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.ChangeReviews;
+import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
@@ -186,6 +187,41 @@ class RegionGatesTest extends RegionFixture {
     approveAndPublish(1);
     assertStatus("synced", standby.poll());
     assertEquals("2 3", standby.contents("a", "new"));
+  }
+
+  @Test
+  void aRolledBackDeletionStaysUntilTheItemReturns() {
+    primary.publish("a", "2", "b", null);
+    standby.poll();
+    standby.poll();
+    standby.rollBack("a");
+    assertStatus("halted", standby.poll(), "a", "b");
+    primary.publish("b", "3");
+    assertStatus("synced", standby.poll());
+    assertEquals("2 3", standby.contents("a", "b"));
+  }
+
+  @Test
+  void onlyAChangeToTheItemThatFailedReleasesAHaltedCanary() {
+    standby.follow(primary, CANARY);
+    primary.publish("a", "2", "b", "2");
+    standby.poll();
+    var deliveries =
+        new DeliveryRecorder(
+            standby.store,
+            "here",
+            () -> nowMillis,
+            (task, delay) -> task.run(),
+            () -> {},
+            DeliveryRecorder.FailureHandler.NONE);
+    done(deliveries.recordReport(NS, "a", "victim", rollout().first().revision(), "cannot start"));
+    setStatus(RolloutStatus.HALTED);
+    primary.publish("b", "3");
+    assertStatus("halted", standby.poll(), "a", "b");
+    done(rollouts.abort(NS, "a", Publication.ANONYMOUS, NONE));
+    assertStatus("halted", standby.poll(), "a", "b");
+    primary.publish("a", "3");
+    assertStatus("rolling-out", standby.poll());
   }
 
   @Test
