@@ -7,7 +7,6 @@ import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.RemoteRegistry;
 import dev.muster.bridge.remote.CopyWrites;
 import dev.muster.bridge.remote.ListingBuilder;
-import dev.muster.bridge.remote.ListingCache;
 import dev.muster.compat.eureka.EurekaField;
 import dev.muster.compat.eureka.EurekaStatus;
 import dev.muster.compat.eureka.InstanceInfo;
@@ -48,34 +47,21 @@ final class EurekaRemote implements RemoteRegistry {
 
   private final RemoteServer server;
   private final int leaseSeconds;
-  private final ListingCache cache = new ListingCache();
+  private final RemoteApps apps;
 
   EurekaRemote(RemoteServer server, BridgeSettings settings) {
     this.server = server;
+    this.apps = new RemoteApps(server, EurekaRemote::convert, System::nanoTime);
     this.leaseSeconds = Math.max(3 * RENEWAL_SECONDS, settings.retainSeconds());
   }
 
   @Override
   public Listing list() {
-    return cache.convert(
-        server.get("/apps"),
-        response -> {
-          // Old servers write a list of one element as that element alone, which this path also
-          // matches.
-          var listing = new ListingBuilder();
-          response.forEach(
-              List.of("applications", "application", "instance"), json -> add(listing, json));
-          return listing.build();
-        });
+    return apps.list();
   }
 
-  private static Listing convert(JsonNode instance) {
+  private static Listing convert(JsonNode json) {
     var listing = new ListingBuilder();
-    add(listing, instance);
-    return listing.build();
-  }
-
-  private static void add(ListingBuilder listing, JsonNode json) {
     String app = json.path("app").asText();
     listing.add(
         InstanceMapping.service(app),
@@ -85,6 +71,7 @@ final class EurekaRemote implements RemoteRegistry {
                 app,
                 InstanceInfo.parse(
                     app, JsonNodeFactory.instance.objectNode().set("instance", json))));
+    return listing.build();
   }
 
   private static RemoteInstance convert(String app, InstanceInfo info) {
