@@ -19,14 +19,14 @@ import dev.muster.discovery.instance.Safeguards;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
-import dev.muster.store.hash.Sha256;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes instances through Nacos's v1 or v3 HTTP API.
@@ -36,11 +36,12 @@ import java.util.stream.Collectors;
  *
  * <p>Nacos stores an operator's edit apart from the instance, and applies it to every later
  * instance at that address and port. The console's edit of a copy includes the mark, so a real
- * instance could inherit it and be taken for the copy. Each copy therefore has a checksum that
- * reveals an edit, and the client takes its own entries out of the edit before it trusts the mark.
+ * instance could inherit it and be taken for the copy. The client therefore takes its own entries
+ * out of an edit before it trusts the mark. {@link CopyEdits} detects the edits.
  */
 final class NacosRemote implements RemoteRegistry {
-  private static final String CHECKSUM = "muster-checksum";
+  private static final Logger LOG = Logger.getLogger(NacosRemote.class);
+
   private static final String UNHEALTHY_AFTER = "preserved.heart.beat.timeout";
   private static final String REMOVED_AFTER = "preserved.ip.delete.timeout";
 
@@ -65,6 +66,12 @@ final class NacosRemote implements RemoteRegistry {
 
   private static final long LEASE_MILLIS_MIN = 30_000;
 
+  private static final String V1 = "/v1";
+  private static final String V3_CLIENT = "/v3/client";
+
+  /** What Nacos 3 responds for a route that it lacks. Only 500 can also be a passing failure. */
+  private static final Set<Integer> NO_ROUTE = Set.of(404, 410, 500, 501);
+
   private final RemoteServer server;
   private final String namespace;
   private final long leaseMillis;
@@ -76,6 +83,12 @@ final class NacosRemote implements RemoteRegistry {
    * listed, because a second edit can restore the checksum.
    */
   private volatile Set<List<String>> edited = Set.of();
+
+  /** Whether the server is a Nacos 3 that has no v1 API for clients any more. */
+  private volatile boolean lacksV1;
+
+  /** Whether a Nacos 2 can generate snowflake ids, or null until it has told its version. */
+  private @Nullable Boolean hasSnowflakeIds;
 
   NacosRemote(RemoteServer server, BridgeSettings settings) {
     this.server = server;
@@ -143,25 +156,14 @@ final class NacosRemote implements RemoteRegistry {
                   && (OriginMark.of(instance) == null
                       ? fields.flag("healthy", true)
                       : host.path("weight").asDouble(1) > 0);
-          JsonNode checksum = host.path("metadata").path(CHECKSUM);
           return new RemoteInstance(
               service.storedName(),
               NacosInstances.id(fields),
               instance,
               usable ? Health.PASSING : Health.CRITICAL,
-              checksum.isMissingNode() || checksum.asText().equals(checksum(host)) ? "" : EDITED);
+              CopyEdits.isChanged(host) ? EDITED : "");
         });
     return listing.build();
-  }
-
-  /** Returns a digest of the fields that an operator can edit. */
-  private static String checksum(JsonNode host) {
-    SortedMap<String, String> metadata = new TreeMap<>();
-    host.path("metadata").forEachEntry((key, value) -> metadata.put(key, value.asText()));
-    metadata.remove(CHECKSUM);
-    String fields =
-        host.path("weight").asDouble() + " " + host.path("enabled").asBoolean() + metadata;
-    return Sha256.hex(fields.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
   }
 
   @Override
@@ -173,23 +175,64 @@ final class NacosRemote implements RemoteRegistry {
     if (!current.isMissing() && !isCopy(current, copy)) {
       return;
     }
-    ObjectNode metadata =
-        host.put("enabled", copy.health() != Health.CRITICAL)
-            .withObjectProperty("metadata")
-            .put(UNHEALTHY_AFTER, Long.toString(leaseMillis))
-            .put(REMOVED_AFTER, Long.toString(leaseMillis))
-            .without("preserved.heart.beat.interval");
-    metadata.put(CHECKSUM, checksum(host));
+    host.put("enabled", copy.health() != Health.CRITICAL)
+        .withObjectProperty("metadata")
+        .put(UNHEALTHY_AFTER, Long.toString(leaseMillis))
+        .put(REMOVED_AFTER, Long.toString(leaseMillis))
+        .remove("preserved.heart.beat.interval");
+    write(
+        () -> register(path(V1, "", copy), CopyEdits.sealForV1(host, hasSnowflakeIds())),
+        () -> {
+          ObjectNode sealed = CopyEdits.sealForV3(host);
+          // Nacos reads the id from the metadata, and Muster's own Nacos API from this parameter.
+          String id = "&instanceId=" + sealed.path("instanceId").asText();
+          return register(path(V3_CLIENT, "", copy) + id, sealed);
+        });
+  }
+
+  /**
+   * Sends a registration, a removal or a heartbeat, through v1 as long as the server has it. A
+   * cluster of Nacos 3.0 does not forward v3 requests to the server that is responsible for the
+   * instance, so its other servers would never list the copy.
+   */
+  private void write(Supplier<RemoteResponse> v1, Supplier<RemoteResponse> v3) {
+    RemoteResponse response = lacksV1 && version.isV3() ? null : v1.get();
+    if (response == null || (version.isV3() && NO_ROUTE.contains(response.status()))) {
+      lacksV1 = response == null || response.status() != 500;
+      response = v3.get();
+    }
+    CopyWrites.requireAccepted(response);
+  }
+
+  private synchronized boolean hasSnowflakeIds() {
+    if (version.isV3()) {
+      return true;
+    }
+    if (hasSnowflakeIds == null) {
+      RemoteResponse state = server.get("/v1/console/server/state");
+      if (state.status() == 429 || state.status() > 500) {
+        state.requireSuccess();
+      }
+      hasSnowflakeIds =
+          state.status() == 200
+              && CopyEdits.hasSnowflakeIds(state.json("").path("version").asText());
+      if (!hasSnowflakeIds) {
+        LOG.warn(
+            "A bridged Nacos is older than 2.3.1, or hides its version. Do not edit the copies"
+                + " there: the next instance at an edited copy's address can be taken for the copy.");
+      }
+    }
+    return hasSnowflakeIds;
+  }
+
+  private RemoteResponse register(String path, ObjectNode host) {
     String form =
         RemoteServer.encode(
             "weight=%s&enabled=%s&metadata=%s&ephemeral=",
-            host.path("weight").asText(), host.path("enabled").asText(), metadata);
-    RemoteResponse response = server.sendForm("POST", path("client", "", copy), form + true);
+            host.path("weight").asText(), host.path("enabled").asText(), host.path("metadata"));
+    RemoteResponse response = server.sendForm("POST", path, form + true);
     // Nacos rejects an ephemeral instance in a persistent service.
-    if (response.status() == 400) {
-      response = server.sendForm("POST", path("client", "", copy), form + false);
-    }
-    CopyWrites.requireAccepted(response);
+    return response.status() == 400 ? server.sendForm("POST", path, form + false) : response;
   }
 
   @Override
@@ -210,16 +253,23 @@ final class NacosRemote implements RemoteRegistry {
 
   /** Reads the instance under a copy's id. Its mark is its own, and not inherited from an edit. */
   private RemoteResponse read(RemoteInstance copy) {
-    if (isEdited(copy)) {
-      removeMarkFromEdit(copy);
-      try {
-        Thread.sleep(REBUILD_MILLIS);
-      } catch (InterruptedException interrupted) {
-        Thread.currentThread().interrupt();
-        throw new RemoteException("Interrupted");
-      }
+    String path = path(adminApi(), "", copy);
+    RemoteResponse current = server.send("GET", path, "");
+    if (current.isMissing() || !(isEdited(copy) || CopyEdits.isInherited(host(current)))) {
+      return current;
     }
-    return server.send("GET", path("admin", "", copy), "");
+    removeMarkFromEdit(copy);
+    try {
+      Thread.sleep(REBUILD_MILLIS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new RemoteException("Interrupted");
+    }
+    current = server.send("GET", path, "");
+    if (!current.isMissing() && CopyEdits.isInherited(host(current))) {
+      throw new RemoteException("Nacos still applies the edit of a copy to " + copy.id());
+    }
+    return current;
   }
 
   /**
@@ -229,12 +279,13 @@ final class NacosRemote implements RemoteRegistry {
    */
   private void removeMarkFromEdit(RemoteInstance copy) {
     ObjectNode keys = JsonNodeFactory.instance.objectNode();
-    List.of(OriginMark.KEY, CHECKSUM, UNHEALTHY_AFTER, REMOVED_AFTER)
+    Stream.concat(
+            Stream.of(OriginMark.KEY, UNHEALTHY_AFTER, REMOVED_AFTER), CopyEdits.KEYS.stream())
         .forEach(key -> keys.put(key, ""));
     ObjectNode host = host(copy.service(), copy.instance()).retain("ip", "port", "clusterName");
     String query = RemoteServer.encode("&instances=%s&metadata=%s", "[" + host + "]", keys);
     CopyWrites.requireAccepted(
-        server.send("DELETE", path("admin", "/metadata/batch", copy) + query, ""));
+        server.send("DELETE", path(adminApi(), "/metadata/batch", copy) + query, ""));
   }
 
   /**
@@ -253,17 +304,18 @@ final class NacosRemote implements RemoteRegistry {
   }
 
   private void delete(RemoteInstance copy, boolean ephemeral) {
-    CopyWrites.requireAccepted(
-        server.send("DELETE", path("client", "", copy) + "&ephemeral=" + ephemeral, ""));
+    String query = "&ephemeral=" + ephemeral;
+    write(
+        () -> server.send("DELETE", path(V1, "", copy) + query, ""),
+        () -> server.send("DELETE", path(V3_CLIENT, "", copy) + query, ""));
   }
 
   @Override
   public void renew(RemoteInstance copy) {
     // The heartbeat omits the instance's description, so it cannot bring back a removed copy.
-    CopyWrites.requireAccepted(
-        version.isV3()
-            ? server.send("POST", path("client", "", copy) + "&heartBeat=true", "")
-            : server.send("PUT", path("client", "/beat", copy), ""));
+    write(
+        () -> server.send("PUT", path(V1, "/beat", copy), ""),
+        () -> server.send("POST", path(V3_CLIENT, "", copy) + "&heartBeat=true", ""));
     // An edit changes the handle, so the bridge renews the copy at once.
     if (isEdited(copy)) {
       removeMarkFromEdit(copy);
@@ -272,8 +324,12 @@ final class NacosRemote implements RemoteRegistry {
 
   /** Returns whether the response for a single instance shows this bridge's copy. */
   private boolean isCopy(RemoteResponse current, RemoteInstance copy) {
-    JsonNode host = CopyWrites.requireAccepted(current).json(version.isV3() ? "/data" : "");
-    return CopyWrites.contains(convert(ServiceId.of(namespace, copy.service()), host), copy);
+    return CopyWrites.contains(
+        convert(ServiceId.of(namespace, copy.service()), host(current)), copy);
+  }
+
+  private JsonNode host(RemoteResponse instance) {
+    return CopyWrites.requireAccepted(instance).json(version.isV3() ? "/data" : "");
   }
 
   /** Returns an instance as Muster's Nacos API would list it. */
@@ -281,22 +337,22 @@ final class NacosRemote implements RemoteRegistry {
     return NacosInstances.encode(ServiceId.of(namespace, service), instance, true, false, true);
   }
 
-  /**
-   * Returns the path and the query that address a copy.
-   *
-   * @param v3Api {@code client} or {@code admin}, for the part of the v3 API that has the route
-   */
-  private String path(String v3Api, String suffix, RemoteInstance copy) {
+  private String adminApi() {
+    return version.isV3() ? "/v3/admin" : V1;
+  }
+
+  /** Returns the path and the query that address a copy. */
+  private String path(String api, String suffix, RemoteInstance copy) {
     ObjectNode host = host(copy.service(), copy.instance());
     ServiceId service = ServiceId.of(namespace, copy.service());
     return RemoteServer.encode(
-        (version.isV3() ? "/v3/" + v3Api : "/v1")
+        api
             + "/ns/instance"
             + suffix
             + "?namespaceId=%s&groupName=%s&serviceName=%s&clusterName=%s&ip=%s&port=%s",
         namespace,
         service.group(),
-        version.isV3() ? service.name() : service.groupedName(),
+        api.equals(V1) ? service.groupedName() : service.name(),
         host.path("clusterName").asText(),
         host.path("ip").asText(),
         host.path("port").asText());

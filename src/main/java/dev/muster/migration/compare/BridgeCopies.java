@@ -28,7 +28,7 @@ final class BridgeCopies {
   private static final String PAIRED_FIELDS =
       "(?!\\w+\\.("
           + MARK
-          + "|muster-checksum|preserved\\..*)$)(Tags|Meta\\.[\\w-]+|metadata\\..*)";
+          + "|muster-(checksum|id)|customInstanceId|preserved\\..*)$)(Tags|Meta\\.[\\w-]+|metadata\\..*)";
 
   /**
    * The names of the hints that {@link #pair} reads and then removes. They start with a space, so

@@ -222,9 +222,9 @@ class RemoteRegistriesTest {
       registry.remove(registry.list().instances().get(0));
       register(BridgeSettings.Type.NACOS);
       assertEquals(open(BridgeSettings.Type.NACOS).list(), registry.list());
-      // Only the first listing tries v1, and no copy looks edited.
+      // Only the first listing and the first write try v1, and no copy looks edited.
       assertEquals(
-          1, proxy.requests.stream().filter(each -> each.matches(".*(/v1/|/batch).*")).count());
+          2, proxy.requests.stream().filter(each -> each.matches(".*(/v1/|/batch).*")).count());
     }
   }
 
@@ -247,6 +247,33 @@ class RemoteRegistriesTest {
       Instance real = registry.list().instances().get(0).instance();
       assertNull(OriginMark.of(real));
       assertEquals(7, real.weight());
+    }
+  }
+
+  /** The edit and the real instance both equal the copy in all that an operator can see. */
+  @ParameterizedTest
+  @ValueSource(strings = {"put", "remove"})
+  void leavesANacosInstanceAloneThatInheritsAnEditWithoutChanges(String write) throws IOException {
+    try (var proxy = new RecordingProxy("http://127.0.0.1:" + RestAssured.port, "/v1/")) {
+      RemoteRegistry registry = openNacos(proxy);
+      registry.list();
+      registry.put(copy(registry, "cart", Health.PASSING));
+      String instance = "/nacos/v1/ns/instance?serviceName=cart&ip=127.0.0.2&port=8080";
+      var shown = RestAssured.get("/ns/" + namespace + instance).jsonPath().getMap("metadata");
+      send("PUT", instance + RemoteServer.encode("&weight=3&metadata=%s", Json.encode(shown)), "");
+      send("POST", instance, "");
+      RemoteInstance disguised = registry.list().instances().get(0);
+      assertNotNull(OriginMark.of(disguised.instance()));
+      assertEquals("", disguised.handle(), "The listing cannot reveal this edit");
+
+      if (write.equals("put")) {
+        registry.put(copy(registry, "cart", Health.CRITICAL));
+      } else {
+        registry.remove(disguised);
+      }
+      List<RemoteInstance> listed = registry.list().instances();
+      assertEquals(List.of(Health.PASSING), listed.stream().map(RemoteInstance::health).toList());
+      assertNull(OriginMark.of(listed.get(0).instance()));
     }
   }
 
