@@ -201,6 +201,27 @@ class BridgesIT {
     sendAs(token, "POST", bridge + "/preview", spec).expect(200);
   }
 
+  @ParameterizedTest
+  @CsvSource({"consul, ''", "nacos, /nacos"})
+  void anotherProtocolDoesNotCopyTheSecretsOfAMuster(String type, String path) throws IOException {
+    send("PUT", there + "/configs/password?secret=true", "{}").expect(201);
+    String credential = token("remote", "'read','reveal'", "/namespaces/" + name + "-old");
+    String spec =
+        "{'type':'%s','url':'%s/ns/%s-old%s','direction':'import','config':{},'credential':'%s'}"
+            .formatted(type, node.uri(), name, path, credential);
+    send("PUT", bridge, spec).expect(201);
+    Await.until(
+        TIMEOUT,
+        () -> "following fails and names the type to use",
+        () ->
+            send("GET", bridge, "")
+                .json()
+                .at("/status/config/error")
+                .asText()
+                .contains("type muster"));
+    send("GET", here + "/configs/password", "").expect(404);
+  }
+
   @Test
   void callerNeedsThePermissionsForWhatTheBridgeDoes() throws IOException {
     String token = token("admin", "'admin','read'", "/namespaces/" + name);

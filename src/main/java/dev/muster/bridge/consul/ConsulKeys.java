@@ -2,6 +2,7 @@ package dev.muster.bridge.consul;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.bridge.follow.RemoteKeys;
+import dev.muster.bridge.remote.RevealedSecrets;
 import dev.muster.compat.consul.kv.KeyEdit;
 import dev.muster.compat.consul.kv.KeyNames;
 import dev.muster.compat.consul.kv.KvLocks;
@@ -42,7 +43,7 @@ public final class ConsulKeys implements RemoteKeys {
     Set<String> locks = new HashSet<>();
     boolean isPartial = false;
     for (String prefix : prefixes) {
-      RemoteResponse response = get(prefix, "recurse");
+      RemoteResponse response = RevealedSecrets.requireNone(get(prefix, "recurse"));
       indexes.put(prefix, response.header(INDEX));
       isPartial |= response.header("X-Consul-Results-Filtered-By-ACLs").equals("true");
       if (isMissing(response)) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.bridge.follow.KeyProblem;
 import dev.muster.bridge.follow.RemoteKeys;
+import dev.muster.bridge.remote.RevealedSecrets;
 import dev.muster.config.item.Configs;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
@@ -178,6 +179,7 @@ public final class NacosKeys implements RemoteKeys, DubboMappings.Nacos {
       if (ContentHashService.md5(new String(stored, UTF_8)).equals(config.path("md5").asText())) {
         return stored;
       }
+      return content(RevealedSecrets.requireNone(get(name)));
     }
     return content(get(name));
   }

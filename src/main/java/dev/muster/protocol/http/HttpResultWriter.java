@@ -326,6 +326,8 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     Call call = HttpCalls.find(context);
     if (call != null && call.hasRevealedSecret()) {
       response.putHeader(HttpHeaderNames.CACHE_CONTROL, "no-store");
+      // Other products' protocols have no secrets. This keeps a bridge from storing one as plain.
+      response.putHeader("Muster-Revealed", "true");
     }
     if (call != null && !call.waited().isZero()) {
       response.putHeader(PREFERENCE_APPLIED, "wait=" + call.waited().toSeconds());
