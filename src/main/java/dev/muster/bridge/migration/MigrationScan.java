@@ -80,12 +80,13 @@ final class MigrationScan {
   }
 
   private void addService(String name, Node service) {
-    if (name.equals(AgentOptions.NODES_SERVICE) || InstanceKey.count(service) == 0) {
+    List<Node> instances = instancesOf(service);
+    if (name.equals(AgentOptions.NODES_SERVICE) || instances.isEmpty()) {
       return;
     }
     services.put(name, service);
     int copies = 0;
-    for (Node instance : InstanceKey.instances(service).values()) {
+    for (Node instance : instances) {
       copies += Copies.bridgeOf(instance) == null ? 0 : 1;
       addAddress(StoredInstance.scanAddress(instance), name);
       Registrant registrant = Registrant.of(instance);
@@ -95,7 +96,14 @@ final class MigrationScan {
     }
     servicesMoved += copies == 0 ? 1 : 0;
     onlyRemote += copies;
-    onMuster += InstanceKey.count(service) - copies;
+    onMuster += instances.size() - copies;
+  }
+
+  /** Leaves out the instances of other regions, which are not waiting to be moved. */
+  private static List<Node> instancesOf(Node service) {
+    return InstanceKey.instances(service).values().stream()
+        .filter(instance -> !Copies.isRemote(instance))
+        .toList();
   }
 
   private void addAddress(String address, String service) {
@@ -160,8 +168,7 @@ final class MigrationScan {
   private MigratingService describe(String name) {
     Map<String, Integer> bridges = new TreeMap<>();
     Map<ProviderGroup, Integer> providers = new LinkedHashMap<>();
-    for (Node instance :
-        InstanceKey.instances(Objects.requireNonNull(services.get(name))).values()) {
+    for (Node instance : instancesOf(Objects.requireNonNull(services.get(name)))) {
       String bridge = Copies.bridgeOf(instance);
       Registrant by = Registrant.of(instance);
       if (bridge != null) {
