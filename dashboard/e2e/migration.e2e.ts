@@ -56,3 +56,30 @@ test("a bridge is created, shows who has moved, and is deleted", async () => {
   await page.getByRole("heading", { name: "No bridges" }).waitFor();
   browser.expectNoErrors();
 });
+
+test("a region is connected, and shows its lag and its instances", async () => {
+  const { muster } = env;
+  // The namespace "east" stands for the other region.
+  for (const namespace of ["east", "west"]) await muster.call("PUT", `namespaces/${namespace}`);
+  await muster.call("PUT", "namespaces/east/configs/cart.yaml", "size: 1\n");
+  await register("east", "cart", "10.0.1.1");
+  await register("west", "cart", "10.0.1.2");
+
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const dialog = page.getByRole("dialog");
+  await browser.go("/ns/west/regions");
+  await page.getByRole("button", { name: "Connect region" }).click();
+  await dialog.getByLabel("URL").fill(muster.url);
+  await dialog.getByLabel("Remote namespace").fill("east");
+  await dialog.getByLabel("Follow configuration").check();
+  await dialog.getByRole("button", { name: "Create" }).click();
+  await page.getByRole("row", { name: /1 imported, 1 exported.*synced 1 key.* \d+ s/ }).waitFor();
+  await browser.checkAccessibility("regions");
+
+  await browser.go("/ns/west/services/cart");
+  await page.getByRole("row", { name: /10\.0\.1\.1.*other region/ }).waitFor();
+  await browser.go("/ns/west/migration");
+  await page.getByRole("row", { name: /cart moved/ }).waitFor();
+  browser.expectNoErrors();
+});

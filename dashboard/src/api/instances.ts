@@ -13,6 +13,9 @@ export interface ServiceName {
   readonly service: string;
 }
 
+/** Whether a list also has the instances that are registered in other regions. */
+type Regions = "own" | "all";
+
 const INSTANCES_MAX = 20_000;
 
 export function serviceKey({ namespace, service }: ServiceName, ...below: readonly string[]) {
@@ -29,6 +32,7 @@ export interface Instances {
 async function readInstances(
   name: ServiceName,
   where: string,
+  regions: Regions,
   signal: AbortSignal,
 ): Promise<Instances> {
   const instances: Instance[] = [];
@@ -37,7 +41,7 @@ async function readInstances(
   do {
     const list = await get("namespaces/{namespace}/services/{service}/instances", {
       path: name,
-      query: { where, limit: 1000, cursor },
+      query: { where, regions, limit: 1000, cursor },
       signal,
     });
     const page = formWith("instances", list);
@@ -48,10 +52,10 @@ async function readInstances(
   return { instances, complete: cursor === undefined, protected: protection };
 }
 
-export function instancesQuery(name: ServiceName, where: string) {
+export function instancesQuery(name: ServiceName, where: string, regions: Regions = "own") {
   return queryOptions({
-    queryKey: serviceKey(name, "instances", where),
-    queryFn: ({ signal }) => readInstances(name, where, signal),
+    queryKey: serviceKey(name, "instances", where, regions),
+    queryFn: ({ signal }) => readInstances(name, where, regions, signal),
     meta: { watches: [`/services/${name.namespace}/${name.service}`] },
   });
 }
@@ -60,8 +64,8 @@ export function instancesQuery(name: ServiceName, where: string) {
  * Lists the instances that match a selector, or all if it is empty. The previous result stays while
  * it loads.
  */
-export function useInstances(name: ServiceName, where = "") {
-  return useQuery({ ...instancesQuery(name, where), placeholderData: keepPreviousData });
+export function useInstances(name: ServiceName, where = "", regions?: Regions) {
+  return useQuery({ ...instancesQuery(name, where, regions), placeholderData: keepPreviousData });
 }
 
 /** An instance's health, unless it is draining or in maintenance. */

@@ -672,7 +672,7 @@ export interface paths {
         /** Get a bridge and its status */
         get: operations["getBridge"];
         /**
-         * Link a namespace to a Consul, Eureka or Nacos server
+         * Link a namespace to another registry or region
          * @description Stores the bridge even if the server fails. The response waits up to 5 seconds for the first result, which is in `status`.
          */
         put: operations["putBridge"];
@@ -1516,6 +1516,24 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/region/instances": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List or watch all instances of a namespace, for another region's bridge */
+        get: operations["listRegionInstances"];
+        put?: never;
+        /** Write the copies of another region's bridge, and renew their lease */
+        post: operations["exportRegionInstances"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/reports/{item}": {
         parameters: {
             query?: never;
@@ -1919,6 +1937,26 @@ export interface paths {
         get?: never;
         /** Replace a service's weight rules atomically */
         put: operations["putWeights"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/snapshot": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get all items and schemas at one revision
+         * @description A bridge of type `muster` follows the configuration with this request. The read is always linearizable. Secrets are included if the caller may reveal them.
+         */
+        get: operations["getConfigSnapshot"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -2669,33 +2707,39 @@ export interface components {
             caCertificate?: string;
             /** @description The configuration to follow; absent for none */
             config?: components["schemas"]["BridgeConfigBody"];
+            /** @description Whether to fill the ConfigMaps that have the label `muster.dev/application` */
+            configMaps?: boolean;
             /** @description A token or `USER:PASSWORD`; kept if omitted, removed if empty, and required again for another URL */
             credential?: string;
             /** @description The Consul datacenter; the agent's own by default */
             datacenter?: string;
             /**
-             * @description `both` (default), `import` into Muster only, or `export` from Muster only
+             * @description `both` (default), `import` into Muster only, or `export` from Muster only; always `import` for Kubernetes
              * @enum {string}
              */
             direction?: "both" | "import" | "export";
             /** @description The only Nacos group to copy; all by default */
             group?: string;
-            /** @description The id of the Nacos namespace; the public one by default */
+            /** @description Selects the Kubernetes Services to import; all by default */
+            labelSelector?: string;
+            /** @description The namespace in Nacos (the public one by default), in the other Muster cluster (the same name by default) or in Kubernetes */
             remoteNamespace?: string;
             /**
              * Format: int32
              * @description How long copies stay while the two sides cannot reach each other; 300 by default
              */
             retainSeconds?: number;
+            /** @description Whether to fill the Secrets that have that label, including secret values */
+            secrets?: boolean;
             /** @description The services to copy, by name, in which `*` matches any text; all by default */
             services?: string[];
             /**
-             * @description The other registry: `consul`, `eureka` or `nacos`
+             * @description The other registry: `consul`, `eureka`, `nacos`, `muster` or `kubernetes`
              * @enum {string}
              */
-            type: "consul" | "eureka" | "nacos";
-            /** @description Its HTTP or HTTPS base URL within `muster.outbound.allow`, or those of several servers, separated by commas */
-            url: string;
+            type: "consul" | "eureka" | "nacos" | "muster" | "kubernetes";
+            /** @description Its HTTP or HTTPS base URL within `muster.outbound.allow`, or those of several servers, separated by commas; optional only for the Kubernetes cluster in which Muster runs */
+            url?: string;
         };
         BridgeCleanupView: {
             /** @description Why the first attempt failed; absent if none has */
@@ -2716,6 +2760,8 @@ export interface components {
             intervalSeconds?: number;
             /** @description The key prefixes to follow; empty for all keys */
             prefixes?: string[];
+            /** @description The canary that delivers each change of another region; without it, all clients get a change at once */
+            rollout?: components["schemas"]["PlannedRollout"];
         };
         BridgeList: {
             /** @description The namespace's bridges, by name */
@@ -2761,6 +2807,11 @@ export interface components {
             imported: number;
             /**
              * Format: int64
+             * @description Every configuration change that the followed region acknowledged longer ago than this has been published here; absent if no region is followed, or the bridge has never been complete
+             */
+            lagMillis?: number;
+            /**
+             * Format: int64
              * @description When a failing bridge last worked; absent if that is unknown
              */
             lastSuccessMillis?: number;
@@ -2798,17 +2849,21 @@ export interface components {
             caCertificate?: string;
             /** @description The configuration to follow; absent for none */
             config?: components["schemas"]["ConfigSettings"];
+            /** @description Whether to fill the ConfigMaps that have the label `muster.dev/application` */
+            configMaps?: boolean;
             /** @description The Consul datacenter; the agent's own by default */
             datacenter?: string;
-            /** @description `both` (default), `import` into Muster only, or `export` from Muster only */
+            /** @description `both` (default), `import` into Muster only, or `export` from Muster only; always `import` for Kubernetes */
             direction: string;
             /** @description The only Nacos group to copy; all by default */
             group?: string;
             /** @description Whether a credential is stored */
             hasCredential: boolean;
+            /** @description Selects the Kubernetes Services to import; all by default */
+            labelSelector?: string;
             /** @description The bridge's name */
             name: string;
-            /** @description The id of the Nacos namespace; the public one by default */
+            /** @description The namespace in Nacos (the public one by default), in the other Muster cluster (the same name by default) or in Kubernetes */
             remoteNamespace?: string;
             /**
              * Format: int32
@@ -2820,13 +2875,15 @@ export interface components {
              * @description The revision that last changed the settings
              */
             revision: number;
+            /** @description Whether to fill the Secrets that have that label, including secret values */
+            secrets?: boolean;
             /** @description The services to copy, by name, in which `*` matches any text; all by default */
             services: string[];
             /** @description What the leader has recorded */
             status: components["schemas"]["BridgeProgress"];
-            /** @description The other registry: `consul`, `eureka` or `nacos` */
+            /** @description The other registry: `consul`, `eureka`, `nacos`, `muster` or `kubernetes` */
             type: string;
-            /** @description Its HTTP or HTTPS base URL within `muster.outbound.allow`, or those of several servers, separated by commas */
+            /** @description Its HTTP or HTTPS base URL within `muster.outbound.allow`, or those of several servers, separated by commas; optional only for the Kubernetes cluster in which Muster runs */
             url: string;
         };
         BulkBody: {
@@ -3467,6 +3524,18 @@ export interface components {
             intervalSeconds: number;
             /** @description The key prefixes to follow; empty for all keys */
             prefixes: string[];
+            /** @description The canary that delivers each change of another region; without it, all clients get a change at once */
+            rollout?: components["schemas"]["PlannedRollout"];
+        };
+        ConfigSnapshot: {
+            /** @description The published items, and the deleted ones whose history is retained, by name */
+            items: components["schemas"]["SnapshotItem"][];
+            /** @description The schemas of the selected items and folders */
+            schemas: components["schemas"]["SnapshotSchema"][];
+            /** @description The ids of the bridges through which these items arrive from other regions */
+            upstream: string[];
+            /** @description A text that changes whenever an item, a schema or `upstream` does */
+            version: string;
         };
         Configuration: {
             /** @description The profiles that apply, with defaults added and groups expanded */
@@ -3848,6 +3917,20 @@ export interface components {
             /** @description The matching text */
             match: string;
         };
+        Exported: {
+            /**
+             * Format: int32
+             * @description How many of the originals have an up-to-date copy now
+             */
+            copies: number;
+            /** @description The originals that cannot be copied */
+            problems: components["schemas"]["RegionProblem"][];
+            /**
+             * Format: int64
+             * @description The revision that last changed the namespace's services, including this export
+             */
+            version: number;
+        };
         FileProblem: {
             /** @description Why it cannot be published */
             detail: string;
@@ -3858,7 +3941,7 @@ export interface components {
             [key: string]: string;
         };
         /** @enum {string} */
-        FollowState: "syncing" | "synced" | "incomplete" | "in-review" | "rejected" | "blocked" | "failed";
+        FollowState: "syncing" | "synced" | "incomplete" | "in-review" | "rolling-out" | "halted" | "rejected" | "blocked" | "failed";
         FollowStatus: {
             /** @description Why the sync has failed or is blocked */
             error?: string;
@@ -3874,7 +3957,7 @@ export interface components {
             locks: number;
             /**
              * Format: int32
-             * @description The number of changes that wait for a review or a freeze, or that a preview would make
+             * @description The number of changes that wait for a review, a canary or a freeze, or that a preview would make
              */
             pending: number;
             /**
@@ -4432,6 +4515,8 @@ export interface components {
             region?: string;
             /** @description The client whose registration created or last changed the instance; absent for a bridge's copy, or if an earlier release stored it */
             registeredBy?: components["schemas"]["Registrant"];
+            /** @description True if the instance is registered in another region; otherwise absent */
+            remote?: boolean;
             /**
              * Format: int64
              * @description The revision that last modified the instance
@@ -4443,6 +4528,8 @@ export interface components {
             tags: string[];
             /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
+            /** @description True if the instance's region cannot be reached, so that consumers get it only as a last resort; otherwise absent */
+            unreachable?: boolean;
             /** @description The version of the instance's software, if any */
             version?: string;
             /**
@@ -5240,6 +5327,11 @@ export interface components {
             protected?: components["schemas"]["Protection"];
             /**
              * Format: int64
+             * @description The number of instances in other regions, which no other count includes
+             */
+            remote?: number;
+            /**
+             * Format: int64
              * @description The revision of the latest change to the service or its instances
              */
             revision: number;
@@ -5868,6 +5960,53 @@ export interface components {
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
+        RegionBridge: {
+            /** @description The bridge's random id */
+            id: string;
+        };
+        RegionExport: {
+            /** @description The random id of the bridge that exports */
+            bridgeId: string;
+            /** @description The originals to copy, each with the bridge's `muster-origin` in its metadata */
+            put: components["schemas"]["RegionInstance"][];
+            /** @description The copies to remove */
+            remove: components["schemas"]["RemovedCopy"][];
+            /**
+             * Format: int32
+             * @description How long the copies stay after the bridge has been silent for 10 seconds
+             */
+            retainSeconds: number;
+        };
+        RegionInstance: {
+            /** @description Whether the original is drained or its host is in maintenance */
+            drained: boolean;
+            /** @description The health for a copy to show */
+            health: components["schemas"]["Health"];
+            /** @description The id of the instance */
+            id: string;
+            /** @description The address, ports, effective weight and labels, as in a registration */
+            instance: unknown;
+            /** @description `original`, `dead` (an original without a sign of life), `copy` (from another registry), `remote` (from another region) or `unreachable` (from a silent region) */
+            kind: components["schemas"]["RegionInstanceKind"];
+            /** @description The name of the service */
+            service: string;
+        };
+        /** @enum {string} */
+        RegionInstanceKind: "original" | "dead" | "copy" | "remote" | "unreachable";
+        RegionListing: {
+            /** @description The namespace's own bridges, by which a bridge recognizes that it points at its own cluster */
+            bridges: components["schemas"]["RegionBridge"][];
+            /** @description Every instance of the namespace, including copies */
+            instances: components["schemas"]["RegionInstance"][];
+        };
+        RegionProblem: {
+            /** @description Why the instance cannot be copied */
+            detail?: string;
+            /** @description The id of the instance */
+            id?: string;
+            /** @description The name of the service */
+            service?: string;
+        };
         Registrant: {
             /** @description The address that the registration came from; absent for ZooKeeper */
             address?: string;
@@ -5935,6 +6074,12 @@ export interface components {
              * @description The size of the release's content in bytes
              */
             size: number;
+        };
+        RemovedCopy: {
+            /** @description The id of the instance */
+            id: string;
+            /** @description The name of the service */
+            service: string;
         };
         ReportPage: {
             /**
@@ -6539,6 +6684,11 @@ export interface components {
         Service: {
             /** @description A free-text description of the service, if set */
             description: string;
+            /**
+             * Format: int32
+             * @description Consumers also get other regions' instances while fewer than this many of this region's are passing. The default is 1, and 0 never fails over
+             */
+            failoverBelow: number;
             /** @description Free-form text entries about the service */
             metadata: {
                 [key: string]: string;
@@ -6568,6 +6718,11 @@ export interface components {
         ServiceBody: {
             /** @description A free-text description of the service, if set */
             description?: string;
+            /**
+             * Format: int32
+             * @description Consumers also get other regions' instances while fewer than this many of this region's are passing. The default is 1, and 0 never fails over
+             */
+            failoverBelow?: number;
             /** @description Free-form text entries about the service */
             metadata?: {
                 [key: string]: string;
@@ -6637,6 +6792,8 @@ export interface components {
             region?: string;
             /** @description The client whose registration created or last changed the instance; absent for a bridge's copy, or if an earlier release stored it */
             registeredBy?: components["schemas"]["Registrant"];
+            /** @description True if the instance is registered in another region; otherwise absent */
+            remote?: boolean;
             /**
              * Format: int64
              * @description The revision that last modified the instance
@@ -6648,6 +6805,8 @@ export interface components {
             tags: string[];
             /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
+            /** @description True if the instance's region cannot be reached, so that consumers get it only as a last resort; otherwise absent */
+            unreachable?: boolean;
             /** @description The version of the instance's software, if any */
             version?: string;
             /**
@@ -6716,6 +6875,11 @@ export interface components {
             passing: number;
             /** @description The service's active mass-failure protection; absent if there is none */
             protected?: components["schemas"]["Protection"];
+            /**
+             * Format: int64
+             * @description The number of instances in other regions, which no other count includes
+             */
+            remote?: number;
             /**
              * Format: int64
              * @description The revision of the latest change to the service or its instances
@@ -6840,6 +7004,43 @@ export interface components {
             file: string;
             /** @description Why the file was ignored */
             why: string;
+        };
+        SnapshotItem: {
+            /** @description The Base64 of its content, decrypted if it is a secret; absent if it is deleted or withheld */
+            content?: string;
+            /** @description Its media type; empty if it is deleted */
+            contentType: string;
+            /** @description Whether the latest change deleted it */
+            deleted: boolean;
+            /** @description Its description, or empty */
+            description: string;
+            /** @description Its labels */
+            labels: {
+                [key: string]: string;
+            };
+            /** @description The item's name */
+            name: string;
+            /** @description Its contact, or empty */
+            owner: string;
+            /**
+             * Format: int64
+             * @description The revision of its latest change
+             */
+            revision: number;
+            /** @description Whether it is stored encrypted */
+            secret: boolean;
+            /** @description The retained revisions that changed both this item and another one */
+            sharedRevisions: number[];
+            /** @description Why a secret's content is missing */
+            withheld?: string;
+        };
+        SnapshotSchema: {
+            /** @description The Base64 of the JSON Schema */
+            content: string;
+            /** @description Whether the target is a folder */
+            coversFolder: boolean;
+            /** @description The item or folder that the schema applies to */
+            target: string;
         };
         SourceBody: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
@@ -13483,6 +13684,89 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    listRegionInstances: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description Starts the stream after this revision */
+                from?: number;
+            };
+            header?: {
+                /** @description Resumes a stream after this event. Overrides `from` */
+                "Last-Event-ID"?: components["parameters"]["LAST_EVENT_ID"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegionListing"];
+                    "text/event-stream": string;
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            410: components["responses"]["Status410"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    exportRegionInstances: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RegionExport"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Exported"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     listReports: {
         parameters: {
             query?: {
@@ -14845,6 +15129,8 @@ export interface operations {
                 port?: string;
                 /** @description The consumer's region. Its zones are preferred over others */
                 region?: string;
+                /** @description `own` returns only this region's instances, and `all` also those of other regions. By default, a list has other regions' instances only during a failover, and Prometheus' targets never do */
+                regions?: "own" | "all";
                 /** @description Omits more distant instances if this many nearer ones exist */
                 spillBelow?: number;
                 /** @description Returns a stable subset of at most this size for each `client` */
@@ -15448,6 +15734,42 @@ export interface operations {
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
             507: components["responses"]["Status507"];
+        };
+    };
+    getConfigSnapshot: {
+        parameters: {
+            query?: {
+                /** @description The prefixes of the items, one on each line; all items by default */
+                prefixes?: string;
+                /** @description Leaves out the items and schemas */
+                versionOnly?: boolean;
+            };
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConfigSnapshot"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getSource: {
@@ -16079,6 +16401,8 @@ export interface operations {
                 namespace?: string;
                 /** @description Requires this named port. The compact form returns that port */
                 port?: string;
+                /** @description `own` returns only this region's instances, and `all` also those of other regions. By default, a list has other regions' instances only during a failover, and Prometheus' targets never do */
+                regions?: "own" | "all";
                 /** @description Filters by service. Requires `namespace` */
                 service?: string;
                 /** @description Comma-separated tags. An instance must have all of them */

@@ -10,40 +10,83 @@ import { useId, useState } from "react";
 import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";
 import { useCreateBridge } from "./api";
-import { bodyOf, EMPTY_DRAFT, nameOf, usesHttps, type Draft } from "./draft";
+import {
+  bodyOf,
+  EMPTY_DRAFT,
+  hasSetting,
+  isComplete,
+  nameOf,
+  usesHttps,
+  type Draft,
+} from "./draft";
 
-const TYPES = { eureka: "Eureka", consul: "Consul", nacos: "Nacos" };
-const DIRECTIONS = { both: "Both ways", import: "Into Muster only", export: "From Muster only" };
+type Flag = "followsConfig" | "configMaps" | "secrets";
+type Text = Exclude<keyof Draft, Flag>;
 
-const EXAMPLE_URLS: Readonly<Record<string, string>> = {
-  eureka: "http://eureka.internal:8761/eureka",
-  consul: "http://consul.internal:8500",
-  nacos: "http://nacos.internal:8848/nacos",
+const TYPES = {
+  eureka: "Eureka",
+  consul: "Consul",
+  nacos: "Nacos",
+  muster: "Muster in another region",
+  kubernetes: "Kubernetes",
+};
+const DIRECTIONS = {
+  both: "Both ways",
+  import: "Into this cluster only",
+  export: "From this cluster only",
+};
+
+const URL_HELP = "Must be allowed by muster.outbound.allow. Separate several servers with commas";
+const PASSWORD_HELP = "USER:PASSWORD, if needed";
+
+/** An example URL, and the help for the fields whose meaning depends on the type. */
+const HELP: Readonly<Record<string, { url: string; credential: string; namespace?: string }>> = {
+  eureka: { url: "http://eureka.internal:8761/eureka", credential: PASSWORD_HELP },
+  consul: { url: "http://consul.internal:8500", credential: "An ACL token, if needed" },
+  nacos: {
+    url: "http://nacos.internal:8848/nacos",
+    credential: PASSWORD_HELP,
+    namespace: "Its ID. Empty for the public namespace",
+  },
+  muster: {
+    url: "https://muster.eu.internal:8443",
+    credential: "A token of the other region, if needed",
+    namespace: "Empty for the same name",
+  },
+  kubernetes: {
+    url: "https://kubernetes.internal:6443",
+    credential: "A service account's token. Empty for that of Muster's pod",
+    namespace: "Required",
+  },
 };
 
 /** Creates a bridge. It rejects the existing names, because the request would replace those. */
 export function BridgeForm({
   namespace,
   existing,
+  type = EMPTY_DRAFT.type,
   onClose,
 }: {
   namespace: string;
   existing: readonly string[];
+  /** The type that is selected at first. */
+  type?: string;
   onClose: () => void;
 }) {
   const id = useId();
-  const [draft, setDraft] = useState(EMPTY_DRAFT);
-  const [followsConfig, setFollowsConfig] = useState(false);
+  const [draft, setDraft] = useState({ ...EMPTY_DRAFT, type });
+  const help = HELP[draft.type];
+  const isKubernetes = draft.type === "kubernetes";
   const create = useCreateBridge(namespace);
   const name = nameOf(draft);
   const isTaken = existing.includes(name) && !create.isPending && !create.isSuccess;
 
-  const input = (key: keyof Draft) => ({
+  const input = (key: Text) => ({
     id: id + key,
     value: draft[key],
     onChange: (_: unknown, value: string) => setDraft({ ...draft, [key]: value }),
   });
-  const text = (key: keyof Draft, label: string, help: string, placeholder = "") => (
+  const text = (key: Text, label: string, hint = "", placeholder = "") => (
     <FormGroup label={label} fieldId={id + key}>
       <TextInput
         {...input(key)}
@@ -52,11 +95,11 @@ export function BridgeForm({
         spellCheck={false}
         placeholder={placeholder}
       />
-      {help !== "" && <Hint>{help}</Hint>}
+      {hint !== "" && <Hint>{hint}</Hint>}
       {key === "name" && isTaken && <Hint variant="error">This bridge already exists.</Hint>}
     </FormGroup>
   );
-  const select = (key: keyof Draft, label: string, options: Record<string, string>) => (
+  const select = (key: Text, label: string, options: Record<string, string>) => (
     <FormGroup label={label} fieldId={id + key}>
       <FormSelect {...input(key)}>
         {Object.entries(options).map(([value, option]) => (
@@ -65,24 +108,31 @@ export function BridgeForm({
       </FormSelect>
     </FormGroup>
   );
+  const flag = (key: Flag, label: string, description: string) => (
+    <Checkbox
+      id={id + key}
+      label={label}
+      description={description}
+      isChecked={draft[key]}
+      onChange={(_, isChecked) => setDraft({ ...draft, [key]: isChecked })}
+    />
+  );
 
   return (
     <FormDialog
       title="Create a bridge"
       action="Create"
-      isReady={draft.url.trim() !== "" && !isTaken}
+      isReady={isComplete(draft) && !isTaken}
       mutation={create}
-      onSubmit={() =>
-        create.mutate({ name, body: bodyOf(draft, followsConfig) }, { onSuccess: onClose })
-      }
+      onSubmit={() => create.mutate({ name, body: bodyOf(draft) }, { onSuccess: onClose })}
       onClose={onClose}
     >
       {select("type", "Registry", TYPES)}
       {text(
         "url",
         "URL",
-        "Must be allowed by muster.outbound.allow. Separate several servers with commas",
-        EXAMPLE_URLS[draft.type],
+        isKubernetes ? `Empty for the cluster that Muster runs in. ${URL_HELP}` : URL_HELP,
+        help?.url,
       )}
       {usesHttps(draft) && (
         <FormGroup label="CA certificate" fieldId={`${id}caCertificate`}>
@@ -91,30 +141,34 @@ export function BridgeForm({
         </FormGroup>
       )}
       {text("name", "Name", "", draft.type)}
-      {text(
-        "credential",
-        "Credential",
-        draft.type === "consul" ? "An ACL token, if needed" : "USER:PASSWORD, if needed",
-      )}
-      {select("direction", "Copy instances", DIRECTIONS)}
+      {text("credential", "Credential", help?.credential)}
+      {hasSetting(draft, "direction") && select("direction", "Copy instances", DIRECTIONS)}
       {text("services", "Services", "Names or patterns, such as cart, pay*. Empty for all")}
-      {draft.type === "consul" && text("datacenter", "Datacenter", "Empty for the agent's own")}
-      {draft.type === "nacos" && (
+      {hasSetting(draft, "datacenter") &&
+        text("datacenter", "Datacenter", "Empty for the agent's own")}
+      {hasSetting(draft, "remoteNamespace") &&
+        text("remoteNamespace", "Remote namespace", help?.namespace)}
+      {hasSetting(draft, "group") && text("group", "Group", "Empty for all groups")}
+      {hasSetting(draft, "config") && (
         <>
-          {text("remoteNamespace", "Nacos namespace ID", "Empty for the public namespace")}
-          {text("group", "Group", "Empty for all groups")}
+          {flag(
+            "followsConfig",
+            "Follow configuration",
+            "Copies keys to this cluster and keeps them up to date until you cut over.",
+          )}
+          {draft.followsConfig &&
+            text("prefixes", "Key prefixes", "Comma-separated. Empty for all keys")}
         </>
       )}
-      {draft.type !== "eureka" && (
+      {isKubernetes && (
         <>
-          <Checkbox
-            id={`${id}config`}
-            label="Follow configuration"
-            description="Copies keys to Muster and keeps them up to date until you cut over."
-            isChecked={followsConfig}
-            onChange={(_, isChecked) => setFollowsConfig(isChecked)}
-          />
-          {followsConfig && text("prefixes", "Key prefixes", "Comma-separated. Empty for all keys")}
+          {text("labelSelector", "Label selector", "Such as team=shop. Empty for all")}
+          {flag(
+            "configMaps",
+            "Write ConfigMaps",
+            "Keeps applications' configuration in ConfigMaps.",
+          )}
+          {flag("secrets", "Write Secrets", "Keeps configuration with secrets in Secrets.")}
         </>
       )}
     </FormDialog>

@@ -4,7 +4,7 @@ import { RelativeTime } from "../ui/time";
 import type { Bridge } from "./api";
 
 /** A bridge's errors, and the instances and keys that it cannot copy. */
-export function BridgeProblems({ bridge: { name, status } }: { bridge: Bridge }) {
+export function BridgeProblems({ bridge: { name, type, status } }: { bridge: Bridge }) {
   const { error, lastSuccessMillis, retainedUntilMillis, config } = status;
   return (
     <>
@@ -22,18 +22,18 @@ export function BridgeProblems({ bridge: { name, status } }: { bridge: Bridge })
           )}
           {retainedUntilMillis !== undefined && status.imported > 0 && (
             <p>
-              Its copies in Muster expire <RelativeTime at={retainedUntilMillis} />.
+              Its copies in this cluster expire <RelativeTime at={retainedUntilMillis} />.
             </p>
           )}
         </Alert>
       )}
       <Problems
-        title={`${name}: ${formatCount(status.problemsTotal, "instance")} not copied`}
+        title={`${name}: ${formatCount(status.problemsTotal, type === "kubernetes" ? "object" : "instance")} not copied`}
         lines={status.problems.map(({ service, id, detail }) => `${service}/${id}: ${detail}`)}
         total={status.problemsTotal}
       />
       <Problems
-        title={`${name}: copies remain in the old registry`}
+        title={`${name}: copies remain on the other side`}
         lines={status.cleanup.flatMap((each) => (each.error ? `${each.url}: ${each.error}` : []))}
       />
       {config?.error !== undefined && (

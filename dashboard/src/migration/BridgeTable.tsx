@@ -8,6 +8,7 @@ import { formatCount, formatNumber } from "../ui/numbers";
 import { protocolName } from "../ui/Software";
 import { useDeleteBridge, type Bridge } from "./api";
 import { BridgeProblems } from "./BridgeProblems";
+import { copiesOf, isRegion, lagOf, lossOf } from "./summary";
 
 const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
   synced: "green",
@@ -15,6 +16,7 @@ const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
   paused: "orange",
   rejected: "orange",
   blocked: "orange",
+  halted: "red",
   failing: "red",
   failed: "red",
 };
@@ -38,6 +40,7 @@ export function BridgeTable({
   canEdit: boolean;
 }) {
   const [deleting, setDeleting] = useState<Bridge>();
+  const showsLag = bridges.some(isRegion);
   return (
     <>
       <Table aria-label="Bridges" variant="compact" gridBreakPoint="grid-md">
@@ -45,10 +48,11 @@ export function BridgeTable({
           <Tr>
             <Th>Bridge</Th>
             <Th>Registry</Th>
-            <Th>Services</Th>
+            <Th modifier="nowrap">Services</Th>
             <Th>State</Th>
             <Th>Copies</Th>
             <Th>Configuration</Th>
+            {showsLag && <Th>Lag</Th>}
             {canEdit && <Th screenReaderText="Actions" />}
           </Tr>
         </Thead>
@@ -58,7 +62,12 @@ export function BridgeTable({
               <Td dataLabel="Bridge">{bridge.name}</Td>
               <Td dataLabel="Registry" modifier="breakWord">
                 <div>
-                  {protocolName(bridge.type)} <span className="muster-subtle">{bridge.url}</span>
+                  {protocolName(bridge.type)}{" "}
+                  <span className="muster-subtle">
+                    {bridge.url || "this cluster"}
+                    {bridge.remoteNamespace && `, namespace ${bridge.remoteNamespace}`}
+                    {bridge.caCertificate && ", private CA"}
+                  </span>
                 </div>
               </Td>
               <Td dataLabel="Services" modifier="breakWord">
@@ -73,6 +82,7 @@ export function BridgeTable({
               <Td dataLabel="Configuration">
                 <ConfigState namespace={namespace} config={bridge.status.config} />
               </Td>
+              {showsLag && <Td dataLabel="Lag">{lagOf(bridge)}</Td>}
               {canEdit && (
                 <Td>
                   <Button
@@ -104,13 +114,6 @@ export function BridgeTable({
   );
 }
 
-function copiesOf({ direction, status }: Bridge): string {
-  return [
-    ...(direction === "export" ? [] : [`${formatNumber(status.imported)} imported`]),
-    ...(direction === "import" ? [] : [`${formatNumber(status.exported)} exported`]),
-  ].join(", ");
-}
-
 function ConfigState({
   namespace,
   config,
@@ -132,13 +135,14 @@ function ConfigState({
 
 function DeleteDialog({
   namespace,
-  bridge: { name, status },
+  bridge,
   onClose,
 }: {
   namespace: string;
   bridge: Bridge;
   onClose: () => void;
 }) {
+  const { name, status } = bridge;
   const id = useId();
   const [force, setForce] = useState(false);
   const remove = useDeleteBridge(namespace, name);
@@ -152,15 +156,14 @@ function DeleteDialog({
       onClose={onClose}
     >
       <p>
-        Consumers on Muster lose {formatCount(status.imported, "instance")} of the old registry, and
-        consumers on the old registry lose {formatCount(status.exported, "instance")} of Muster.
+        {lossOf(bridge)}
         {status.config && " Configuration items stay, and are no longer updated."}
       </p>
       {status.state !== "synced" && (
         <Checkbox
           id={id}
-          label="Leave the copies in the old registry"
-          description="Use this if the old registry no longer runs."
+          label="Leave the copies on the other side"
+          description="Use this if the other side no longer runs."
           isChecked={force}
           onChange={(_, isChecked) => setForce(isChecked)}
         />

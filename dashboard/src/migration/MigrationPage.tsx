@@ -17,6 +17,7 @@ import { Consumers } from "./Consumers";
 import { gapsOf } from "./gaps";
 import "./migration.css";
 import { ServiceTable } from "./ServiceTable";
+import { isRegion } from "./summary";
 
 const DEBOUNCE_MILLIS = 300;
 
@@ -95,9 +96,10 @@ function NoBridges({ namespace }: { namespace: string }) {
 }
 
 function Gaps({ report, bridges }: { report: Migration; bridges: readonly Bridge[] }) {
-  return gapsOf(report, bridges).map((gap) => (
-    <Alert key={gap} isInline isPlain component="p" variant="warning" title={gap} />
-  ));
+  return gapsOf(
+    report,
+    bridges.filter((bridge) => !isRegion(bridge)),
+  ).map((gap) => <Alert key={gap} isInline isPlain component="p" variant="warning" title={gap} />);
 }
 
 function Totals({ totals }: { totals: Migration["totals"] }) {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bodyOf, EMPTY_DRAFT, nameOf } from "./draft";
+import { bodyOf, EMPTY_DRAFT, isComplete, nameOf } from "./draft";
 
 const filled = {
   ...EMPTY_DRAFT,
@@ -8,17 +8,20 @@ const filled = {
   datacenter: "dc1",
   group: "SHOP",
   prefixes: "config/",
+  labelSelector: "team=shop",
+  followsConfig: true,
+  secrets: true,
 };
 const common = { url: "http://old", direction: "both", services: ["cart", "pay*"] };
 
 test("sends only the fields of the chosen type", () => {
-  expect(bodyOf(filled, true)).toEqual({ ...common, type: "eureka" });
-  expect(bodyOf({ ...filled, type: "nacos" }, false)).toEqual({
+  expect(bodyOf(filled)).toEqual({ ...common, type: "eureka" });
+  expect(bodyOf({ ...filled, type: "nacos", followsConfig: false })).toEqual({
     ...common,
     type: "nacos",
     group: "SHOP",
   });
-  expect(bodyOf({ ...filled, type: "consul" }, true)).toEqual({
+  expect(bodyOf({ ...filled, type: "consul" })).toEqual({
     ...common,
     type: "consul",
     datacenter: "dc1",
@@ -26,10 +29,34 @@ test("sends only the fields of the chosen type", () => {
   });
 });
 
+test("a region has a namespace and configuration", () => {
+  expect(bodyOf({ ...filled, type: "muster", remoteNamespace: "shop " })).toEqual({
+    ...common,
+    type: "muster",
+    remoteNamespace: "shop",
+    config: { prefixes: ["config/"] },
+  });
+});
+
+test("Kubernetes needs a namespace, but no URL or direction", () => {
+  const draft = { ...filled, type: "kubernetes", url: "", remoteNamespace: "prod" };
+  expect(bodyOf(draft)).toEqual({
+    type: "kubernetes",
+    services: ["cart", "pay*"],
+    remoteNamespace: "prod",
+    labelSelector: "team=shop",
+    configMaps: false,
+    secrets: true,
+  });
+  expect(isComplete(draft)).toBe(true);
+  expect(isComplete({ ...filled, type: "kubernetes" })).toBe(false);
+  expect(isComplete({ ...draft, type: "muster" })).toBe(false);
+});
+
 test("sends a CA certificate only for HTTPS", () => {
   const draft = { ...EMPTY_DRAFT, caCertificate: "pem\n" };
-  expect(bodyOf({ ...draft, url: "http://a" }, false).caCertificate).toBeUndefined();
-  expect(bodyOf({ ...draft, url: "https://a, https://b" }, false)).toMatchObject({
+  expect(bodyOf({ ...draft, url: "http://a" }).caCertificate).toBeUndefined();
+  expect(bodyOf({ ...draft, url: "https://a, https://b" })).toMatchObject({
     url: "https://a,https://b",
     caCertificate: "pem",
   });

@@ -13,9 +13,33 @@ export const EMPTY_DRAFT = {
   remoteNamespace: "",
   group: "",
   prefixes: "",
+  labelSelector: "",
+  followsConfig: false,
+  configMaps: false,
+  secrets: false,
 };
 
 export type Draft = typeof EMPTY_DRAFT;
+
+type Setting = "direction" | "datacenter" | "remoteNamespace" | "group" | "config";
+
+/** The settings that only some types have. Kubernetes has further ones of its own. */
+const SETTINGS: Readonly<Record<string, readonly Setting[]>> = {
+  eureka: ["direction"],
+  consul: ["direction", "datacenter", "config"],
+  nacos: ["direction", "remoteNamespace", "group", "config"],
+  muster: ["direction", "remoteNamespace", "config"],
+  kubernetes: ["remoteNamespace"],
+};
+
+export function hasSetting(draft: Draft, setting: Setting): boolean {
+  return SETTINGS[draft.type]?.includes(setting) ?? false;
+}
+
+/** A bridge to Kubernetes needs a namespace there, and no URL if Muster runs in that cluster. */
+export function isComplete(draft: Draft): boolean {
+  return (draft.type === "kubernetes" ? draft.remoteNamespace : draft.url).trim() !== "";
+}
 
 /** A bridge is named after its type, unless the user chooses a name. */
 export function nameOf(draft: Draft): string {
@@ -34,20 +58,27 @@ function listOf(text: string): string[] {
 }
 
 /** Builds the request, without empty fields and those that the form hides for this type. */
-export function bodyOf(draft: Draft, followsConfig: boolean): BridgeBody {
-  const { type, credential, datacenter, remoteNamespace, group } = draft;
+export function bodyOf(draft: Draft): BridgeBody {
+  const { type, credential, configMaps, secrets } = draft;
+  const shown = (setting: Exclude<Setting, "config">) =>
+    hasSetting(draft, setting) ? draft[setting].trim() : "";
+  const texts = {
+    url: listOf(draft.url).join(","),
+    credential,
+    caCertificate: usesHttps(draft) ? draft.caCertificate.trim() : "",
+    direction: shown("direction"),
+    datacenter: shown("datacenter"),
+    remoteNamespace: shown("remoteNamespace"),
+    group: shown("group"),
+    labelSelector: type === "kubernetes" ? draft.labelSelector.trim() : "",
+  };
   const services = listOf(draft.services);
-  const caCertificate = usesHttps(draft) ? draft.caCertificate.trim() : "";
+  const followsConfig = hasSetting(draft, "config") && draft.followsConfig;
   return {
     type: type as BridgeBody["type"],
-    url: listOf(draft.url).join(","),
-    direction: draft.direction as BridgeBody["direction"],
+    ...Object.fromEntries(Object.entries(texts).filter(([, text]) => text !== "")),
     ...(services.length > 0 && { services }),
-    ...(credential !== "" && { credential }),
-    ...(caCertificate !== "" && { caCertificate }),
-    ...(type === "consul" && datacenter !== "" && { datacenter }),
-    ...(type === "nacos" && remoteNamespace !== "" && { remoteNamespace }),
-    ...(type === "nacos" && group !== "" && { group }),
-    ...(type !== "eureka" && followsConfig && { config: { prefixes: listOf(draft.prefixes) } }),
+    ...(followsConfig && { config: { prefixes: listOf(draft.prefixes) } }),
+    ...(type === "kubernetes" && { configMaps, secrets }),
   };
 }

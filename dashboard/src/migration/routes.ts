@@ -5,4 +5,8 @@ export const routes: RouteObject[] = [
     path: "ns/:namespace/migration",
     lazy: async () => ({ Component: (await import("./MigrationPage")).MigrationPage }),
   },
+  {
+    path: "ns/:namespace/regions",
+    lazy: async () => ({ Component: (await import("./RegionsPage")).RegionsPage }),
+  },
 ];

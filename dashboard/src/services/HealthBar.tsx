@@ -5,10 +5,13 @@ export function HealthBar({
   passing,
   drained,
   total,
+  remote = 0,
 }: {
   passing: number;
   drained: number;
   total: number;
+  /** The instances in other regions, which the other counts leave out. */
+  remote?: number;
 }) {
   const part = (count: number) => ({ width: `${total === 0 ? 0 : (100 * count) / total}%` });
   return (
@@ -21,6 +24,7 @@ export function HealthBar({
         {formatNumber(passing)}/{formatNumber(total)}
       </span>
       {drained > 0 && <span className="muster-subtle">{formatNumber(drained)} drained</span>}
+      {remote > 0 && <span className="muster-subtle">{formatNumber(remote)} in other regions</span>}
     </span>
   );
 }

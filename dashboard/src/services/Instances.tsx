@@ -34,7 +34,7 @@ function List({ name, selected }: { name: ServiceName; selected: string }) {
   const [status] = useUrlState("health");
   const [zone] = useUrlState("zone");
   const [tag] = useUrlState("tag");
-  const query = useInstances(name, where);
+  const query = useInstances(name, where, "all");
   const found = query.data?.instances ?? NONE;
   const all = useMemo(() => sortById(found), [found]);
   const shown = useMemo(

@@ -113,8 +113,8 @@ function columnsOf(namespace: string): readonly Column<ServiceSummary>[] {
     {
       name: "Serving",
       width: "minmax(9rem, 1fr)",
-      cell: ({ passing, instances, drained = 0 }) => (
-        <HealthBar passing={passing} drained={drained} total={instances} />
+      cell: ({ passing, instances, drained = 0, remote = 0 }) => (
+        <HealthBar passing={passing} drained={drained} total={instances} remote={remote} />
       ),
     },
     {

@@ -19,7 +19,7 @@ export function ServicePage() {
 function ServiceTabs({ name }: { name: ServiceName }) {
   const { namespace, service } = name;
   const settings = useSettings(name);
-  const protection = useInstances(name).data?.protected;
+  const protection = useInstances(name, "", "all").data?.protected;
   const canWrite = useCanOnService("write", name);
   const about = [settings.data?.description, settings.data?.owner].filter(Boolean).join(" · ");
   return (

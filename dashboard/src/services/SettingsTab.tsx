@@ -24,6 +24,7 @@ interface Fields {
   readonly metadata: string;
   readonly percent: string;
   readonly minutes: string;
+  readonly failoverBelow: string;
 }
 
 function fieldsOf(settings: Settings): Fields {
@@ -33,6 +34,7 @@ function fieldsOf(settings: Settings): Fields {
     metadata: writeMetadata(settings.metadata),
     percent: String(Math.round(1000 * settings.protectionThreshold) / 10),
     minutes: String(Math.round((10 * settings.protectionMaxSeconds) / 60) / 10),
+    failoverBelow: String(settings.failoverBelow),
   };
 }
 
@@ -53,6 +55,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           metadata: readMetadata(fields.metadata),
           protectionThreshold: Number(fields.percent) / 100,
           protectionMaxSeconds: Math.round(60 * Number(fields.minutes)),
+          failoverBelow: Number(fields.failoverBelow),
           // The PUT replaces all settings, so omitting the weights would reset them.
           weights: stored.weights,
         },
@@ -124,6 +127,21 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           onChange={(_, minutes) => edit({ minutes })}
         />
       </FormGroup>
+      <FormGroup label="Fail over below (instances)" fieldId="service-failover">
+        <TextInput
+          id="service-failover"
+          {...readOnly}
+          type="number"
+          min={0}
+          className="services-weight"
+          value={fields.failoverBelow}
+          onChange={(_, failoverBelow) => edit({ failoverBelow })}
+        />
+        <Hint>
+          Consumers also get other regions' instances while fewer than this many serve here. 0
+          disables failover.
+        </Hint>
+      </FormGroup>
       {canWrite && <SaveBar draft={draft} saving={saving} onSave={save} />}
       {canWrite && stored.revision > 0 && !draft.edited && (
         <div>
@@ -146,8 +164,8 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           onClose={() => setResetting(false)}
         >
           <p>
-            This resets the owner, description, metadata, protection settings and weights. Instances
-            stay registered.
+            This resets the owner, description, metadata, protection and failover settings, and
+            weights. Instances stay registered.
           </p>
         </ConfirmByName>
       )}
@@ -157,12 +175,13 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
 
 /** Summarizes the stored settings. */
 function CurrentSettings({ settings }: { settings: Settings }) {
-  const { owner, description, metadata, percent, minutes } = fieldsOf(settings);
+  const { owner, description, metadata, percent, minutes, failoverBelow } = fieldsOf(settings);
   const set: readonly (readonly [string, string])[] = [
     ["Owner", owner],
     ["Description", description],
     ["Metadata", metadata.replaceAll("\n", ", ")],
     ["Protection", `threshold ${percent}%, up to ${minutes} minutes`],
+    ["Fail over below", failoverBelow],
     ["Weights", settings.weights.map(({ where, weight }) => `${where}: ${weight}`).join(", ")],
   ];
   return (

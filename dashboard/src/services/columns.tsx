@@ -1,3 +1,4 @@
+import { Label } from "@patternfly/react-core";
 import { formatNumber } from "../ui/numbers";
 import { RelativeTime } from "../ui/time";
 import type { Column } from "../ui/VirtualTable";
@@ -11,7 +12,16 @@ export function columnsOf(selected: string): readonly Column<Instance>[] {
     {
       name: "Instance",
       width: "minmax(7rem, 1.5fr)",
-      cell: ({ id }) => <InstanceLink id={id} isSelected={id === selected} />,
+      cell: ({ id, remote, unreachable }) => (
+        <>
+          <InstanceLink id={id} isSelected={id === selected} />{" "}
+          {remote && (
+            <Label isCompact color={unreachable ? "orange" : "grey"}>
+              {unreachable ? "unreachable region" : "other region"}
+            </Label>
+          )}
+        </>
+      ),
     },
     {
       name: "Health",

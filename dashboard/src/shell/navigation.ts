@@ -74,7 +74,13 @@ const NAVIGATION: NavGroups = [
       {
         name: "Migration",
         path: "/ns/:namespace/migration",
-        keywords: "bridges eureka consul nacos registry moved",
+        keywords: "bridges eureka consul nacos kubernetes registry moved",
+        needs: "read /namespaces/:namespace/services",
+      },
+      {
+        name: "Regions",
+        path: "/ns/:namespace/regions",
+        keywords: "bridges lag standby failover",
         needs: "read /namespaces/:namespace/services",
       },
       {

@@ -6,6 +6,8 @@ const PROTOCOLS: Readonly<Record<string, string>> = {
   nacos: "Nacos",
   apollo: "Apollo",
   zookeeper: "ZooKeeper",
+  muster: "Muster",
+  kubernetes: "Kubernetes",
 };
 
 export function protocolName(protocol: string | undefined): string {
