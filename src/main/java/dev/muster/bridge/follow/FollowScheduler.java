@@ -2,6 +2,7 @@ package dev.muster.bridge.follow;
 
 import dev.muster.bridge.engine.Bridge;
 import dev.muster.concurrent.Threads;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
@@ -143,7 +144,7 @@ public final class FollowScheduler implements LeaderTask {
     }
 
     void tick(State state, long termMillis) {
-      long trigger = FollowRecord.find(state, target.recordId()).trigger();
+      long trigger = trigger(state);
       boolean isDue = termMillis - startedMillis >= intervalMillis || trigger > startedTrigger;
       boolean mustYield = follower.hasFailed() && slots.availablePermits() <= POLLS_MAX / 2;
       if (running || supervisor.isPaused(termMillis) || !isDue || mustYield) {
@@ -155,6 +156,20 @@ public final class FollowScheduler implements LeaderTask {
         startedTrigger = trigger;
         Threads.create("muster-bridge-config", this::poll).start();
       }
+    }
+
+    /**
+     * Returns the revision that last called for a poll. A region's follower also polls after a
+     * change on its own side, so that a rollback does not leave it {@code synced} for an interval.
+     */
+    private long trigger(State state) {
+      long requested = FollowRecord.find(state, target.recordId()).trigger();
+      if (target.region() == null) {
+        return requested;
+      }
+      Node items = state.tree().find(NamespaceNodes.configs(target.namespace()));
+      long edited = items == null ? 0 : items.stat().subtreeRevision();
+      return Math.max(requested, Math.max(edited, Rollouts.lastChanged(state, target.namespace())));
     }
 
     private void poll() {

@@ -211,7 +211,7 @@ abstract class RegionFixture {
   }
 
   /** Reads another region without HTTP. */
-  private static final class Keys implements RemoteKeys {
+  static final class Keys implements RemoteKeys {
     private final Region region;
     private final List<String> prefixes;
     private String version = "";

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.ChangeReviews;
@@ -14,7 +15,14 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.service.config.review.RequestedItem.PlannedRollout;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -187,6 +195,33 @@ class RegionGatesTest extends RegionFixture {
     approveAndPublish(1);
     assertStatus("synced", standby.poll());
     assertEquals("2 3", standby.contents("a", "new"));
+  }
+
+  @Test
+  void theLeaderNoticesARollbackBeforeTheNextInterval() {
+    primary.publish("a", "2");
+    List<Change> election =
+        List.of(
+            new Change.Ensure(LeaderTerm.PATH.parent(), NodeLifetime.persistent()),
+            new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of())));
+    var elected =
+        (Reply.Done) standby.store.submit(new Command.Transact(List.of(), election)).join();
+    var leader =
+        new FollowScheduler(
+            standby.store,
+            standby.secrets,
+            (state, bridge) -> new Keys(primary, List.of()),
+            standby.lag);
+    leader.begin(new LeaderTerm(elected.revision()));
+    leader.tick(0);
+    Await.until("the change arrives", () -> standby.contents("a").equals("2"));
+    standby.rollBack("a");
+    Await.until(
+        "the status shows the rollback",
+        () -> {
+          leader.tick(0);
+          return FollowedServers.status(standby.store.local(), standby.bridge()).needsAttention();
+        });
   }
 
   @Test

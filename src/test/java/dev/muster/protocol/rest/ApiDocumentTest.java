@@ -219,6 +219,7 @@ class ApiDocumentTest {
                     "getConfig",
                     "listServices",
                     "listInstances",
+                    "listRegionInstances",
                     "getLock",
                     "getElection",
                     "getSemaphore",
