@@ -213,7 +213,7 @@ class SourceSyncTest extends SourceFixture {
     assertEquals(Map.of(), progress().drift(store.local()));
     var hashes = progress().source().fingerprints(progress().current()).hashes();
     String plainHash = Fingerprints.basic(Bytes.utf8("password: hunter2"), false);
-    assertFalse(hashes.get("db.yaml").contains(plainHash), hashes::toString);
+    assertFalse(hashes.get("db.yaml").contains(plainHash), hashes.get("db.yaml"));
     String key = progress().source().fingerprintKey(store.local(), new Credentials(secrets));
     assertFalse(progress().source().node().child("key").data().utf8().contains(key));
     push("db.yaml", "password: *hunter2");
