@@ -27,6 +27,7 @@ class ApiSchemasTest {
           "getConfig",
           "listServices",
           "listInstances",
+          "listRegionInstances",
           "getLock",
           "getElection",
           "getSemaphore",
