@@ -49,6 +49,7 @@ test("a token signs in, shows only permitted pages and stops working when delete
     "Effective",
     "Services",
     "Migration",
+    "Regions",
     "Coordination",
     "Events",
   ]);
