@@ -151,6 +151,7 @@ podAnnotations: {}
 podLabels: {}
 
 # Any user id works. On OpenShift, set runAsUser, runAsGroup and fsGroup to null.
+# In the values.yaml of a parent chart, where Helm ignores null, set them to "".
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001

@@ -47,7 +47,12 @@ spec:
       {{- end }}
       {{- end }}
       {{- with .Values.podSecurityContext }}
-      securityContext: {{ toJson . }}
+      securityContext:
+        {{- range $field, $value := . }}
+        {{- if not (has $value (list nil "")) }}
+        {{ $field }}: {{ toJson $value }}
+        {{- end }}
+        {{- end }}
       {{- end }}
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone

@@ -3,7 +3,7 @@ nameOverride: registry
 fullnameOverride: config
 replicaCount: 5
 podLabels: {team: platform}
-podSecurityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}
+podSecurityContext: {runAsUser: null, runAsGroup: "", fsGroup: null}
 serviceAccount: {name: identity, annotations: {role: reader}}
 service: {type: LoadBalancer, port: 80, nodePort: 30080, annotations: {internal: "true"}, loadBalancerSourceRanges: [10.0.0.0/8]}
 ingress: {enabled: true, className: nginx, hosts: [{host: muster.example}], tls: [{hosts: [muster.example], secretName: tls}]}
