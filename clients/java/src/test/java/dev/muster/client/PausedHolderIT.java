@@ -79,8 +79,10 @@ class PausedHolderIT {
 
   @AfterEach
   void stop() throws Exception {
-    holder.destroyForcibly(); // This also kills a stopped process.
-    assertTrue(holder.waitFor(20, TimeUnit.SECONDS));
+    if (holder != null) {
+      holder.destroyForcibly(); // This also kills a stopped process.
+      assertTrue(holder.waitFor(20, TimeUnit.SECONDS));
+    }
     node.close();
   }
 
