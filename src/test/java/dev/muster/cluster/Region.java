@@ -1,5 +1,6 @@
 package dev.muster.cluster;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
@@ -24,7 +25,14 @@ final class Region implements AutoCloseable {
 
   /** Starts the nodes of all regions together, and waits until they support bridges. */
   static void start(Region... regions) {
-    List.of(regions).forEach(region -> region.cluster.nodes().forEach(MusterProcess::start));
+    List<MusterProcess> nodes =
+        Stream.of(regions).flatMap(region -> region.cluster.nodes().stream()).toList();
+    nodes.forEach(MusterProcess::start);
+    // The nodes compete for the CPU, so together they get the time that each would have alone.
+    Await.until(
+        MusterProcess.READY_WITHIN.multipliedBy(nodes.size()),
+        () -> "all nodes are ready: " + nodes.stream().map(MusterProcess::output).toList(),
+        () -> nodes.stream().allMatch(node -> !node.isAlive() || node.isReady()));
     List.of(regions).forEach(region -> Features.awaitAll(region.cluster.start()));
   }
 
