@@ -8,7 +8,7 @@ import dev.muster.config.effective.ChangePreview.Effect;
 import dev.muster.config.effective.ChangePreview.ValueChange;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
-import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.catalog.Failover;
 import dev.muster.service.Addresses;
 import dev.muster.service.config.impact.Impact.AffectedInstance;
 import dev.muster.service.config.impact.Impact.ApplicationChange;
@@ -63,7 +63,7 @@ final class ImpactSearch {
     if (parent != null) {
       services.putAll(parent.children());
     }
-    services.values().removeIf(service -> InstanceKey.count(service) == 0);
+    services.values().removeIf(service -> Failover.OWN.instances(service).isEmpty());
     services.keySet().removeIf(name -> !mayRead.test(Addresses.service(namespace, name)));
   }
 

@@ -1,9 +1,9 @@
 package dev.muster.service.config.impact;
 
+import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.InstanceLabels;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Instance;
-import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.service.config.impact.Impact.AffectedInstance;
 import dev.muster.store.core.Node;
@@ -38,7 +38,7 @@ final class LabelledInstances {
       Set<Map.Entry<String, String>> relevant =
           conditions.stream().flatMap(set -> set.entrySet().stream()).collect(Collectors.toSet());
       Set<String> names = relevant.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
-      InstanceKey.instances(service).forEach((id, node) -> add(id, node, names, relevant));
+      Failover.OWN.instances(service).forEach((id, node) -> add(id, node, names, relevant));
     }
   }
 
