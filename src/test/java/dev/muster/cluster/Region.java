@@ -1,6 +1,5 @@
 package dev.muster.cluster;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.MusterClient.Response;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /** A cluster that may connect to others on this machine, and the requests of tests of regions. */
 final class Region implements AutoCloseable {

@@ -222,7 +222,13 @@ class RegionsIT {
     URI node = region.cluster.uris().get(lookups.incrementAndGet() % 3);
     try {
       Response response = Region.HTTP.get(node, API + CART + "/instances");
-      List<String> addresses = response.json().findValuesAsText("address");
+      List<String> addresses =
+          response
+              .json()
+              .path("instances")
+              .valueStream()
+              .map(each -> each.path("address").asText())
+              .toList();
       if (addresses.isEmpty() || !addresses.stream().allMatch(ip -> ip.startsWith(ownNetwork))) {
         wrongLookups.add(response.toString());
       }
