@@ -57,6 +57,7 @@ class EndpointPolicyTest {
       """
       addToCounter {"add":1}
       putCounter {"value":1}
+      exportRegionInstances {"bridgeId":"0123456789abcdef","retainSeconds":1,"put":[],"remove":[]}
       copyConfigs from={from}
       promoteConfigs from={from} {"items":[{"name":"a"}]}
       rollBackConfig rollback=1
