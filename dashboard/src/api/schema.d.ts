@@ -3528,13 +3528,15 @@ export interface components {
             rollout?: components["schemas"]["PlannedRollout"];
         };
         ConfigSnapshot: {
+            /** @description A text that changes when the namespace is created again or its cluster is restored from a backup */
+            epoch: string;
             /** @description The published items, and the deleted ones whose history is retained, by name */
             items: components["schemas"]["SnapshotItem"][];
             /** @description The schemas of the selected items and folders */
             schemas: components["schemas"]["SnapshotSchema"][];
             /** @description The ids of the bridges through which these items arrive from other regions */
             upstream: string[];
-            /** @description A text that changes whenever an item, a schema or `upstream` does */
+            /** @description A text that changes whenever an item, a schema, `epoch` or `upstream` does */
             version: string;
         };
         Configuration: {
@@ -6308,7 +6310,7 @@ export interface components {
              * @description The change request's number in its namespace
              */
             number: number;
-            /** @description What became of the published request's rollout: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (promoted before any client had received it) or `aborted`; absent without one */
+            /** @description What became of the published request: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (promoted before any client had received it), `aborted` or `rolled-back`; absent without a rollout or rollback */
             outcome?: string;
             /**
              * Format: int64
