@@ -1,5 +1,6 @@
 package dev.muster.cluster;
 
+import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,8 +31,8 @@ final class SlowLink implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private volatile CountDownLatch healed = new CountDownLatch(0);
 
-  /** Bytes in transit. An empty array is the end of the stream. */
-  private record Packet(byte[] data, long dueNanos) {}
+  /** Bytes in transit. Empty data is the end of the stream. */
+  private record Packet(Bytes data, long dueNanos) {}
 
   SlowLink(MusterCluster target, Duration roundTrip) throws IOException {
     oneWayNanos = roundTrip.toNanos() / 2;
@@ -93,7 +94,8 @@ final class SlowLink implements AutoCloseable {
       } catch (IOException reset) {
         length = 0;
       }
-      inTransit.add(new Packet(Arrays.copyOf(buffer, length), System.nanoTime() + oneWayNanos));
+      inTransit.add(
+          new Packet(Bytes.wrap(Arrays.copyOf(buffer, length)), System.nanoTime() + oneWayNanos));
     } while (length > 0);
   }
 
@@ -104,8 +106,8 @@ final class SlowLink implements AutoCloseable {
         packet = inTransit.take();
         TimeUnit.NANOSECONDS.sleep(packet.dueNanos - System.nanoTime());
         healed.await();
-        to.getOutputStream().write(packet.data);
-      } while (packet.data.length > 0);
+        to.getOutputStream().write(packet.data.array());
+      } while (packet.data.length() > 0);
     } catch (IOException | InterruptedException ended) {
       // Closing the socket tells the other side.
     } finally {
