@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.lessThan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.muster.cli.CliFixture.Run;
 import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
@@ -52,14 +53,6 @@ class ChangeWaitTest extends CliFixture {
         .statusCode(lessThan(300));
   }
 
-  /**
-   * Halts the rollout after a failure, as the leader would. The test store runs no leader tasks.
-   */
-  private void failAndHalt() {
-    report("no pool");
-    ok("rollout", "halt", CANARY, "-m", "a client failed");
-  }
-
   /** Starts a command that waits, and returns once it has printed the running canary. */
   private CompletableFuture<Run> waiting(String... arguments) {
     var err = new ByteArrayOutputStream();
@@ -82,7 +75,7 @@ class ChangeWaitTest extends CliFixture {
   void aHaltEndsTheWaitAndNamesTheClientTheFileAndTheReason() {
     openRequest();
     var publish = waiting("request", "publish", "1", "--wait");
-    failAndHalt();
+    report("no pool");
 
     Run halted = ended(3, publish);
     assertContains("Started the canary of change request 1.", halted.out());
@@ -152,8 +145,10 @@ class ChangeWaitTest extends CliFixture {
       "rollout", "start", CANARY, files + "/web.yaml", "--clients", "web-1", "--wait"
     };
     var halting = waiting(start);
-    failAndHalt();
-    assertContains("Reason: a client failed", ended(3, halting).out());
+    report("no pool");
+    assertContains(
+        "Reason: 1 client(s) failed to apply the new content. web-1: no pool",
+        ended(3, halting).out());
     ok("rollout", "abort", CANARY);
 
     var aborting = waiting(start);

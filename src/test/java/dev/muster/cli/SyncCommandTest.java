@@ -126,9 +126,12 @@ class SyncCommandTest extends CliFixture {
     ok("rollout", "start", "web.properties", file("bad", "pool=bad\n"), "--clients", "web-1");
 
     Await.until(
-        "reported", () -> ok("rollout", "status", "web.properties").out().contains("failed: 1"));
+        "halted",
+        () -> run(new ByteArrayOutputStream(), "rollout", "status", "web.properties").exit() == 3);
+    assertContains(
+        "web-1: The reload command exited with 1.",
+        exits(3, "rollout", "status", "web.properties").out());
     assertEquals("pool=1\n", read(name));
-    ok("rollout", "halt", "web.properties");
     awaitContent("reloads", "pool=1\npool=bad\npool=1\n");
   }
 
