@@ -326,11 +326,12 @@ class ListenTest {
   void manyItemsNeedFewThreads() throws Exception {
     long before = clientThreads();
     client(one);
-    one.enqueue(FakeServer.unchanged(0, 7)); // Later polls get no response.
     int items = 200;
     for (int i = 0; i < items; i++) {
       client.listen("item-" + i, recorder);
     }
+    // Only the first poll gets a response, so the second must not start before all are added.
+    one.enqueue(FakeServer.unchanged(0, 7));
     Await.until(
         "all items are polled",
         () -> one.requests().stream().anyMatch(request -> request.items().size() == items));
