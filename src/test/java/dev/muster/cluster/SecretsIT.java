@@ -69,7 +69,8 @@ class SecretsIT {
           "/properties/{item}",
           "/diff/{item}",
           "/effective/{app}",
-          "/rollouts/{item}");
+          "/rollouts/{item}",
+          "{namespace}/snapshot");
 
   private static final Duration SNAPSHOT_WITHIN = Duration.ofSeconds(60);
 

@@ -93,7 +93,7 @@ class WholeCommitsIT {
 
   /** The negative control publishes one file of a commit that changes two. */
   private void assertCheckerFindsHalfACommit() {
-    end(Ending.ABORT);
+    end(Ending.ABORT, false);
     send("DELETE", "/source", null);
     String half = CommitChecker.content("cart", ROUNDS + 1);
     commit(Map.of("cart", half, "application", CommitChecker.content("application", ROUNDS + 1)));
@@ -138,14 +138,15 @@ class WholeCommitsIT {
     long delayMillis = random.nextInt(60);
     var kill = killsLeader && killsFirst ? killLeaderAfter(delayMillis) : null;
     // Stopped files block many commits, so some rounds release them.
-    send("POST", "/source/sync?reapply=" + (random.nextInt(4) == 0), null);
+    var sync = send("POST", "/source/sync?reapply=" + (random.nextInt(4) == 0), null);
     read();
     kill = killsLeader && !killsFirst ? killLeaderAfter(delayMillis) : kill;
     end(
         Ending.values()[
             endings.size() < Ending.values().length
                 ? endings.size()
-                : random.nextInt(Ending.values().length)]);
+                : random.nextInt(Ending.values().length)],
+        sync.status() != 200);
     read();
     if (kill != null) {
       kill.join();
@@ -170,8 +171,13 @@ class WholeCommitsIT {
             .toArray(String[]::new));
   }
 
-  /** Ends the running rollout, if there is one. A repeated request may find that it has ended. */
-  private void end(Ending ending) {
+  /**
+   * Ends the running rollout, if there is one. A repeated request may find that it has ended.
+   *
+   * @param hasWaitingCommit whether a later commit is not synced yet. It aborts a rollout that
+   *     halts, perhaps before the test has seen the halt.
+   */
+  private void end(Ending ending, boolean hasWaitingCommit) {
     JsonNode running =
         send("GET", "/rollouts?consistency=linearizable", null).json().path("rollouts").path(0);
     if (!running.path("state").asText().equals("running")) {
@@ -196,7 +202,7 @@ class WholeCommitsIT {
           }
           case HALT -> {
             send("PUT", report + "&failed=broken", null).expect(200);
-            yield "halted";
+            yield hasWaitingCommit ? "halted|aborted" : "halted";
           }
           case ABORT -> {
             send("DELETE", rollout, null).expect(200, 404);
@@ -207,7 +213,7 @@ class WholeCommitsIT {
     Await.until(
         TIMEOUT,
         () -> progress + " is " + expected,
-        () -> send("GET", progress, null).json().path("state").asText().equals(expected));
+        () -> send("GET", progress, null).json().path("state").asText().matches(expected));
     if (ending == Ending.ROLL_BACK) {
       JsonNode revision = send("GET", progress, null).json().path("publishedRevision");
       // A commit that waited for this one may have started its rollout.
