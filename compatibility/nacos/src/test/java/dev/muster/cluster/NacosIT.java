@@ -275,7 +275,10 @@ class NacosIT {
     assumeTrue(cluster.nodes().size() > 1);
     MusterProcess survivor = leader();
     assertTrue(config(List.of(survivor), token).publishConfig("late.yaml", GROUP, "pool: 4"));
-    cluster.nodes().stream().filter(node -> node != survivor).forEach(MusterProcess::kill);
+    List<MusterProcess> lost = cluster.nodes().stream().filter(node -> node != survivor).toList();
+    lost.forEach(MusterProcess::kill);
+    // The client makes four attempts in a shuffled order, which two dead servers could use up.
+    List<MusterProcess> known = List.of(lost.get(0), survivor);
     Path pool = data.resolve("pool");
     // Spring Cloud Alibaba keeps its client in a static field, so this needs a new process.
     var app =
@@ -290,8 +293,7 @@ class NacosIT {
             "--server.address=127.0.0.1",
             "--server.port=0",
             "--spring.config.import=nacos:late.yaml",
-            "--spring.cloud.nacos.server-addr="
-                + settings(cluster.nodes(), token).get("serverAddr"),
+            "--spring.cloud.nacos.server-addr=" + settings(known, token).get("serverAddr"),
             "--spring.cloud.nacos.username=late",
             "--spring.cloud.nacos.password=" + token,
             "--spring.cloud.nacos.discovery.ip=127.0.0.1",
