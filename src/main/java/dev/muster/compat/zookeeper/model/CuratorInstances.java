@@ -220,11 +220,11 @@ public final class CuratorInstances {
   }
 
   /**
-   * Returns whether another protocol registered the instance, so that its status decides whether it
-   * is listed.
+   * Returns whether another protocol or another region registered the instance, so that its status
+   * decides whether it is listed.
    */
   public static boolean isForeign(Node instance) {
-    return StoredInstance.of(instance).originalPayload() == null;
+    return Copies.isRemote(instance) || StoredInstance.of(instance).originalPayload() == null;
   }
 
   /** Returns whether this is a service whose list of children any change below it may alter. */
