@@ -13,6 +13,7 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Addresses;
 import dev.muster.service.ReaderTracker;
 import dev.muster.service.discovery.CatalogService;
+import dev.muster.service.discovery.InstanceParts;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceSet;
 import dev.muster.service.discovery.ServiceView;
@@ -131,17 +132,21 @@ class EurekaQueries {
     long bytes = 0;
     for (ServiceView service : services) {
       for (InstanceView view : service.select(Selection.ALL).toList()) {
-        bytes +=
-            instances
-                .computeIfAbsent(view.id(), id -> ListedInstance.of(service.name(), view))
-                .json()
-                .length();
+        bytes += instances.computeIfAbsent(view.id(), id -> listed(service, view)).json().length();
         if (bytes > bytesMax) {
           throw EurekaRegistry.tooLarge();
         }
       }
     }
     return instances.values();
+  }
+
+  private static ListedInstance listed(ServiceView service, InstanceView view) {
+    return InstanceParts.get(
+        view,
+        "eureka",
+        () -> ListedInstance.of(service.name(), view),
+        each -> each.json().length());
   }
 
   /**
@@ -196,7 +201,10 @@ class EurekaQueries {
             exchange.namespace(),
             serviceToRead(exchange, app),
             ReadOptions.LOCAL,
-            services -> Observation.of(services.version(), () -> body.apply(services)).slowIf(true))
+            services ->
+                Observation.of(services.version(), () -> body.apply(services))
+                    .slowIf(true)
+                    .cachedAs(exchange.context().request().path()))
         .map(
             result -> {
               String service = app == null ? null : InstanceMapping.service(app);

@@ -1,30 +1,36 @@
 package dev.muster.protocol.http;
 
-import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.service.RequestLimits;
 import dev.muster.store.memory.Heap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Caches gzip output by the identity of its input, so a popular item is compressed once. */
 final class GzipCache {
-  private static final Cache<byte[], byte[]> COMPRESSED =
+  private static final AsyncCache<byte[], byte[]> COMPRESSED =
       Caffeine.newBuilder()
           .executor(Runnable::run)
           .weakKeys()
           .maximumWeight(Math.min(RequestLimits.ENCODED_BYTES_MAX, Heap.RESPONSE_CACHE_BYTES))
           .weigher((byte[] plain, byte[] gzip) -> ResponseCache.ENTRY_OVERHEAD_BYTES + gzip.length)
-          .build();
+          .buildAsync();
 
   private GzipCache() {}
 
-  static byte @Nullable [] find(byte[] plain) {
+  /** Returns the compressed form, which may still be in progress, or null. */
+  static @Nullable CompletableFuture<byte[]> find(byte[] plain) {
     return COMPRESSED.getIfPresent(plain);
   }
 
-  static void put(byte[] plain, byte[] compressed) {
-    if (compressed.length <= RequestLimits.ENCODED_RESPONSE_BYTES_MAX) {
-      COMPRESSED.put(plain, compressed);
-    }
+  /** Starts the compression on the executor, unless another request already has. */
+  static CompletableFuture<byte[]> compress(
+      byte[] plain, Supplier<byte[]> gzip, Executor executor) {
+    var started = new CompletableFuture<byte[]>();
+    var running = COMPRESSED.asMap().putIfAbsent(plain, started);
+    return running != null ? running : started.completeAsync(gzip, executor);
   }
 }

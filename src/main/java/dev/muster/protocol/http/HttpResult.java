@@ -167,7 +167,7 @@ public record HttpResult(
   }
 
   @SuppressWarnings("deprecation") // No other public API avoids a copy.
-  private static Buffer wrap(byte[]... parts) {
+  static Buffer wrap(byte[]... parts) {
     return Buffer.buffer(Unpooled.wrappedBuffer(parts));
   }
 }

@@ -10,7 +10,9 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import io.netty.util.AttributeKey;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.smallrye.mutiny.subscription.Cancellable;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
@@ -26,7 +28,10 @@ import java.io.OutputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jboss.resteasy.reactive.server.spi.ResteasyReactiveResourceInfo;
 import org.jboss.resteasy.reactive.server.spi.ServerMessageBodyWriter;
 import org.jboss.resteasy.reactive.server.spi.ServerRequestContext;
@@ -266,44 +271,35 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   /** Sends the body compressed, from the cache if possible. A worker compresses a large one. */
   private static void compress(RoutingContext context, HttpResult result, Buffer body) {
     byte[] shared = result.shared() == null ? null : result.shared().array();
-    byte[] cached = shared == null ? null : GzipCache.find(shared);
-    if (cached != null) {
-      endCompressed(context, result, Buffer.buffer(cached));
-    } else if (context.request().method() == HttpMethod.HEAD) {
-      // HEAD may omit Content-Length, so skip the compression.
-      setGzipHeaders(context, result);
-      context.response().end();
-    } else if (body.length() <= Workers.INLINE_BYTES_MAX) {
-      endCompressed(context, result, Buffer.buffer(compress(body, shared)));
-    } else {
-      context
-          .vertx()
-          .executeBlocking(() -> compress(body, shared), false)
-          .onComplete(
-              done -> {
-                if (context.response().closed()) {
-                  return;
-                }
-                if (done.succeeded()) {
-                  endCompressed(context, result, Buffer.buffer(done.result()));
-                } else {
-                  end(context, body);
-                }
-              });
+    CompletableFuture<byte[]> compressed = shared == null ? null : GzipCache.find(shared);
+    if (compressed == null) {
+      if (context.request().method() == HttpMethod.HEAD) {
+        // HEAD may omit Content-Length, so skip the compression.
+        setGzipHeaders(context, result);
+        context.response().end();
+        return;
+      }
+      Supplier<byte[]> gzip = () -> ContentEncoding.gzip(body.getBytes());
+      Executor executor =
+          body.length() <= Workers.INLINE_BYTES_MAX
+              ? Runnable::run
+              : Infrastructure.getDefaultWorkerPool();
+      compressed =
+          shared == null
+              ? CompletableFuture.supplyAsync(gzip, executor)
+              : GzipCache.compress(shared, gzip, executor);
     }
-  }
-
-  private static byte[] compress(Buffer body, byte @Nullable [] shared) {
-    byte[] compressed = ContentEncoding.gzip(body.getBytes());
-    if (shared != null) {
-      GzipCache.put(shared, compressed);
-    }
-    return compressed;
-  }
-
-  private static void endCompressed(RoutingContext context, HttpResult result, Buffer compressed) {
-    setGzipHeaders(context, result);
-    end(context, compressed);
+    Future.fromCompletionStage(compressed, context.vertx().getOrCreateContext())
+        .onComplete(
+            done -> {
+              if (context.response().closed()) {
+                return;
+              }
+              if (done.succeeded()) {
+                setGzipHeaders(context, result);
+              }
+              end(context, done.succeeded() ? HttpResult.wrap(done.result()) : body);
+            });
   }
 
   private static void setGzipHeaders(RoutingContext context, HttpResult result) {

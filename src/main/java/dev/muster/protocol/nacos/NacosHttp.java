@@ -60,12 +60,16 @@ final class NacosHttp {
   }
 
   static HttpResult ok(Exchange exchange, Object data) {
-    if (hasEnvelope(exchange.context())) {
-      return HttpResult.of(200).withJson(Map.of("code", 0, "message", "success", "data", data));
-    }
-    return data instanceof String || data instanceof Boolean
+    return !hasEnvelope(exchange.context()) && (data instanceof String || data instanceof Boolean)
         ? text(200, data.toString())
-        : HttpResult.of(200).withJson(data);
+        : HttpResult.of(200).withJson(envelope(exchange, data));
+  }
+
+  /** Wraps a successful result, if the request's version of the API does. */
+  static Object envelope(Exchange exchange, Object data) {
+    return hasEnvelope(exchange.context())
+        ? Map.of("code", 0, "message", "success", "data", data)
+        : data;
   }
 
   static HttpResult error(RoutingContext context, int status, MusterException error) {

@@ -10,11 +10,13 @@ import dev.muster.compat.nacos.ServiceId;
 import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.error.MusterException;
+import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Converts between Nacos' service definitions and Muster's service settings. */
 final class NacosServices {
@@ -74,14 +76,16 @@ final class NacosServices {
   /** Encodes the instances in a comma-separated list of clusters, or in all if it is empty. */
   static List<ObjectNode> hosts(ServiceView service, String clusters) {
     ServiceId id = ServiceId.of(service);
+    return inClusters(service, clusters).map(view -> NacosInstances.encode(id, view)).toList();
+  }
+
+  static Stream<InstanceView> inClusters(ServiceView service, String clusters) {
     List<String> selected = List.of(clusters.split(","));
     return service
         .select(Selection.ALL)
         .filter(
             view ->
-                clusters.isEmpty() || selected.contains(NacosInstances.cluster(view.instance())))
-        .map(view -> NacosInstances.encode(id, view))
-        .toList();
+                clusters.isEmpty() || selected.contains(NacosInstances.cluster(view.instance())));
   }
 
   /** Encodes a definition for a version of the API. */

@@ -9,13 +9,16 @@ import dev.muster.compat.nacos.NacosFields;
 import dev.muster.compat.nacos.NacosInstances;
 import dev.muster.compat.nacos.ServiceId;
 import dev.muster.error.ErrorCode;
+import dev.muster.format.json.Json;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.CatalogService;
+import dev.muster.service.discovery.InstanceParts;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -87,7 +90,34 @@ class NamingOperations {
         query.service.key(),
         options,
         subscription,
-        view -> Observation.of(view.version(), () -> encode(query, view)).slowIf(view.isLarge()));
+        view -> {
+          Observation<byte[]> json = observe(query, view);
+          return Observation.of(view.version(), () -> raw(json.value().get()))
+              .slowIf(view.isLarge())
+              .cachedAs(json.cacheKey());
+        });
+  }
+
+  /**
+   * Reads the matching instances once, in a body that identical requests share for up to a second.
+   * It is then encoded again, because clients warn if a body's time is behind the previous one.
+   *
+   * @param format identifies the function that wraps the instances
+   */
+  Uni<byte[]> body(Call call, InstanceQuery query, String format, Function<RawValue, Object> wrap) {
+    Function<ServiceView, Observation<byte[]>> render =
+        view ->
+            cache.observe(
+                format + query,
+                view,
+                System.currentTimeMillis() / 1_000,
+                view.isLarge(),
+                () -> Json.encode(wrap.apply(raw(observe(query, view).value().get()))));
+    return catalog
+        .instances(call, query.service.key(), ReadOptions.LOCAL, null, render)
+        .map(Versioned::get)
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_NAMESPACE))
+        .recoverWithItem(() -> Json.encode(wrap.apply(new RawValue("[]"))));
   }
 
   /** Reads the matching instances once. */
@@ -166,8 +196,11 @@ class NamingOperations {
         });
   }
 
-  private RawValue encode(InstanceQuery query, ServiceView view) {
-    byte[] json = cache.json("nacos\n" + query, view.identity(), () -> select(query, view));
+  private Observation<byte[]> observe(InstanceQuery query, ServiceView view) {
+    return cache.observe("nacos\n" + query, view, 0, view.isLarge(), () -> select(query, view));
+  }
+
+  private static RawValue raw(byte[] json) {
     return new RawValue(new String(json, UTF_8));
   }
 
@@ -175,17 +208,39 @@ class NamingOperations {
    * Selects the matching instances. If the healthy ratio is at or below the service's protection
    * threshold, all are reported as healthy.
    */
-  private static List<ObjectNode> select(InstanceQuery query, ServiceView view) {
-    List<ObjectNode> hosts =
-        NacosServices.hosts(view, query.clusters).stream()
-            .filter(host -> host.path("enabled").asBoolean())
+  private static byte[] select(InstanceQuery query, ServiceView view) {
+    ServiceId id = ServiceId.of(view);
+    List<Host> hosts =
+        NacosServices.inClusters(view, query.clusters)
+            .map(
+                each ->
+                    InstanceParts.get(
+                        each,
+                        "nacos",
+                        () -> Host.of(NacosInstances.encode(id, each)),
+                        host -> 2 * host.json.length()))
+            .filter(Host::isEnabled)
             .toList();
-    List<ObjectNode> healthy =
-        hosts.stream().filter(host -> host.path("healthy").asBoolean()).toList();
-    if (NacosServices.isProtected(view, healthy.size(), hosts.size())) {
-      hosts.forEach(host -> host.put("healthy", true));
-      return hosts;
+    long healthy = hosts.stream().filter(Host::isHealthy).count();
+    return InstanceParts.jsonArray(
+        (NacosServices.isProtected(view, healthy, hosts.size())
+                ? hosts.stream().map(Host::asHealthy)
+                : hosts.stream()
+                    .filter(host -> host.isHealthy || !query.healthyOnly)
+                    .map(Host::json))
+            .map(Bytes::array));
+  }
+
+  /** An encoded instance, as it is and as a protected service reports it. */
+  private record Host(boolean isEnabled, boolean isHealthy, Bytes json, Bytes asHealthy) {
+    static Host of(ObjectNode host) {
+      boolean isHealthy = host.path("healthy").asBoolean();
+      Bytes json = Bytes.wrap(Json.encode(host));
+      return new Host(
+          host.path("enabled").asBoolean(),
+          isHealthy,
+          json,
+          isHealthy ? json : Bytes.wrap(Json.encode(host.put("healthy", true))));
     }
-    return query.healthyOnly ? healthy : hosts;
   }
 }

@@ -167,17 +167,15 @@ class NamingRoutes {
 
   private Uni<HttpResult> instances(Exchange exchange, boolean hostsOnly) {
     InstanceQuery query = InstanceQuery.of(NacosHttp.fields(exchange));
-    return NacosHttp.respond(
-        exchange,
-        naming
-            .hosts(exchange.call(), query)
-            .map(
-                result ->
-                    result.<Object>map(
-                        hosts ->
-                            hostsOnly
-                                ? hosts
-                                : query.serviceInfo(query.service().groupedName(), hosts))));
+    String name = query.service().groupedName();
+    return naming
+        .body(
+            exchange.call(),
+            query,
+            exchange.context().request().path(),
+            hosts ->
+                NacosHttp.envelope(exchange, hostsOnly ? hosts : query.serviceInfo(name, hosts)))
+        .map(HttpResult.of(200)::withJson);
   }
 
   /** Lists instances for an operator: with disabled ones, and with their real health. */

@@ -66,6 +66,14 @@ public final class InstanceView {
     return weight == registered.weight() ? null : weight;
   }
 
+  Node node() {
+    return node;
+  }
+
+  @Nullable Integer ruleWeight() {
+    return ruleWeight;
+  }
+
   public String id() {
     return id;
   }

@@ -13,6 +13,7 @@ import dev.muster.store.replicated.UnavailableException;
 import dev.muster.subscription.Subscription;
 import io.netty.channel.EventLoop;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
 import java.util.Map;
@@ -30,6 +31,7 @@ public class BlockingQueries {
   private final WaitingCalls waiting;
   private final Vertx vertx;
   private final SharedReads reads;
+  private final SharedBuilds<State> builds;
   private final Map<EventLoop, LoopTasks> loopTasks = new ConcurrentHashMap<>();
 
   public BlockingQueries(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
@@ -37,6 +39,9 @@ public class BlockingQueries {
     this.waiting = waiting;
     this.vertx = vertx;
     this.reads = new SharedReads(store);
+    this.builds =
+        new SharedBuilds<>(
+            store::local, task -> Infrastructure.getDefaultWorkerPool().execute(task));
   }
 
   /** Reads a value once. The result has a revision but no version. */
@@ -51,9 +56,20 @@ public class BlockingQueries {
     return state(call, options)
         .flatMap(
             state ->
-                Observation.of(Versioned.NONE, () -> reader.apply(state))
-                    .slowIf(true)
-                    .build(state));
+                Workers.offload(
+                    () ->
+                        Observation.of(Versioned.NONE, () -> reader.apply(state))
+                            .slowIf(true)
+                            .result(state)));
+  }
+
+  /**
+   * Builds a slow response that many clients ask for at once, from the newest local state. Builds
+   * with equal keys take turns on one worker; see {@link SharedBuilds}. The result arrives on the
+   * event loop.
+   */
+  public <T> Uni<T> buildShared(Object key, Function<State, T> build) {
+    return Workers.resumeOnEventLoop(builds.run(key, build));
   }
 
   /** Returns the value as soon as the caller does not have it, or "unchanged" at the timeout. */

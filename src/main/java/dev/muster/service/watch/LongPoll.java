@@ -3,13 +3,15 @@ package dev.muster.service.watch;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.watch.Changes;
 import dev.muster.subscription.Subscription;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,7 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
   private static final int SMALL_FINGERPRINT_BYTES = 1 << 10;
 
   private final Request<T> request;
-  private final byte @Nullable [] fingerprint;
+  private final @Nullable Bytes fingerprint;
   private long revision;
 
   /** The depth of the watched path's nearest ancestor that exists, or of the path itself. */
@@ -38,8 +40,12 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
       return BlockingQueries.evaluate(state, query::observeInline);
     }
 
+    Observation<T> observe(State state) {
+      return BlockingQueries.evaluate(state, query::observe);
+    }
+
     Uni<Observation<T>> observeOnWorker(State state) {
-      return Workers.offload(() -> BlockingQueries.evaluate(state, query::observe));
+      return Workers.offload(() -> observe(state));
     }
 
     /** Continues after an asynchronous step, whose data a wait must not retain. */
@@ -52,19 +58,54 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     boolean isKnown(Observation<T> observation) {
       return options.known().contains(observation.version());
     }
+
+    /**
+     * Builds the response, unless the caller already has it.
+     *
+     * @param known the fingerprint of the caller's value, if an earlier evaluation has taken it
+     */
+    Outcome<T> evaluate(State state, Observation<T> found, @Nullable Bytes known) {
+      if (isKnown(found)) {
+        Bytes fingerprint = needsFingerprint(found, known) ? fingerprint(found) : known;
+        return new Outcome<>(state, found.version(), fingerprint, null);
+      }
+      boolean isSame = known != null && Objects.equals(known, fingerprint(found));
+      return new Outcome<>(state, found.version(), known, isSame ? null : found.result(state));
+    }
+
+    boolean evaluatesInline(Observation<T> found, @Nullable Bytes known) {
+      return !found.slow() || (isKnown(found) && !needsFingerprint(found, known));
+    }
+
+    /** Like {@link #evaluate}. A cached response is built from the newest state instead. */
+    Uni<Outcome<T>> evaluateOnWorker(
+        BlockingQueries queries, State state, Observation<T> found, @Nullable Bytes known) {
+      String key = found.cacheKey();
+      return key == null
+          ? Workers.offload(() -> evaluate(state, found, known))
+          : queries.buildShared(
+              List.of(point, key), newest -> evaluate(newest, observe(newest), known));
+    }
+
+    private boolean needsFingerprint(Observation<T> found, @Nullable Bytes known) {
+      return known == null && found.fingerprint() != null && !options.timeout().isZero();
+    }
+
+    private static @Nullable Bytes fingerprint(Observation<?> found) {
+      Supplier<byte[]> fingerprint = found.fingerprint();
+      return fingerprint == null ? null : Bytes.wrap(fingerprint.get());
+    }
   }
 
-  private LongPoll(
-      BlockingQueries queries,
-      Request<T> request,
-      State state,
-      long version,
-      byte @Nullable [] fingerprint) {
+  /** The result of one evaluation. It has no response if the caller's value is still current. */
+  record Outcome<T>(
+      State state, long version, @Nullable Bytes fingerprint, @Nullable Versioned<T> response) {}
+
+  private LongPoll(BlockingQueries queries, Request<T> request, Outcome<T> current) {
     super(queries, request.call);
     this.request = request;
-    this.version = version;
-    this.fingerprint = fingerprint;
-    advanceTo(state);
+    this.fingerprint = current.fingerprint;
+    advanceTo(current);
   }
 
   /** Evaluates the query, and responds or waits. */
@@ -77,27 +118,29 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
   }
 
   private static <T> Uni<Versioned<T>> respondOrWait(
-      BlockingQueries queries, Request<T> request, State state, Observation<T> observation) {
-    if (!request.isKnown(observation)) {
-      return observation.build(state);
+      BlockingQueries queries, Request<T> request, State state, Observation<T> found) {
+    return request.evaluatesInline(found, null)
+        ? respondOrWait(queries, request, request.evaluate(state, found, null))
+        : request.flatMap(
+            request.evaluateOnWorker(queries, state, found, null),
+            outcome -> respondOrWait(queries, request, outcome));
+  }
+
+  private static <T> Uni<Versioned<T>> respondOrWait(
+      BlockingQueries queries, Request<T> request, Outcome<T> outcome) {
+    if (outcome.response != null) {
+      return Uni.createFrom().item(outcome.response);
     }
-    long version = observation.version();
     Duration timeout = request.options.timeout();
-    if (timeout.isZero()) {
-      return Uni.createFrom().item(Versioned.unchanged(state.revision(), version));
-    }
-    Supplier<byte[]> fingerprint = observation.fingerprint();
-    if (fingerprint != null && observation.slow()) {
-      return request.flatMap(
-          Workers.offload(fingerprint),
-          bytes -> new LongPoll<>(queries, request, state, version, bytes).start(timeout));
-    }
-    byte[] bytes = fingerprint == null ? null : fingerprint.get();
-    return new LongPoll<>(queries, request, state, version, bytes).start(timeout);
+    return timeout.isZero()
+        ? Uni.createFrom().item(Versioned.unchanged(outcome.state.revision(), outcome.version))
+        : new LongPoll<>(queries, request, outcome).start(timeout);
   }
 
   /** Records the state's revision but not the state, which would keep replaced data in memory. */
-  private void advanceTo(State state) {
+  private void advanceTo(Outcome<T> current) {
+    State state = current.state;
+    version = current.version;
     revision = state.revision();
     Path path = request.point.path();
     existingDepth = path.depth();
@@ -108,8 +151,8 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
 
   @Override
   protected void retain(WaitingCalls.Ticket ticket) {
-    if (fingerprint != null && fingerprint.length > SMALL_FINGERPRINT_BYTES) {
-      ticket.retain(fingerprint, fingerprint.length);
+    if (fingerprint != null && fingerprint.length() > SMALL_FINGERPRINT_BYTES) {
+      ticket.retain(fingerprint.array(), fingerprint.length());
     }
   }
 
@@ -136,27 +179,21 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     }
   }
 
-  private void compare(State state, Observation<T> observation) {
-    boolean known = request.isKnown(observation);
-    Supplier<byte[]> current = observation.fingerprint();
-    if (known || fingerprint == null || current == null) {
-      proceed(state, observation, known);
+  private void compare(State state, Observation<T> found) {
+    if (request.evaluatesInline(found, fingerprint)) {
+      proceed(request.evaluate(state, found, fingerprint));
     } else {
-      then(
-          observation.slow(),
-          current,
-          bytes -> proceed(state, observation, Arrays.equals(fingerprint, bytes)));
+      then(request.evaluateOnWorker(queries(), state, found, fingerprint), this::proceed);
     }
   }
 
-  private void proceed(State state, Observation<T> observation, boolean same) {
-    if (same) {
-      advanceTo(state);
-      version = observation.version();
+  private void proceed(Outcome<T> outcome) {
+    if (outcome.response != null) {
+      finish(outcome.response);
+    } else {
+      advanceTo(outcome);
       request.subscription.markCurrent(version);
       await();
-    } else {
-      then(observation.slow(), () -> observation.result(state), this::finish);
     }
   }
 

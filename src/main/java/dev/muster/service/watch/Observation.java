@@ -2,10 +2,8 @@ package dev.muster.service.watch;
 
 import dev.muster.error.MusterException;
 import dev.muster.service.Versioned;
-import dev.muster.service.Workers;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import io.smallrye.mutiny.Uni;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param slow whether building the value needs a worker thread
  * @param fingerprint set if the value can stay the same while its version changes; a poll then
  *     keeps waiting
+ * @param cacheKey set if the adapter caches the value. Slow polls with the same key then take turns
+ *     instead of all building it
  */
 public record Observation<T>(
-    long version, Supplier<T> value, boolean slow, @Nullable Supplier<byte[]> fingerprint) {
+    long version,
+    Supplier<T> value,
+    boolean slow,
+    @Nullable Supplier<byte[]> fingerprint,
+    @Nullable String cacheKey) {
   public static <T> Observation<T> of(long version, Supplier<T> value) {
-    return new Observation<>(version, value, false, null);
+    return new Observation<>(version, value, false, null, null);
   }
 
   /** Observes a collection, whose version changes with anything below its node. */
@@ -36,16 +40,20 @@ public record Observation<T>(
         });
   }
 
+  public Observation<T> withVersion(long newVersion) {
+    return new Observation<>(newVersion, value, slow, fingerprint, cacheKey);
+  }
+
   public Observation<T> slowIf(boolean condition) {
-    return new Observation<>(version, value, condition, fingerprint);
+    return new Observation<>(version, value, condition, fingerprint, cacheKey);
   }
 
   public Observation<T> withFingerprint(Supplier<byte[]> bytes) {
-    return new Observation<>(version, value, slow, bytes);
+    return new Observation<>(version, value, slow, bytes, cacheKey);
   }
 
-  Uni<Versioned<T>> build(State state) {
-    return Workers.run(slow, () -> result(state));
+  public Observation<T> cachedAs(@Nullable String key) {
+    return new Observation<>(version, value, slow, fingerprint, key);
   }
 
   /** Builds the value on the current thread. */

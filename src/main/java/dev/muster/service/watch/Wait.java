@@ -2,7 +2,6 @@ package dev.muster.service.watch;
 
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.Workers;
 import dev.muster.store.core.State;
 import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
@@ -19,7 +18,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +100,10 @@ public abstract class Wait<T> {
     registration.whenDraining(() -> onLoop(this::timeOut));
   }
 
+  final BlockingQueries queries() {
+    return queries;
+  }
+
   protected final State latest() {
     return queries.store().local();
   }
@@ -150,15 +152,6 @@ public abstract class Wait<T> {
   /** Continues with a result that arrives on the event loop, unless the wait has ended by then. */
   protected final <V> void then(Uni<V> step, Consumer<V> next) {
     step.subscribe().with(value -> runUnlessEnded(() -> next.accept(value)), this::fail);
-  }
-
-  /** Like {@link #then(Uni, Consumer)}, for a step that needs a worker only if it is slow. */
-  protected final <V> void then(boolean isSlow, Supplier<V> step, Consumer<V> next) {
-    if (isSlow) {
-      then(Workers.offload(step), next);
-    } else {
-      next.accept(step.get());
-    }
   }
 
   protected final void finish(T value) {

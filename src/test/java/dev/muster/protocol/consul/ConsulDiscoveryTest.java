@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.cluster.Await;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.protocol.rest.Http;
+import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -27,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,6 +95,25 @@ class ConsulDiscoveryTest {
                 List.of(), List.of(new Change.Delete(InstanceKey.servicePath(namespace, "web")))))
         .join();
     assertTrue(index(get(HEALTH)) >= index(emptied.join()));
+  }
+
+  @Test
+  void watchersOfALargeServiceWaitThroughHiddenChangesAndGetTheSameList() {
+    String large =
+        "{'ID':'w%d','Name':'web','Meta':{'a':'P','b':'P','c':'P','d':'P'}}"
+            .replace("P", "p".repeat(500));
+    IntStream.range(0, 40).forEach(i -> put(REGISTER, large.formatted(i)));
+    assertTrue(ServiceView.at(store.local(), namespace, "web").isLarge());
+    String query = path(HEALTH + "?passing&index=" + index(get(HEALTH)));
+    var watchers = Stream.generate(() -> Http.getAsync(query)).limit(10).toList();
+    Await.until("all queries wait", () -> waiting.count() == watchers.size());
+
+    put(REGISTER, WEB); // It is critical, and so not listed.
+    put("agent/service/deregister/w0", "");
+
+    String expected = get(HEALTH + "?passing").body();
+    assertEquals(39, JsonPath.from(expected).getList("Service.ID").size());
+    watchers.forEach(watcher -> assertEquals(expected, watcher.join().body()));
   }
 
   @Test

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,12 +69,16 @@ class ContentEncodingTest {
   }
 
   @Test
-  void cachesByArrayIdentity() {
+  void requestsForOneArrayShareACompressionThatIsInProgress() {
     byte[] plain = {1};
     byte[] compressed = {2};
+    List<Runnable> worker = new ArrayList<>();
     assertNull(GzipCache.find(plain));
-    GzipCache.put(plain, compressed);
-    assertSame(compressed, GzipCache.find(plain));
+    var first = GzipCache.compress(plain, () -> compressed, worker::add);
+    assertSame(first, GzipCache.compress(plain, () -> new byte[1], worker::add));
+    assertEquals(1, worker.size());
+    worker.get(0).run();
+    assertSame(compressed, GzipCache.find(plain).getNow(null));
     assertNull(GzipCache.find(plain.clone()));
   }
 }

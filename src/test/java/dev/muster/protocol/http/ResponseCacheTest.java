@@ -36,6 +36,14 @@ class ResponseCacheTest {
   }
 
   @Test
+  void sharesAnOversizedResponseWhileARequestHoldsIt() {
+    byte[] held =
+        cache.bytes("a", source, () -> new byte[RequestLimits.ENCODED_RESPONSE_BYTES_MAX + 1]);
+    assertSame(held, cache.bytes("a", source, () -> new byte[1]));
+    assertEquals(1, cache.bytes("a", new Object(), () -> new byte[1]).length);
+  }
+
+  @Test
   void staysWithinItsByteLimit() {
     byte[] response = new byte[RequestLimits.ENCODED_RESPONSE_BYTES_MAX - 1_024];
     IntStream.range(0, 50).forEach(i -> cache.bytes("key" + i, source, () -> response));

@@ -6,6 +6,7 @@ import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.service.discovery.InstanceParts;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.discovery.ServiceView;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,12 @@ public final class ServiceEntry extends ConsulService {
               : List.of();
     }
     return records.stream();
+  }
+
+  /** Encodes this entry, or returns the earlier result if it and its records have not changed. */
+  public byte[] encodedAs(String format, Supplier<byte[]> encode) {
+    List<Long> revisions = records().map(record -> record.stat().modifiedRevision()).toList();
+    return InstanceParts.encoded(view, revisions + format, encode);
   }
 
   /** Returns the Consul node's fields from its record, or else from this instance's copy. */

@@ -2,14 +2,18 @@ package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.compat.consul.GoFields;
+import dev.muster.compat.consul.GoJson;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.protocol.consul.filter.FilterParser;
 import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.discovery.InstanceParts;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.discovery.ServiceView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -65,6 +69,31 @@ record CatalogCriteria(
   /** Applies the filter expression. */
   List<ObjectNode> filter(Stream<ObjectNode> objects) {
     return objects.filter(FilterParser.parse(expression)).toList();
+  }
+
+  /**
+   * Applies the filter expression and encodes the objects as an array. Only entries that have
+   * changed since the last such query are rendered.
+   *
+   * @param format identifies the renderer, which returns nothing to omit an entry
+   */
+  byte[] encodeEach(
+      Stream<ServiceEntry> entries,
+      String format,
+      Function<ServiceEntry, Optional<ObjectNode>> render) {
+    var filter = FilterParser.parse(expression);
+    String key = format + ' ' + passing + ' ' + expression;
+    return InstanceParts.jsonArray(
+        entries.map(
+            entry ->
+                entry.encodedAs(
+                    key,
+                    () ->
+                        render
+                            .apply(entry)
+                            .filter(filter)
+                            .map(GoJson::encode)
+                            .orElse(new byte[0]))));
   }
 
   boolean selectsAll() {

@@ -1,6 +1,5 @@
 package dev.muster.protocol.consul.catalog;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.compat.consul.GoJson;
 import dev.muster.compat.consul.agent.AgentService;
 import dev.muster.compat.consul.agent.ServiceEntry;
@@ -56,11 +55,11 @@ class CatalogQueries {
   Uni<HttpResult> queryService(
       Exchange exchange,
       boolean tracked,
-      BiFunction<Stream<ServiceEntry>, CatalogCriteria, Stream<ObjectNode>> render) {
+      BiFunction<Stream<ServiceEntry>, CatalogCriteria, byte[]> encode) {
     String name = ForeignNames.escape(exchange.path("service"));
     CatalogCriteria criteria = CatalogCriteria.of(exchange);
-    Function<Stream<ServiceView>, Object> response =
-        services -> criteria.filter(render.apply(criteria.select(services), criteria));
+    Function<Stream<ServiceView>, byte[]> response =
+        services -> encode.apply(criteria.select(services), criteria);
     List<String> caseVariants = agents.namesIgnoringCase(exchange.namespace(), name);
     if (caseVariants.size() != 1) {
       return watchIgnoringCase(exchange, name, criteria, response);
@@ -70,11 +69,12 @@ class CatalogQueries {
     Function<ServiceView, Observation<byte[]>> observe =
         view ->
             observe(
-                view,
-                view.monotonicVersion(),
-                key + view.nodeRecords().version(),
-                criteria,
-                () -> response.apply(Stream.of(view)));
+                    view,
+                    key,
+                    view.nodeRecords().version(),
+                    criteria,
+                    () -> response.apply(Stream.of(view)))
+                .withVersion(view.monotonicVersion());
     return run(
         exchange,
         options ->
@@ -94,7 +94,7 @@ class CatalogQueries {
       Exchange exchange,
       String name,
       CatalogCriteria criteria,
-      Function<Stream<ServiceView>, Object> response) {
+      Function<Stream<ServiceView>, byte[]> response) {
     Function<NamespaceView, Observation<byte[]>> observe =
         view -> {
           List<ServiceView> services = view.servicesIgnoringCase(name).toList();
@@ -102,7 +102,7 @@ class CatalogQueries {
               services.stream()
                   .mapToLong(ServiceView::version)
                   .reduce(view.servicesVersion(), Math::max);
-          Supplier<byte[]> json = () -> GoJson.encode(response.apply(services.stream()));
+          Supplier<byte[]> json = () -> response.apply(services.stream());
           return Observation.of(index, json)
               .withFingerprint(json)
               .slowIf(
@@ -136,10 +136,10 @@ class CatalogQueries {
         view ->
             observe(
                 view,
-                view.version(),
                 view.isFullyVisible() ? key : null,
+                0,
                 criteria,
-                () -> render.apply(view, criteria));
+                () -> GoJson.encode(render.apply(view, criteria)));
     return run(
         exchange,
         options -> agents.browse(exchange.call(), exchange.namespace(), options, observe));
@@ -147,16 +147,16 @@ class CatalogQueries {
 
   private Observation<byte[]> observe(
       CatalogView view,
-      long index,
       @Nullable String key,
+      long variant,
       CatalogCriteria criteria,
-      Supplier<Object> response) {
-    Supplier<byte[]> encode = () -> GoJson.encode(response.get());
-    Supplier<byte[]> json = key == null ? encode : () -> cache.bytes(key, view.identity(), encode);
-    boolean cached = key != null && cache.contains(key, view.identity());
-    return Observation.of(index, json)
-        .withFingerprint(json)
-        .slowIf(!cached && (view.isLarge() || !criteria.expression().isEmpty()));
+      Supplier<byte[]> encode) {
+    boolean isSlow = view.isLarge() || !criteria.expression().isEmpty();
+    Observation<byte[]> json =
+        key == null
+            ? Observation.of(view.version(), encode).slowIf(isSlow)
+            : cache.observe(key, view, variant, isSlow, encode);
+    return json.withFingerprint(json.value());
   }
 
   private Uni<HttpResult> run(

@@ -25,6 +25,7 @@ import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -107,7 +108,11 @@ class CatalogRoutes implements ConsulRoutes {
 
   private Uni<HttpResult> service(Exchange exchange) {
     return queries.queryService(
-        exchange, false, (entries, criteria) -> entries.map(documents::catalogService));
+        exchange,
+        false,
+        (entries, criteria) ->
+            criteria.encodeEach(
+                entries, "catalog", entry -> Optional.of(documents.catalogService(entry))));
   }
 
   private Uni<HttpResult> nodes(Exchange exchange) {

@@ -1,6 +1,7 @@
 package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.compat.consul.GoJson;
 import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.instance.Health;
 import dev.muster.protocol.consul.ConsulRoutes;
@@ -11,6 +12,7 @@ import dev.muster.service.Action;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -43,16 +45,22 @@ class HealthRoutes implements ConsulRoutes {
         exchange,
         true,
         (entries, criteria) ->
-            entries
-                .filter(entry -> !criteria.passing() || entry.health() == Health.PASSING)
-                .map(documents::serviceHealth));
+            criteria.encodeEach(
+                entries,
+                "health",
+                entry ->
+                    !criteria.passing() || entry.health() == Health.PASSING
+                        ? Optional.of(documents.serviceHealth(entry))
+                        : Optional.empty()));
   }
 
   private Uni<HttpResult> serviceChecks(Exchange exchange) {
     return queries.queryService(
         exchange,
         false,
-        (entries, criteria) -> entries.flatMap(documents::serviceChecks).sorted(BY_NODE_AND_ID));
+        (entries, criteria) ->
+            GoJson.encode(
+                criteria.filter(entries.flatMap(documents::serviceChecks).sorted(BY_NODE_AND_ID))));
   }
 
   private Uni<HttpResult> node(Exchange exchange) {

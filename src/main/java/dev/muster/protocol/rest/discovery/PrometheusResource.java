@@ -12,6 +12,7 @@ import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.discovery.CatalogService;
+import dev.muster.service.discovery.InstanceParts;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceSet;
 import dev.muster.service.discovery.ServiceView;
@@ -21,6 +22,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.io.ByteArrayOutputStream;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -65,23 +67,31 @@ public class PrometheusResource {
     var out = new ByteArrayOutputStream();
     out.write('[');
     int scanned = 0;
+    String format = "prometheus " + Optional.ofNullable(selection.port());
     for (ServiceView service : all.services()) {
       scanned += service.size();
       checkLimit(scanned, RequestLimits.PROMETHEUS_INSTANCES_MAX, "instances");
       for (InstanceView instance : service.select(selection).toList()) {
-        var target = PrometheusTarget.of(service, instance, selection.port());
-        if (target == null) {
+        byte[] target =
+            InstanceParts.encoded(
+                instance, format, () -> encode(service, instance, selection.port()));
+        if (target.length == 0) {
           continue;
         }
         if (out.size() > 1) {
           out.write(',');
         }
-        out.writeBytes(Json.encode(target));
+        out.writeBytes(target);
         checkLimit(out.size(), RequestLimits.PROMETHEUS_BYTES_MAX, "bytes");
       }
     }
     out.write(']');
     return out.toByteArray();
+  }
+
+  private static byte[] encode(ServiceView service, InstanceView instance, @Nullable String port) {
+    var target = PrometheusTarget.of(service, instance, port);
+    return target == null ? new byte[0] : Json.encode(target);
   }
 
   private static void checkLimit(int value, int max, String unit) {

@@ -18,9 +18,7 @@ record SharedJson<V extends CatalogView>(
 
   @Override
   public Observation<byte[]> apply(V view) {
-    return Observation.of(
-            view.version(), () -> cache.bytes(key, view.identity(), () -> encode.apply(view)))
-        .slowIf(view.isLarge() && !cache.contains(key, view.identity()));
+    return cache.observe(key, view, 0, view.isLarge(), () -> encode.apply(view));
   }
 
   static HttpResult respond(Versioned<byte[]> json) {

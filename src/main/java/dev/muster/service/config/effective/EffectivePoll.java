@@ -161,14 +161,16 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
             Objects.requireNonNull(state.tree().find(NamespaceNodes.configs(namespace))));
     return Observation.of(layers.revision(), () -> deliver(state, layers, key))
         .slowIf((layers.size().isLarge() || !canaries.isEmpty()) && !renderer.isCached(key))
+        .cachedAs(hasSecret(layers) ? null : query.cacheKey())
         .withFingerprint(() -> inputs.getBytes(StandardCharsets.UTF_8));
   }
 
   private Resolved<R> deliver(State state, Layers layers, CacheKey key) {
-    boolean secret = layers.layers().stream().anyMatch(Layer::isSecret);
+
     try {
       R rendered =
-          renderer.render(secret ? null : key, () -> EffectiveConfig.of(layers, query.resolve()));
+          renderer.render(
+              hasSecret(layers) ? null : key, () -> EffectiveConfig.of(layers, query.resolve()));
       if (tracked) {
         layers
             .revisions()
@@ -178,6 +180,10 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     } catch (EffectiveException e) {
       throw failure(state, e.at(state.revision()));
     }
+  }
+
+  private static boolean hasSecret(Layers layers) {
+    return layers.layers().stream().anyMatch(Layer::isSecret);
   }
 
   private MusterException failure(State state, MusterException problem) {
