@@ -68,7 +68,7 @@
 
     <!-- JUnit tag expressions that select a tier. The profiles below override them. -->
     <tests.included>any() | none()</tests.included>
-    <tests.excluded>extended | upgrade | native | staged | soak</tests.excluded>
+    <tests.excluded>extended | upgrade | native | staged | release | soak</tests.excluded>
     <tests.soak>false</tests.soak>
     <tests.timeout-seconds>2100</tests.timeout-seconds>
     <!-- The tag of tests that start the server in their own JVM. -->
@@ -642,7 +642,7 @@
       <id>extended</id>
       <properties>
         <tests.included>extended</tests.included>
-        <tests.excluded>soak</tests.excluded>
+        <tests.excluded>release | soak</tests.excluded>
         <tests.of-application.phase>none</tests.of-application.phase>
       </properties>
     </profile>
@@ -696,7 +696,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Both tiers at full size, and long runs of random faults. -->
+      <!-- All tiers at full size, and long runs of random faults. -->
       <id>soak</id>
       <properties>
         <tests.excluded>upgrade | native | staged</tests.excluded>

@@ -25,6 +25,11 @@ fail() {
   exit 1
 }
 
+failsafe() {
+  rm -f target/failsafe-reports/failsafe-summary.xml
+  ./mvnw -B -ntp failsafe:integration-test failsafe:verify "$@"
+}
+
 # Runs stages in order. Do not call it in a condition, where bash ignores "set -e".
 run() {
   local name started result

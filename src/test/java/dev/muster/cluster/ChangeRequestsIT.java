@@ -56,6 +56,7 @@ class ChangeRequestsIT {
   @TempDir private Path data;
 
   @Test
+  @Tag("release")
   void publishesScheduledRequestsOnceDespiteLeaderKills() throws Exception {
     Path logs = Path.of("target", "cluster-logs", "ChangeRequestsIT");
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {

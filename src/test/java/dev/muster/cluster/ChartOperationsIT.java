@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Restores and shrinks a release of the chart, with the real StatefulSet controller and simulated
  * pods. The pods have an arbitrary user id, as on OpenShift.
  */
-@Tag("extended")
+@Tag("release")
 class ChartOperationsIT {
   private static final Duration WITHIN = Duration.ofMinutes(6);
   private static final MusterClient CLIENT = new MusterClient(MusterProcess.READY_WITHIN);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Rotates the master key as documented, from a configured key to one that a command supplies.
  * Readers and writers of secrets must see no interruption other than leader failovers.
  */
-@Tag("extended")
+@Tag("release")
 class MasterKeyIT {
   private static final String SECRET = "/api/v1/namespaces/shop/configs/db.yaml";
   private static final Duration REWRAPPED_WITHIN = Duration.ofSeconds(60);

@@ -72,6 +72,7 @@ class SecureClusterIT {
   }
 
   @Test
+  @Tag("release")
   void rotatesCaUnderLoadAndRestartsMemberWithNewCa() throws Exception {
     enableTls();
     cluster.start();
@@ -110,6 +111,7 @@ class SecureClusterIT {
   }
 
   @Test
+  @Tag("release")
   void podsLoadCertificatesFromManifestPaths() throws Exception {
     PodNetwork.assumePossible();
     try (Pods pods = new Pods(Manifests.of("overlays/tls"), directory, logs)) {

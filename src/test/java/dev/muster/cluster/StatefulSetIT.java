@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a cluster of simulated pods, each in its own network namespace. */
-@Tag("extended")
+@Tag("release")
 class StatefulSetIT {
   private static final int SOME_WRITES = 50;
   private static final Duration WRITES_WITHIN = Duration.ofSeconds(60);
