@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * only the instances that changed. An entry lives until its instance changes. Thread-safe.
  */
 public final class InstanceParts {
-  /** Allows an instance to be listed by several protocols and queries at once. */
-  static final int PARTS_PER_INSTANCE_MAX = 4;
+  /** Allows an instance to be listed by every protocol at once. */
+  static final int PARTS_PER_INSTANCE_MAX = 10;
 
   /** Roughly the heap that a part needs besides its value. */
   private static final int PART_OVERHEAD_BYTES = 160;

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -103,10 +104,13 @@ public final class ServiceEntry extends ConsulService {
     return records.stream();
   }
 
-  /** Encodes this entry, or returns the earlier result if it and its records have not changed. */
-  public byte[] encodedAs(String format, Supplier<byte[]> encode) {
+  /**
+   * Derives a value from this entry, or returns the earlier one if the entry and its records have
+   * not changed. See {@link InstanceParts#get}.
+   */
+  public <T> T derived(String format, Supplier<T> build, ToIntFunction<T> bytes) {
     List<Long> revisions = records().map(record -> record.stat().modifiedRevision()).toList();
-    return InstanceParts.encoded(view, revisions + format, encode);
+    return InstanceParts.get(view, revisions + format, build, bytes);
   }
 
   /** Returns the Consul node's fields from its record, or else from this instance's copy. */

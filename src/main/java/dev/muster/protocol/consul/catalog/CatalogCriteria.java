@@ -86,14 +86,11 @@ record CatalogCriteria(
     return InstanceParts.jsonArray(
         entries.map(
             entry ->
-                entry.encodedAs(
+                entry.derived(
                     key,
                     () ->
-                        render
-                            .apply(entry)
-                            .filter(filter)
-                            .map(GoJson::encode)
-                            .orElse(new byte[0]))));
+                        render.apply(entry).filter(filter).map(GoJson::encode).orElse(new byte[0]),
+                    json -> json.length)));
   }
 
   boolean selectsAll() {
