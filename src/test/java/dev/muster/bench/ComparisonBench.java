@@ -14,11 +14,14 @@ import java.util.stream.Stream;
 /**
  * Compares three Muster nodes with three servers of Consul and of ZooKeeper, one cluster at a time.
  * The argument {@code consul} or {@code zookeeper} selects one peer, and {@code release JAR}
- * compares with another build of Muster. See docs/reference/performance.md.
+ * compares with another build of Muster. {@code -Dbench.workloads=reads,polls} selects HTTP
+ * workloads. See docs/reference/performance.md.
  */
 public final class ComparisonBench {
   static final String[] JVM = System.getProperty("bench.jvm", "-Xmx2g").split(" +");
   static final int WARM_SECONDS = Integer.getInteger("bench.warm-seconds", 50);
+  private static final int JVM_WARM_SECONDS =
+      Integer.getInteger("bench.workload-warm-seconds", 1 + WARM_SECONDS / 7);
   private static final int ROUNDS = Integer.getInteger("bench.rounds", 3);
   private static final String NATIVE = System.getProperty("bench.native");
   private static final Duration SET_DURATION = Duration.ofSeconds(2);
@@ -42,7 +45,7 @@ public final class ComparisonBench {
           (directory, results) -> http(HttpCluster.consul(directory), "Consul", 1, results));
       subjects.add(
           (directory, results) ->
-              http(HttpCluster.muster(nodes(directory)), "JVM", 1 + WARM_SECONDS / 7, results));
+              http(HttpCluster.muster(nodes(directory)), "JVM", JVM_WARM_SECONDS, results));
       if (NATIVE != null) {
         subjects.add(
             (directory, results) -> {
@@ -74,7 +77,7 @@ public final class ComparisonBench {
       MusterCluster nodes = nodes(directory).jvm(options);
       nodes.nodes().forEach(node -> node.build(jar));
       try (HttpCluster cluster = HttpCluster.muster(nodes)) {
-        new HttpWorkloads(cluster, name, 1 + WARM_SECONDS / 7, results).runForRegressions();
+        new HttpWorkloads(cluster, name, JVM_WARM_SECONDS, results).runForRegressions();
       }
     };
   }

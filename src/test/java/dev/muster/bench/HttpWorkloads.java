@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** One round of the comparison with Consul, on a cluster that has just become ready. */
 final class HttpWorkloads {
@@ -18,6 +19,10 @@ final class HttpWorkloads {
   private static final int WARM_PUBLISHES = 12;
   private static final int PUBLISHES = 7;
   private static final Duration FAILOVER_WITHIN = Duration.ofSeconds(6);
+
+  /** The names of the workloads to run, from the property {@code bench.workloads}. */
+  private static final Set<String> SELECTED =
+      select("writes", "reads", "polls", "hot", "lists", "registrations", "failover");
 
   private final MusterClient http = new MusterClient(Duration.ofSeconds(10));
   private final Wrk wrk = new Wrk();
@@ -37,7 +42,17 @@ final class HttpWorkloads {
     this.results = results;
   }
 
-  /** Runs all workloads, and kills the leader in the last one. */
+  private static Set<String> select(String... all) {
+    List<String> chosen =
+        List.of(System.getProperty("bench.workloads", String.join(",", all)).split(",", -1));
+    if (!List.of(all).containsAll(chosen)) {
+      throw new IllegalArgumentException(
+          "bench.workloads must be some of " + List.of(all) + ", not " + chosen);
+    }
+    return Set.copyOf(chosen);
+  }
+
+  /** Runs the selected workloads, and kills the leader in the last one. */
   void run() throws Exception {
     results.add(Row.cost("Three nodes ready, ms"), subject, cluster.readyMillis());
     Request write = HttpApi.CONSUL.write();
@@ -49,18 +64,23 @@ final class HttpWorkloads {
     }
     results.add(Row.cost("Resident memory after writes, MiB"), subject, residentBytes / 0x1p20);
 
-    measure(Row.rate("Writes"), api -> rate(api.write()));
-    measure(Row.rate("Default reads"), api -> rate(api.read()));
-    measure(Row.rate("Stale reads"), api -> rate(api.staleRead()));
-    measure(Row.cost("Publish to the last of 5,000 long polls, ms"), this::deliveryMillis);
-    measure(Row.rate("Writes to one key"), api -> rate(api.write("hot")));
-    measure(Row.rate("Instance lists"), this::listRate);
-    measure(Row.rate("Registrations"), api -> rate(api.registration()));
-    results.add(
-        Row.cost("Failover, ms"),
-        subject,
-        Failover.gapMillis(
-            cluster.followers(), HttpApi.CONSUL.items(), cluster.leader()::kill, FAILOVER_WITHIN));
+    measure("writes", Row.rate("Writes"), api -> rate(api.write()));
+    measure("reads", Row.rate("Default reads"), api -> rate(api.read()));
+    measure("reads", Row.rate("Stale reads"), api -> rate(api.staleRead()));
+    measure("polls", Row.cost("Publish to the last of 5,000 long polls, ms"), this::deliveryMillis);
+    measure("hot", Row.rate("Writes to one key"), api -> rate(api.write("hot")));
+    measure("lists", Row.rate("Instance lists"), this::listRate);
+    measure("registrations", Row.rate("Registrations"), api -> rate(api.registration()));
+    if (SELECTED.contains("failover")) {
+      results.add(
+          Row.cost("Failover, ms"),
+          subject,
+          Failover.gapMillis(
+              cluster.followers(),
+              HttpApi.CONSUL.items(),
+              cluster.leader()::kill,
+              FAILOVER_WITHIN));
+    }
   }
 
   /**
@@ -69,14 +89,14 @@ final class HttpWorkloads {
   void runForRegressions() throws Exception {
     results.add(Row.cost("Three nodes ready, ms"), subject, cluster.readyMillis());
     wrk.run(leader, HttpApi.CONSUL.write(), ComparisonBench.WARM_SECONDS);
-    measureInRows("Writes", api -> rate(api.write()));
-    measureInRows("Writes to one key", api -> rate(api.write("hot")));
-    measureInRows("Instance lists", this::listRate);
-    measureInRows("Registrations", api -> rate(api.registration()));
+    measureInRows("writes", "Writes", api -> rate(api.write()));
+    measureInRows("hot", "Writes to one key", api -> rate(api.write("hot")));
+    measureInRows("lists", "Instance lists", this::listRate);
+    measureInRows("registrations", "Registrations", api -> rate(api.registration()));
   }
 
-  private void measureInRows(String name, Workload workload) throws Exception {
-    for (HttpApi api : cluster.apis()) {
+  private void measureInRows(String id, String name, Workload workload) throws Exception {
+    for (HttpApi api : apisFor(id)) {
       results.add(Row.rate(name + " (" + api.name() + ")"), subject, workload.measure(api));
     }
   }
@@ -85,8 +105,13 @@ final class HttpWorkloads {
     double measure(HttpApi api) throws Exception;
   }
 
-  private void measure(Row row, Workload workload) throws Exception {
-    for (HttpApi api : cluster.apis()) {
+  /** Returns the APIs to measure a workload with, which are none unless it is selected. */
+  private List<HttpApi> apisFor(String id) {
+    return SELECTED.contains(id) ? cluster.apis() : List.of();
+  }
+
+  private void measure(String id, Row row, Workload workload) throws Exception {
+    for (HttpApi api : apisFor(id)) {
       String name = cluster.apis().size() == 1 ? subject : subject + ", " + api.name();
       results.add(row, name, workload.measure(api));
     }
