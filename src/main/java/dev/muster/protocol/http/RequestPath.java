@@ -23,6 +23,9 @@ public record RequestPath(List<String> segments) {
 
   private static final String KEY = RequestPath.class.getName();
 
+  /** The segments that start most paths. Sharing them saves memory in every waiting request. */
+  private static final List<String> COMMON_START = List.of("api", "v1", "namespaces");
+
   /** Returns the path attached to the request, or else parses it. */
   public static RequestPath of(RoutingContext context) {
     RequestPath path = context.get(KEY);
@@ -46,7 +49,11 @@ public record RequestPath(List<String> segments) {
       if (end < 0) {
         end = raw.length();
       }
-      segments.add(segment(raw, start, end));
+      String common =
+          segments.size() < COMMON_START.size() ? COMMON_START.get(segments.size()) : null;
+      boolean isCommon =
+          common != null && common.length() == end - start && raw.startsWith(common, start);
+      segments.add(isCommon ? common : segment(raw, start, end));
       start = end + 1;
     }
     return new RequestPath(Collections.unmodifiableList(segments));

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** A request to an adapter. Unlike the REST API, adapters ignore unknown parameters. */
 public final class Exchange {
@@ -30,7 +31,7 @@ public final class Exchange {
 
   private final RoutingContext context;
   private final Routes.Match match;
-  private final Map<String, List<String>> parameters = new HashMap<>();
+  private final Map<String, List<String>> parameters = new TreeMap<>();
   private String namespace;
 
   Exchange(RoutingContext context, Routes.Match match, String namespace) {
@@ -137,10 +138,13 @@ public final class Exchange {
    */
   public void identify(String app, String host, Map<String, String> labels) {
     Caller caller = call().caller();
-    Map<String, String> all = new HashMap<>(labels);
-    all.values().removeIf(String::isEmpty);
-    all.put("app", app);
-    all.putAll(caller.labels());
+    Map<String, String> all = Map.of("app", app);
+    if (!labels.isEmpty() || !caller.labels().isEmpty()) {
+      all = new HashMap<>(labels);
+      all.values().removeIf(String::isEmpty);
+      all.put("app", app);
+      all.putAll(caller.labels());
+    }
     String name = Objects.requireNonNullElse(caller.clientId(), app.replace('/', '.') + "@" + host);
     call().fromClient(ClientIdentity.isName(name) ? name : null, all);
   }
@@ -162,11 +166,13 @@ public final class Exchange {
     }
     for (String pair : pairs) {
       if (!pair.isEmpty()) {
-        String[] parts = pair.split("=", 2);
+        int equals = pair.indexOf('=');
+        String name = equals < 0 ? pair : pair.substring(0, equals);
+        String value = equals < 0 ? "" : pair.substring(equals + 1);
         parameters
             .computeIfAbsent(
-                PercentEncoding.decode(parts[0], "parameters"), name -> new ArrayList<>(1))
-            .add(parts.length == 1 ? "" : PercentEncoding.decode(parts[1], "parameters"));
+                PercentEncoding.decode(name, "parameters"), first -> new ArrayList<>(1))
+            .add(PercentEncoding.decode(value, "parameters"));
       }
     }
   }

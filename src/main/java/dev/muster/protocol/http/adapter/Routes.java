@@ -7,6 +7,7 @@ import dev.muster.service.Action;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,13 +45,20 @@ public final class Routes {
       boolean isPublic,
       Handler handler) {}
 
-  record Match(Route route, Matcher matcher) {
+  /** A matched route. It copies the parameters, so that a long poll retains no matcher. */
+  record Match(Route route, List<String> values) {
+    static Match of(Route route, Matcher matcher) {
+      String[] values = new String[matcher.groupCount()];
+      Arrays.setAll(values, index -> matcher.group(index + 1));
+      return new Match(route, List.of(values));
+    }
+
     String parameter(String name) {
       int index = route.parameterNames().indexOf(name);
       if (index < 0) {
         throw new IllegalArgumentException(route.template() + " has no parameter " + name);
       }
-      return matcher.group(index + 1);
+      return values.get(index);
     }
   }
 
@@ -110,7 +118,7 @@ public final class Routes {
       Matcher matcher = route.pattern().matcher(path);
       if (matcher.matches()) {
         if (route.method().equals(wanted)) {
-          return new Match(route, matcher);
+          return Match.of(route, matcher);
         }
         allowed.add(route.method().name());
       }

@@ -14,6 +14,7 @@ import dev.muster.protocol.rest.binding.StreamParams;
 import dev.muster.protocol.rest.config.ConfigItemResource.MetadataParams;
 import dev.muster.service.Workers;
 import io.quarkus.vertx.http.runtime.filters.Filters;
+import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -100,6 +101,8 @@ class DirectItemRoute {
   private void serve(
       RoutingContext context, Endpoint endpoint, ItemPath item, Supplier<Uni<HttpResult>> method) {
     RequestGate.tagMetrics(template);
+    // Only Quarkus' authorization filter reads it, and a long poll would retain it.
+    context.remove(QuarkusHttpUser.DEFERRED_IDENTITY_KEY);
     Uni<HttpResult> result;
     try {
       result = RequestBinder.invoke(endpoint, context, item.namespace(), method);
