@@ -37,6 +37,7 @@ final class Workload {
       GET ~/configs/shop/application.yaml?consistency=linearizable
       PUT ~/services/payment/instances/r# application/json \
       {"address":"10.0.0.7","port":8443,"ttlSeconds":600}
+      PUT ~/services/payment/instances/r#/lease
       GET ~/services/payment/instances?health=passing
       PUT /v1/kv/keys/# text/plain third
       PUT /v1/kv/keys/# text/plain fourth
@@ -44,6 +45,8 @@ final class Workload {
       GET /v1/kv/keys/#?stale
       PUT /v1/catalog/register application/json \
       {"Node":"n#","Address":"10.0.0.7","Service":{"ID":"c#","Service":"s#","Port":8443}}
+      PUT /v1/catalog/register application/json \
+      {"Node":"n#","Address":"10.0.0.7","Service":{"ID":"d#","Service":"s#","Port":8444}}
       GET /v1/health/service/s#?passing
       GET /spring/shop/default
       GET /eureka/apps/S#

@@ -24,6 +24,7 @@ import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Node;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.ClientSummary.TargetType;
 import io.smallrye.mutiny.Uni;
@@ -112,6 +113,12 @@ public class AgentService {
     return ServiceView.ignoringCase(store.local(), namespace, text).stream()
         .map(ServiceView::name)
         .toList();
+  }
+
+  /** Returns whether this server's replica still has the entry as it was read. */
+  public boolean isCurrent(ServiceEntry entry) {
+    Node node = store.local().tree().find(entry.key().path());
+    return node != null && node.stat().modifiedRevision() == entry.stat().modifiedRevision();
   }
 
   public boolean mayRegisterNodes(Call call, String namespace) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -56,12 +57,14 @@ public final class Extras {
 
     private final String metadataKey = PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
 
+    private final String partPrefix = metadataKey + ".";
+
     private String part(int number) {
-      return number == 1 ? metadataKey : metadataKey + "." + number;
+      return number == 1 ? metadataKey : partPrefix + number;
     }
   }
 
-  private final SortedMap<String, String> metadata;
+  private final NavigableMap<String, String> metadata;
 
   public Extras(Map<String, String> metadata) {
     this.metadata = new TreeMap<>(metadata);
@@ -104,7 +107,11 @@ public final class Extras {
   /** Sets a value. An empty one removes the key. */
   public void put(Key key, String value) {
     metadata.remove(key.metadataKey);
-    metadata.keySet().removeIf(name -> name.startsWith(key.metadataKey + "."));
+    String next;
+    while ((next = metadata.ceilingKey(key.partPrefix)) != null
+        && next.startsWith(key.partPrefix)) {
+      metadata.remove(next);
+    }
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
     for (int start = 0, part = 1; start < utf8.length; part++) {
       int end = Math.min(utf8.length, start + PART_BYTES_MAX);
@@ -118,7 +125,11 @@ public final class Extras {
 
   /** Stores a value as JSON, unless it is null or equals the default. */
   public <T> void putJson(Key key, @Nullable T value, T defaultValue) {
-    put(key, value == null || value.equals(defaultValue) ? "" : JSON.valueToTree(value).toString());
+    if (value == null || value.equals(defaultValue)) {
+      put(key, "");
+    } else {
+      put(key, value instanceof Boolean ? value.toString() : JSON.valueToTree(value).toString());
+    }
   }
 
   /** Returns the user's metadata together with the extras. */

@@ -148,6 +148,9 @@ public class KvSessionService {
    * miss a check that recovers before its next scan.
    */
   public Uni<Void> endFailedOn(String namespace, String node) {
+    if (KvNodes.SESSIONS.members(writer.store().local(), namespace).isEmpty()) {
+      return Uni.createFrom().voidItem();
+    }
     return Workers.resumeOnEventLoop(
         Uni.createFrom()
             .completionStage(

@@ -61,6 +61,16 @@ class CatalogWriteRoutes implements ConsulRoutes {
       }
       return fields;
     }
+
+    /** Returns the edit that stores the node's fields in a record or an instance. */
+    Consumer<Extras> nodeFields(String nodeAddress) {
+      return extras -> {
+        extras.put(Extras.Key.NODE_ADDRESS, nodeAddress);
+        extras.put(Extras.Key.NODE_ID, or(id, ""));
+        extras.putJson(Extras.Key.NODE_META, GoFields.map(nodeMeta), Map.of());
+        extras.putJson(Extras.Key.NODE_FIELDS, returnedFields(), Map.of());
+      };
+    }
   }
 
   record Deregister(@Nullable String node, @Nullable String serviceId, @Nullable String checkId) {}
@@ -91,6 +101,47 @@ class CatalogWriteRoutes implements ConsulRoutes {
   private Uni<?> register(Exchange exchange, Register body) {
     NodeAgent agent = agents.named(exchange, GoFields.required("Node", body.node));
     agent.requireLocal(body);
+    ServiceDefinition service = body.service;
+    if (service == null || !CheckDefinition.all(body.check, body.checks).isEmpty()) {
+      return registerAll(agent, body);
+    }
+    return agent
+        .reader()
+        .localView(service.serviceId())
+        .onFailure() // For example, the namespace may not have reached this server yet.
+        .recoverWithNull()
+        .chain(
+            view ->
+                view == null ? registerAll(agent, body) : addService(agent, view, service, body));
+  }
+
+  /**
+   * Adds a service to a known node in a single transaction, which is all that most requests need.
+   *
+   * <p>The view may be stale. After the write, this server has every change that preceded the
+   * request. If one of them changed the node's record, the request is carried out again in full.
+   */
+  static Uni<Void> addService(
+      NodeAgent agent, NodeView view, ServiceDefinition service, Register body) {
+    ServiceEntry record = view.soleRecord().orElse(null);
+    if (record == null) {
+      return registerAll(agent, body);
+    }
+    String address =
+        body.skipNodeUpdate ? record.nodeAddress() : GoFields.required("Address", body.address);
+    Consumer<Extras> putNodeFields = body.nodeFields(address);
+    if (!body.skipNodeUpdate && !hasNodeFields(view, putNodeFields)) {
+      return registerAll(agent, body);
+    }
+    var noChecks = new CheckBatch(Map.of(), true, false);
+    return agent
+        .register(Uni.createFrom().item(view), service, address, putNodeFields, noChecks)
+        .chain(
+            () -> agent.isCurrent(record) ? agent.endFailedSessions() : registerAll(agent, body));
+  }
+
+  /** Registers whatever differs from a linearizable view of the node. */
+  private static Uni<Void> registerAll(NodeAgent agent, Register body) {
     String serviceId = body.service == null ? "" : body.service.serviceId();
     boolean affectsOtherServices =
         serviceId.isEmpty()
@@ -98,20 +149,14 @@ class CatalogWriteRoutes implements ConsulRoutes {
     return agent
         .reader()
         .view(affectsOtherServices ? null : serviceId)
-        .call(view -> register(agent, view, body));
+        .chain(view -> registerAll(agent, view, body));
   }
 
-  private static Uni<Void> register(NodeAgent agent, NodeView view, Register body) {
+  private static Uni<Void> registerAll(NodeAgent agent, NodeView view, Register body) {
     ServiceDefinition service = body.service;
     Optional<String> existingAddress = body.skipNodeUpdate ? view.address() : Optional.empty();
     String address = existingAddress.orElseGet(() -> GoFields.required("Address", body.address));
-    Consumer<Extras> putNodeFields =
-        extras -> {
-          extras.put(Extras.Key.NODE_ADDRESS, address);
-          extras.put(Extras.Key.NODE_ID, or(body.id, ""));
-          extras.putJson(Extras.Key.NODE_META, GoFields.map(body.nodeMeta), Map.of());
-          extras.putJson(Extras.Key.NODE_FIELDS, body.returnedFields(), Map.of());
-        };
+    Consumer<Extras> putNodeFields = body.nodeFields(address);
     // If the node record cannot be stored, the caller can still register a service. The service
     // then carries the node's fields.
     boolean storesNode = view.extended() && agent.mayRegisterNodes();
@@ -126,8 +171,6 @@ class CatalogWriteRoutes implements ConsulRoutes {
 
     boolean keepsNode =
         existingAddress.isPresent() || (service != null && hasNodeFields(view, putNodeFields));
-    // Most requests only add a service to a known node, which takes a single transaction.
-    boolean keepsRecords = keepsNode && checks.isEmpty() && view.soleRecord().isPresent();
     Uni<Void> writes = Uni.createFrom().voidItem();
     if (!keepsNode && (storesNode || (service == null && checks.isEmpty()))) {
       writes = writes.chain(() -> agent.putNode(view, address, putNodeFields));
@@ -136,10 +179,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
       var serviceChecks =
           new CheckBatch(
               Objects.requireNonNullElse(checks.remove(serviceId), Map.of()), true, false);
-      Uni<NodeView> before =
-          keepsRecords
-              ? Uni.createFrom().item(view)
-              : Uni.createFrom().deferred(() -> agent.reader().localView(serviceId));
+      Uni<NodeView> before = Uni.createFrom().deferred(() -> agent.reader().localView(serviceId));
       writes =
           writes.chain(
               () -> agent.register(before, service, address, putNodeFields, serviceChecks));
@@ -153,7 +193,7 @@ class CatalogWriteRoutes implements ConsulRoutes {
                       ? agent.putNodeChecks(batch)
                       : agent.putChecks(view.service(ownerChecks.getKey()).orElseThrow(), batch));
     }
-    return writes.call(() -> keepsRecords ? agent.endFailedSessions() : agent.propagateChecks());
+    return writes.call(agent::propagateChecks);
   }
 
   /** Returns whether the node's record exists and already has the fields. */

@@ -109,6 +109,10 @@ final class NodeAgent {
     return reader;
   }
 
+  boolean isCurrent(ServiceEntry entry) {
+    return dependencies.agents.isCurrent(entry);
+  }
+
   boolean mayRegisterNodes() {
     return dependencies.agents.mayRegisterNodes(call, namespace);
   }

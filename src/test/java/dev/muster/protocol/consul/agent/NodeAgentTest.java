@@ -74,6 +74,38 @@ class NodeAgentTest {
     assertEquals(Health.CRITICAL, InstanceStatus.health(instance));
   }
 
+  @Test
+  void restoresANodeAddressThatChangedAfterItsView() {
+    put("catalog/register", CATALOG + "}");
+    NodeView stale = view();
+    put("catalog/register", "{'Node':'127.0.0.1','Address':'127.0.0.2'}");
+
+    addService(stale);
+
+    assertEquals(NODE, view().soleRecord().orElseThrow().nodeAddress());
+    assertEquals(1, view().services().size());
+  }
+
+  @Test
+  void restoresANodeThatWasRemovedAfterItsView() {
+    put("catalog/register", CATALOG + "}");
+    NodeView stale = view();
+    put("catalog/deregister", CATALOG + "}");
+
+    addService(stale);
+
+    assertEquals(1, view().recordCount());
+    assertEquals(1, view().services().size());
+  }
+
+  private void addService(NodeView before) {
+    String json = (CATALOG + ",'Service':{'Service':'web'}}").replace('\'', '"');
+    var body = GoJson.decode(json.getBytes(UTF_8), CatalogWriteRoutes.Register.class);
+    CatalogWriteRoutes.addService(agent(), before, Objects.requireNonNull(body.service()), body)
+        .await()
+        .atMost(TIMEOUT);
+  }
+
   private void registerWithoutChecks(NodeView before) {
     var web = GoJson.decode("{\"Name\":\"web\"}".getBytes(UTF_8), ServiceDefinition.class);
     var checks = new CheckBatch(Map.of(), false, true);
