@@ -126,7 +126,7 @@ final class ReadIndex {
       running = reads != null;
     }
     if (reads != null) {
-      new Round(withinRoundTimeout(reads.revision)).start();
+      new Round(reads.revision).start();
     }
   }
 
@@ -151,7 +151,13 @@ final class ReadIndex {
       List.of(own.raftId(), leader).forEach(this::ask);
       fastest.forEach(this::ask);
       CompletableFuture.delayedExecutor(HEDGE_MILLIS, MILLISECONDS, Runnable::run)
-          .execute(() -> voters.forEach(this::ask));
+          .execute(() -> hedge(voters));
+    }
+
+    /** Only a round that is this slow gets a timeout, because a timer costs two thread switches. */
+    private void hedge(List<String> voters) {
+      var unused = withinRoundTimeout(revision);
+      voters.forEach(this::ask);
     }
 
     private void ask(String member) {

@@ -6,6 +6,7 @@ import dev.muster.store.raft.log.DurableLog;
 import java.util.ArrayList;
 import java.util.List;
 import org.jgroups.Address;
+import org.jgroups.Message;
 import org.jgroups.protocols.raft.AppendResult.Result;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,25 @@ final class GuardedFollower extends RaftImpl {
     guarded.leaderCommit = Math.max(guarded.leaderCommit, leaderCommit);
     commitIndex = Math.min(leaderCommit, matchIndex);
     return new AppendResult(Result.OK, matchIndex);
+  }
+
+  /**
+   * Takes a request that only commits the entries that have already matched, and returns whether it
+   * was one. A response would tell the leader nothing new, and every lone write causes such a
+   * request.
+   */
+  boolean takeCommitNotice(Message message, AppendEntriesRequest request) {
+    boolean isNotice =
+        message.getObject() == null
+            && matchedTerm == guarded.currentTerm()
+            && request.prev_log_index == matchIndex
+            && request.leader_commit == matchIndex
+            && commitIndex < matchIndex;
+    if (isNotice) {
+      commitIndex = matchIndex;
+      guarded.leaderCommit = Math.max(guarded.leaderCommit, commitIndex);
+    }
+    return isNotice;
   }
 
   void applyCommitted() {

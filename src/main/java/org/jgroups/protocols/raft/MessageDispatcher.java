@@ -148,7 +148,10 @@ final class MessageDispatcher {
       if (!acceptLeader(from)) {
         return;
       }
-      raft.handleUpRequest(message, header);
+      if (!(raft.impl() instanceof GuardedFollower follower
+          && follower.takeCommitNotice(message, request))) {
+        raft.handleUpRequest(message, header);
+      }
       if (raft.impl() instanceof GuardedFollower follower) {
         follower.applyCommitted(); // Apply after responding, so that the leader does not wait.
       }

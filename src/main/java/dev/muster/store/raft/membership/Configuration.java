@@ -58,7 +58,13 @@ public record Configuration(long version, SortedMap<String, Member> members) {
   }
 
   public boolean isQuorum(Collection<String> names) {
-    return 2 * names.stream().filter(this::isVoter).count() > voters().size();
+    int margin = 0;
+    for (String member : members.keySet()) {
+      if (isVoter(member)) {
+        margin += names.contains(member) ? 1 : -1;
+      }
+    }
+    return margin > 0;
   }
 
   /**

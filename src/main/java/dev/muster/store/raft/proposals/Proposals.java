@@ -231,7 +231,9 @@ public final class Proposals implements AutoCloseable {
       } else {
         done = inFlight.onApplied(entry, result.verdict());
       }
-      lock.notifyAll();
+      if (!queue.isEmpty() || inFlight.isResendScheduled()) {
+        lock.notifyAll();
+      }
     }
     if (done != null) {
       completer.complete(done, result.replies(), result.states());
