@@ -148,10 +148,10 @@ final class ReadIndex {
       // An abstaining member needs the barrier, so that it is not ready before it has caught up.
       List<String> voters = own.abstaining() ? List.of() : own.configuration().voters();
       candidates.addAll(voters);
-      List.of(own.raftId(), leader).forEach(this::ask);
-      fastest.forEach(this::ask);
       CompletableFuture.delayedExecutor(HEDGE_MILLIS, MILLISECONDS, Runnable::run)
           .execute(() -> hedge(voters));
+      List.of(own.raftId(), leader).forEach(this::ask);
+      fastest.forEach(this::ask);
     }
 
     /** Only a round that is this slow gets a timeout, because a timer costs two thread switches. */
