@@ -13,6 +13,7 @@ import java.util.Set;
 /** One round of the comparison with Consul, on a cluster that has just become ready. */
 final class HttpWorkloads {
   private static final int FIRST_SECONDS = 10;
+  private static final int KEY_CREATION_SECONDS = 3;
   private static final int MEASURED_SECONDS = Integer.getInteger("bench.seconds", 5);
   private static final int LISTED_INSTANCES = 50;
   private static final int LONG_POLLS = 5_000;
@@ -65,6 +66,11 @@ final class HttpWorkloads {
     results.add(Row.cost("Resident memory after writes, MiB"), subject, residentBytes / 0x1p20);
 
     measure("writes", Row.rate("Writes"), api -> rate(api.write()));
+    for (HttpApi api : apisFor("reads")) {
+      if (!rates.containsKey(api.write())) {
+        wrk.run(leader, api.write(), KEY_CREATION_SECONDS);
+      }
+    }
     measure("reads", Row.rate("Default reads"), api -> rate(api.read()));
     measure("reads", Row.rate("Stale reads"), api -> rate(api.staleRead()));
     measure("polls", Row.cost("Publish to the last of 5,000 long polls, ms"), this::deliveryMillis);
