@@ -1,6 +1,5 @@
 package dev.muster.protocol.nacos;
 
-import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.access.permission.Address;
 import dev.muster.compat.nacos.NacosFields;
 import dev.muster.compat.nacos.NacosInstances;
@@ -311,11 +310,8 @@ class GrpcRequests {
   }
 
   private static Uni<Versioned<Map<String, Object>>> serviceInfo(
-      InstanceQuery query, Uni<Versioned<RawValue>> read) {
-    return read.map(
-        result ->
-            result.map(
-                hosts -> Map.of("serviceInfo", query.serviceInfo(query.service().name(), hosts))));
+      InstanceQuery query, Uni<Versioned<byte[]>> read) {
+    return read.map(result -> result.map(query::grpcFields));
   }
 
   private Uni<Versioned<Map<String, Object>>> listServices(Request request) {

@@ -70,6 +70,7 @@ final class NacosConnection {
   private final Dependencies dependencies;
   private final HttpConnection transport;
   private final Context eventLoop;
+
   private final String address;
   private final ConnectionLeases.Lease lease;
   private final NacosWatches watches;
@@ -109,6 +110,7 @@ final class NacosConnection {
     this.dependencies = dependencies;
     this.transport = transport;
     this.eventLoop = eventLoop;
+
     this.address = transport.remoteAddress().hostAddress();
     this.lease = dependencies.leases.create("Nacos client " + address, LEASE_MILLIS);
     this.watches =
@@ -241,6 +243,7 @@ final class NacosConnection {
     Map<String, Object> body = new HashMap<>(fields);
     body.put("requestId", requestId);
     return Workers.run(large, () -> NacosPayload.encode(type, body))
+        .call(message -> PushPacer.ofCurrentLoop().turn(message.length()))
         .flatMap(
             message ->
                 Uni.createFrom()

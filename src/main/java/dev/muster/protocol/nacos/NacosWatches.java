@@ -1,6 +1,5 @@
 package dev.muster.protocol.nacos;
 
-import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.compat.nacos.NacosFields;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.error.ErrorCode;
@@ -113,7 +112,7 @@ final class NacosWatches {
   }
 
   /** Watches a service, and returns its current instances. */
-  Uni<Versioned<RawValue>> subscribe(Call call, InstanceQuery query) {
+  Uni<Versioned<byte[]>> subscribe(Call call, InstanceQuery query) {
     var watch = new ServiceWatch(query);
     return naming
         .hosts(call, query, ReadOptions.LOCAL, watch.name())
@@ -239,12 +238,9 @@ final class NacosWatches {
           .flatMap(hosts -> hosts.isUnchanged() ? Uni.createFrom().item(true) : push(hosts));
     }
 
-    private Uni<Boolean> push(Versioned<RawValue> hosts) {
+    private Uni<Boolean> push(Versioned<byte[]> hosts) {
       return connection
-          .push(
-              "NotifySubscriberRequest",
-              Map.of("serviceInfo", query.serviceInfo(query.service().name(), hosts.get())),
-              hosts.large())
+          .push("NotifySubscriberRequest", query.grpcFields(hosts.get()), false)
           .invoke(
               accepted -> {
                 if (accepted) {

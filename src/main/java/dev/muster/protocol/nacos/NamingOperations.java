@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.muster.compat.nacos.NacosFields;
 import dev.muster.compat.nacos.NacosInstances;
 import dev.muster.compat.nacos.ServiceId;
@@ -52,8 +53,14 @@ class NamingOperations {
       return new InstanceQuery(ServiceId.of(fields), clusters, fields.flag("healthyOnly", false));
     }
 
+    /** Returns the fields of a gRPC response or push, which share the array of instances. */
+    Map<String, Object> grpcFields(byte[] hosts) {
+      var shared = UnsafeByteOperations.unsafeWrap(hosts);
+      return Map.of("serviceInfo", NacosPayload.json(serviceInfo(service.name(), shared)));
+    }
+
     /** Wraps a result. The name includes the group over HTTP, but not over gRPC. */
-    Map<String, Object> serviceInfo(String name, RawValue hosts) {
+    Map<String, Object> serviceInfo(String name, Object hosts) {
       return Map.of(
           "name",
           name,
@@ -83,19 +90,10 @@ class NamingOperations {
    *
    * @param subscription identifies a subscription that drains wait for; null for a one-off read
    */
-  Uni<Versioned<RawValue>> hosts(
+  Uni<Versioned<byte[]>> hosts(
       Call call, InstanceQuery query, ReadOptions options, @Nullable String subscription) {
     return catalog.instances(
-        call,
-        query.service.key(),
-        options,
-        subscription,
-        view -> {
-          Observation<byte[]> json = observe(query, view);
-          return Observation.of(view.version(), () -> raw(json.value().get()))
-              .slowIf(view.isLarge())
-              .cachedAs(json.cacheKey());
-        });
+        call, query.service.key(), options, subscription, view -> observe(query, view));
   }
 
   /**
@@ -121,10 +119,10 @@ class NamingOperations {
   }
 
   /** Reads the matching instances once. */
-  Uni<Versioned<RawValue>> hosts(Call call, InstanceQuery query) {
+  Uni<Versioned<byte[]>> hosts(Call call, InstanceQuery query) {
     return hosts(call, query, ReadOptions.LOCAL, null)
         .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_NAMESPACE))
-        .recoverWithItem(Versioned.of(new RawValue("[]")));
+        .recoverWithItem(Versioned.of("[]".getBytes(UTF_8)));
   }
 
   /** Reads one service, which has no instances if it does not exist. */

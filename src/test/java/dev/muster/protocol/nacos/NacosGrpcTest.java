@@ -20,6 +20,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,6 +120,31 @@ class NacosGrpcTest {
     assertFalse(drainStatus().getBoolean("drained"));
     client.acknowledge(push);
     Await.until("the drain is confirmed", () -> drainStatus().getBoolean("drained"));
+  }
+
+  @Test
+  void aLaggingSubscriberOfALargeServiceSkipsToTheNewestList() {
+    String instance = "{\"address\":\"127.0.0.1\",\"port\":81,\"ephemeral\":false}";
+    IntConsumer add =
+        id ->
+            given()
+                .contentType("application/json")
+                .body(instance)
+                .put(instancesUrl() + "/" + id)
+                .then()
+                .statusCode(201);
+    register(client, IntStream.rangeClosed(1_001, 1_300).boxed().toArray(Integer[]::new));
+    JsonNode response =
+        client.request("SubscribeService", Map.of("serviceName", "cart", "subscribe", true));
+    assertEquals(300, response.at("/serviceInfo/hosts").size());
+    add.accept(1);
+    JsonNode push = client.nextPush().orElseThrow();
+    assertEquals(301, push.at("/serviceInfo/hosts").size());
+    assertTrue(push.toString().length() > PushPacer.IMMEDIATE_BYTES_MAX);
+
+    IntStream.of(2, 3, 4).forEach(add);
+    client.acknowledge(push);
+    assertEquals(304, client.nextPush().orElseThrow().at("/serviceInfo/hosts").size());
   }
 
   @Test
