@@ -3,6 +3,7 @@ package dev.muster.protocol.zookeeper;
 import dev.muster.store.core.Bytes;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -100,10 +101,26 @@ final class OutputBuffer {
     return frame.toByteArray();
   }
 
+  /**
+   * The archive that every response is serialized to. It also takes parts that are encoded already.
+   */
+  static final class Archive extends BinaryOutputArchive {
+    private final DataOutputStream out;
+
+    private Archive(DataOutputStream out) {
+      super(out);
+      this.out = out;
+    }
+
+    void writeEncoded(byte[] part) throws IOException {
+      out.write(part);
+    }
+  }
+
   private static final class Frames extends ByteArrayOutputStream {
     private static final int RETAINED_BYTES_MAX = 4 << 10;
 
-    private final BinaryOutputArchive archive = BinaryOutputArchive.getArchive(this);
+    private final Archive archive = new Archive(new DataOutputStream(this));
 
     /** Shrinks the buffer after a large response. */
     @Override

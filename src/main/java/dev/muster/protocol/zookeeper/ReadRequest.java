@@ -3,6 +3,7 @@ package dev.muster.protocol.zookeeper;
 import dev.muster.compat.zookeeper.model.KeeperCode;
 import dev.muster.compat.zookeeper.model.ZnodeException;
 import dev.muster.compat.zookeeper.read.ZnodeReader;
+import dev.muster.protocol.http.ResponseCache;
 import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,9 +18,7 @@ import org.apache.zookeeper.proto.GetACLResponse;
 import org.apache.zookeeper.proto.GetAllChildrenNumberRequest;
 import org.apache.zookeeper.proto.GetAllChildrenNumberResponse;
 import org.apache.zookeeper.proto.GetChildren2Request;
-import org.apache.zookeeper.proto.GetChildren2Response;
 import org.apache.zookeeper.proto.GetChildrenRequest;
-import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.proto.GetEphemeralsRequest;
@@ -29,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** A decoded read: whether it sets a watch, and how to compute its response. */
 record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
   /** Returns null if the opcode is not a read. */
-  static @Nullable ReadRequest decode(int type, InputArchive in) throws IOException {
+  static @Nullable ReadRequest decode(int type, InputArchive in, ResponseCache cache)
+      throws IOException {
     return switch (type) {
       case OpCode.EXISTS -> {
         var request = Jute.read(new ExistsRequest(), in);
@@ -38,10 +38,10 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
             watch,
             reader -> new ExistsResponse(Jute.stat(reader.exists(request.getPath(), watch))));
       }
-      case OpCode.GET_DATA, OpCode.GET_CHILDREN -> of(ZooKeeperOperation.read(type, in));
+      case OpCode.GET_DATA, OpCode.GET_CHILDREN -> of(ZooKeeperOperation.read(type, in), cache);
       case OpCode.GET_CHILDREN_2 -> {
         var request = Jute.read(new GetChildren2Request(), in);
-        yield new ReadRequest(request.getWatch(), reader -> children(reader, request));
+        yield children(request.getPath(), request.getWatch(), true, cache);
       }
       case OpCode.GET_ACL -> {
         String path = Jute.read(new GetACLRequest(), in).getPath();
@@ -60,21 +60,19 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
       case OpCode.MULTI_READ -> {
         List<ZooKeeperOperation> all = MultiRecord.read(in, false);
         yield new ReadRequest(
-            all.stream().anyMatch(each -> of(each).watches()), reader -> multi(reader, all));
+            all.stream().anyMatch(each -> of(each, cache).watches()),
+            reader -> multi(reader, all, cache));
       }
       default -> null;
     };
   }
 
-  private static ReadRequest of(ZooKeeperOperation operation) {
+  private static ReadRequest of(ZooKeeperOperation operation, ResponseCache cache) {
     if (operation.request() instanceof GetDataRequest request) {
       return new ReadRequest(request.getWatch(), reader -> data(reader, request));
     }
     var request = (GetChildrenRequest) operation.request();
-    boolean watch = request.getWatch();
-    return new ReadRequest(
-        watch,
-        reader -> new GetChildrenResponse(reader.children(request.getPath(), watch).value()));
+    return children(request.getPath(), request.getWatch(), false, cache);
   }
 
   private static Record data(ZnodeReader reader, GetDataRequest request) {
@@ -83,9 +81,15 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
         data.value() == Bytes.NONE ? null : data.value().array(), Jute.stat(data.stat()));
   }
 
-  private static Record children(ZnodeReader reader, GetChildren2Request request) {
-    var children = reader.children(request.getPath(), request.getWatch());
-    return new GetChildren2Response(children.value(), Jute.stat(children.stat()));
+  private static ReadRequest children(
+      String path, boolean watch, boolean withStat, ResponseCache cache) {
+    return new ReadRequest(
+        watch,
+        reader -> {
+          var children = reader.children(path, watch);
+          return ChildrenResponse.of(
+              cache, path, children.value(), withStat ? Jute.stat(children.stat()) : null);
+        });
   }
 
   private static Record acl(ZnodeReader reader, String path) {
@@ -93,7 +97,8 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
     return new GetACLResponse(acl.value().stream().map(Jute::acl).toList(), Jute.stat(acl.stat()));
   }
 
-  private static Record multi(ZnodeReader reader, List<ZooKeeperOperation> operations) {
+  private static Record multi(
+      ZnodeReader reader, List<ZooKeeperOperation> operations, ResponseCache cache) {
     List<MultiRecord.Result> results = new ArrayList<>();
     long bytes = 0;
     for (ZooKeeperOperation each : operations) {
@@ -101,7 +106,7 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
         throw new ZnodeException(KeeperCode.BAD_ARGUMENTS);
       }
       try {
-        Record body = of(each).response().apply(reader);
+        Record body = of(each, cache).response().apply(reader);
         bytes += approximateBytes(body);
         results.add(new MultiRecord.Result(each.type(), KeeperCode.OK, body));
       } catch (ZnodeException error) {
@@ -115,7 +120,6 @@ record ReadRequest(boolean watches, Function<ZnodeReader, Record> response) {
     if (body instanceof GetDataResponse read) {
       return read.getData() == null ? 0 : read.getData().length;
     }
-    List<String> names = ((GetChildrenResponse) body).getChildren();
-    return names.stream().mapToLong(name -> Integer.BYTES + name.length()).sum();
+    return ((ChildrenResponse) body).names().length();
   }
 }

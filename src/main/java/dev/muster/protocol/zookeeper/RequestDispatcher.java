@@ -108,7 +108,7 @@ final class RequestDispatcher {
       write(xid, List.of(ZooKeeperOperation.read(type, in)), false);
       return;
     }
-    ReadRequest query = ReadRequest.decode(type, in);
+    ReadRequest query = ReadRequest.decode(type, in, server.responses());
     if (query != null) {
       if (query.watches()) {
         pipeline.read(() -> readAndWatch(xid, query));

@@ -2,6 +2,7 @@ package dev.muster.protocol.zookeeper;
 
 import dev.muster.compat.zookeeper.ZnodeService;
 import dev.muster.compat.zookeeper.read.ConsistentView;
+import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import io.micrometer.core.instrument.Timer;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The state that all connections of a node share. Thread-safe. */
 final class ServerContext {
   private final ZnodeService znodes;
+  private final ResponseCache responses = new ResponseCache();
   private final ZooKeeperSettings settings;
   private final @Nullable SaslAuthenticator sasl;
 
@@ -38,6 +40,10 @@ final class ServerContext {
 
   ZnodeService znodes() {
     return znodes;
+  }
+
+  ResponseCache responses() {
+    return responses;
   }
 
   ZooKeeperSettings settings() {

@@ -194,6 +194,24 @@ class AuthorizationTest {
   }
 
   @Test
+  void aSharedListOfChildrenIsNotServedToARestrictedToken() throws Exception {
+    ZooKeeper owner = server.connect();
+    authenticate(
+        owner,
+        createToken("owner", grant("/tree/apps", Verb.READ), grant("/tree/apps", Verb.WRITE)));
+    owner.create("/apps", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    for (int i = 0; i < 50; i++) {
+      owner.create("/apps/a" + i, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+    ZooKeeper restricted = server.connect();
+    authenticate(restricted, createToken("one", grant("/tree/apps/a7", Verb.READ)));
+    for (int round = 0; round < 2; round++) {
+      assertEquals(50, owner.getChildren("/apps", false).size());
+      assertEquals(List.of("a7"), restricted.getChildren("/apps", false));
+    }
+  }
+
+  @Test
   void tokenSeesOnlyReadableNodes() throws Exception {
     ZooKeeper client = server.connect();
     authenticate(client, createToken("web", grant("/namespaces/shop", Verb.READ)));

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.catalog.Failover;
@@ -17,6 +19,8 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.Port;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
+import dev.muster.service.discovery.InstanceParts;
+import dev.muster.service.discovery.ServiceView;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
@@ -28,8 +32,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -65,6 +71,16 @@ public final class CuratorInstances {
 
   /** Added to the version of a service's children for each step of a {@link Failover}. */
   private static final int FAILOVER_VERSION_OFFSET = 1 << 24;
+
+  private static final int CACHED_SERVICES_MAX = 10_000;
+
+  /** Keyed by node identity, because every watcher lists a service's children after each change. */
+  private static final Cache<Node, Optional<Node>> SERVICES =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakKeys()
+          .maximumSize(CACHED_SERVICES_MAX)
+          .build();
 
   private CuratorInstances() {}
 
@@ -140,7 +156,7 @@ public final class CuratorInstances {
    */
   public static Node render(State state, Path path, Node node) {
     if (!InstanceKey.isInstance(path)) {
-      return hasForeignInstances(path, node) ? renderService(node) : node;
+      return ZnodeVisibility.isService(path) ? renderedService(node).orElse(node) : node;
     }
     Node service = state.tree().find(path.parent());
     Node settings = ServiceSettings.node(service);
@@ -155,7 +171,7 @@ public final class CuratorInstances {
             ? settings.stat()
             : stat;
     return Node.assemble(
-        Bytes.utf8(write(path, node, instance, isEnabled)),
+        data(state, path, node, isEnabled),
         node.attributes(),
         new Stat(
             stat.createdRevision(),
@@ -177,8 +193,12 @@ public final class CuratorInstances {
   /**
    * Leaves out of a service's children the instances of other protocols that get no traffic. Spring
    * would call them, and a payload with its status would be unreadable for other Curator clients.
+   * Returns nothing if the service has no instances of other protocols.
    */
-  private static Node renderService(Node service) {
+  private static Optional<Node> renderService(Node service) {
+    if (InstanceKey.instances(service).values().stream().noneMatch(CuratorInstances::isForeign)) {
+      return Optional.empty();
+    }
     ServiceSettings settings = ServiceSettings.of(service);
     PSortedMap<String, Node> listed = service.children();
     // Curator's caches list the children again only if their version differs.
@@ -201,22 +221,23 @@ public final class CuratorInstances {
       }
     }
     Stat stat = service.stat();
-    return Node.assemble(
-        service.data(),
-        service.attributes(),
-        new Stat(
-            stat.createdRevision(),
-            stat.createdMillis(),
-            stat.modifiedRevision(),
-            stat.modifiedMillis(),
-            stat.childrenRevision(),
-            stat.childrenMillis(),
-            stat.subtreeRevision(),
-            stat.version(),
-            stat.attributesVersion(),
-            stat.childrenCreated() + statusChanges,
-            stat.lifetime()),
-        listed);
+    return Optional.of(
+        Node.assemble(
+            service.data(),
+            service.attributes(),
+            new Stat(
+                stat.createdRevision(),
+                stat.createdMillis(),
+                stat.modifiedRevision(),
+                stat.modifiedMillis(),
+                stat.childrenRevision(),
+                stat.childrenMillis(),
+                stat.subtreeRevision(),
+                stat.version(),
+                stat.attributesVersion(),
+                stat.childrenCreated() + statusChanges,
+                stat.lifetime()),
+            listed));
   }
 
   /**
@@ -229,10 +250,11 @@ public final class CuratorInstances {
 
   /** Returns whether this is a service whose list of children any change below it may alter. */
   public static boolean hasForeignInstances(@Nullable Path path, Node node) {
-    return path != null
-        && path.depth() == InstanceKey.SERVICE_DEPTH
-        && path.isAtOrUnder(InstanceKey.SERVICES)
-        && InstanceKey.instances(node).values().stream().anyMatch(CuratorInstances::isForeign);
+    return path != null && ZnodeVisibility.isService(path) && renderedService(node).isPresent();
+  }
+
+  private static Optional<Node> renderedService(Node service) {
+    return SERVICES.get(service, CuratorInstances::renderService);
   }
 
   /** Returns whether the path holds a service's settings, which include its weight rules. */
@@ -259,10 +281,23 @@ public final class CuratorInstances {
         && Scope.SUBTREE.lastChangeUpperBound(state, path.parent()) > revision;
   }
 
-  private static String write(Path path, Node node, Instance instance, boolean isEnabled) {
+  /** Encodes an instance. The result is cached if the node is the one in the state. */
+  private static Bytes data(State state, Path path, Node node, boolean isEnabled) {
+    Supplier<Bytes> encode = () -> Bytes.utf8(write(path, node, isEnabled));
+    String format = isEnabled ? "curator" : "curator disabled";
+    return ServiceView.at(state, path.parent().parent().name(), path.parent().name())
+        .instance(path.name())
+        .filter(view -> view.stat().equals(node.stat()))
+        .map(view -> InstanceParts.get(view, format, encode, Bytes::length))
+        .orElseGet(encode);
+  }
+
+  private static String write(Path path, Node node, boolean isEnabled) {
     String original = StoredInstance.of(node).originalPayload();
     if (original == null) {
-      return translate(path, node, instance).put(ENABLED, isEnabled).toString();
+      return translate(path, node, StoredInstance.of(node).instance())
+          .put(ENABLED, isEnabled)
+          .toString();
     }
     ObjectNode json = parse(original);
     // An instance that disabled itself stays disabled, whatever the rules say.

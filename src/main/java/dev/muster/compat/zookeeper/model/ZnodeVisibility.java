@@ -21,7 +21,7 @@ public final class ZnodeVisibility {
     return !path.isRoot() && (INTERNAL.contains(path.segment(0)) || isServiceMetadata(path));
   }
 
-  private static boolean isService(Path path) {
+  static boolean isService(Path path) {
     return path.depth() == InstanceKey.SERVICE_DEPTH && path.isAtOrUnder(InstanceKey.SERVICES);
   }
 
@@ -46,10 +46,15 @@ public final class ZnodeVisibility {
     return nodes;
   }
 
+  /** Returns whether the caller's permissions hide none of a node's children. */
+  public static boolean showsAllChildren(Path path, ZnodeCaller caller) {
+    return caller.isAllowed(Verb.READ, path);
+  }
+
   /** Returns the client-side names of the children that the caller may see. */
   public static List<String> children(Path path, Node node, ZnodeCaller caller) {
     List<String> names = new ArrayList<>(node.children().keySet());
-    if (!caller.isAllowed(Verb.READ, path)) {
+    if (!showsAllChildren(path, caller)) {
       names.removeIf(name -> !caller.canSee(path.child(name)));
     }
     if (path.isRoot() || isService(path)) {

@@ -19,10 +19,14 @@ import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves one client's reads from one snapshot. Failures are {@link ZnodeException}s. */
 public final class ZnodeReader {
+  /** Fewer names are encoded faster than they are cached. */
+  private static final int SHARED_CHILDREN_MIN = 32;
+
   private final State state;
   private final ZnodeClient client;
   private final ZnodeCaller caller;
@@ -43,6 +47,14 @@ public final class ZnodeReader {
   }
 
   public record WithStat<T>(T value, ZnodeStat stat) {}
+
+  /**
+   * The names of a node's children, which are listed on demand.
+   *
+   * @param source the same object ({@code ==}) for all callers that get the same long list from a
+   *     path. Null if the list is short, or depends on the caller's permissions
+   */
+  public record Children(@Nullable Object source, Supplier<List<String>> names) {}
 
   public ZnodeSnapshot snapshot() {
     return new ZnodeSnapshot(state);
@@ -92,13 +104,20 @@ public final class ZnodeReader {
     return new WithStat<>(node.data(), ZnodeStat.of(node));
   }
 
-  public WithStat<List<String>> children(String text, boolean watch) {
+  public WithStat<Children> children(String text, boolean watch) {
     Path path = resolve(text);
     Node node = visible(path);
     if (watch && watches != null) {
       watches.children.add(text, client, WatchMode.ONCE);
     }
-    return new WithStat<>(ZnodeVisibility.children(path, node, caller), ZnodeStat.of(node));
+    Object source =
+        node.children().size() >= SHARED_CHILDREN_MIN
+                && ZnodeVisibility.showsAllChildren(path, caller)
+            ? node.children()
+            : null;
+    return new WithStat<>(
+        new Children(source, () -> ZnodeVisibility.children(path, node, caller)),
+        ZnodeStat.of(node));
   }
 
   /** Returns a node's ACL. Password hashes are masked unless the caller may change the ACL. */
