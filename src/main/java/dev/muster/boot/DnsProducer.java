@@ -6,6 +6,7 @@ import dev.muster.protocol.dns.DnsListener;
 import dev.muster.protocol.dns.DnsServer;
 import dev.muster.protocol.dns.DnsSettings;
 import dev.muster.service.discovery.PublicCatalog;
+import dev.muster.service.watch.BlockingQueries;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -39,6 +40,7 @@ class DnsProducer {
       ConsulConfig consul,
       Vertx vertx,
       ReplicatedStore store,
+      BlockingQueries queries,
       MeterRegistry registry) {
 
     if (!dns.enabled()) {
@@ -59,7 +61,7 @@ class DnsProducer {
       return new OptionalDnsServer(
           new DnsServer(
               vertx,
-              new PublicCatalog(store),
+              new PublicCatalog(store, queries),
               settings,
               () -> ThreadLocalRandom.current().nextDouble(),
               new DnsMetrics(registry)),

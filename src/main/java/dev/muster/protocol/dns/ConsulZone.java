@@ -7,10 +7,12 @@ import dev.muster.compat.consul.agent.ServiceEntry;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
+import dev.muster.protocol.dns.EndpointCache.Answer;
 import dev.muster.protocol.dns.MusterZone.LookupResult;
 import dev.muster.service.discovery.PublicCatalog.Snapshot;
 import dev.muster.service.discovery.ServiceView;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,12 +43,16 @@ final class ConsulZone implements AuthoritativeZone {
   private final DnsSettings settings;
   private final DnsSettings.Consul consul;
   private final DoubleSupplier random;
-  private final EndpointCache<Target> targets = new EndpointCache<>();
+
+  /** A target may have the address of its Consul node. */
+  private final EndpointCache<Target> targets =
+      new EndpointCache<>(service -> service.nodeRecords().version());
 
   /** Builds the records that both domains have in common. */
   private final MusterZone musterZone;
 
   private final Name datacenter;
+  private final String targetFormat;
   private final AddressNames addressNames;
 
   /**
@@ -83,6 +90,7 @@ final class ConsulZone implements AuthoritativeZone {
     this.datacenter =
         Objects.requireNonNullElse(
             DnsEndpoint.parseName(consul.datacenter(), consul.domain()), consul.domain());
+    this.targetFormat = "consul dns " + datacenter;
     this.addressNames =
         new AddressNames(Objects.requireNonNull(DnsEndpoint.parseName("addr", datacenter)));
   }
@@ -140,38 +148,55 @@ final class ConsulZone implements AuthoritativeZone {
   }
 
   private LookupResult service(Snapshot snapshot, ConsulName query, Name name, int type) {
-    // Consul shuffles the instances evenly, and leaves weights to the client.
-    Map<Target, Integer> matching = new LinkedHashMap<>();
-    for (ServiceView service : services(snapshot, query)) {
-      for (Target target : targets.getOrDecode(service, () -> decodeTargets(service))) {
-        Target selected = target.select(query.tag());
-        if (selected != null) {
-          matching.put(selected, 1);
-        }
-      }
+    List<ServiceView> services = services(snapshot, query);
+    Function<List<Target>, Answer> prepare = all -> prepare(all, query.tag(), type);
+    if (services.size() == 1) {
+      ServiceView service = services.get(0);
+      return targets
+          .answer(service, () -> decodeTargets(service), List.of(query.tag(), type), prepare)
+          .draw(name);
     }
+    List<Target> all = new ArrayList<>();
+    services.forEach(
+        service -> all.addAll(targets.endpoints(service, () -> decodeTargets(service))));
+    return prepare.apply(all).draw(name);
+  }
+
+  private Answer prepare(List<Target> all, String tag, int type) {
+    List<Target> matching =
+        all.stream().map(target -> target.select(tag)).filter(Objects::nonNull).toList();
     if (matching.isEmpty()) {
-      return LookupResult.NO_NAME;
+      return name -> LookupResult.NO_NAME;
     }
     if (type == Type.SRV) {
-      return srv(WeightedSample.of(matching, DnsLimits.ANSWERS_MAX, random), name);
+      WeightedSample<Target> sample = evenly(matching.stream());
+      return name -> srv(sample.draw(DnsLimits.ANSWERS_MAX, random), name);
     }
     if (type != Type.A && type != Type.AAAA && type != Type.ANY) {
-      return LookupResult.NO_DATA;
+      return name -> LookupResult.NO_DATA;
     }
-    Map<Record, Integer> addresses = new LinkedHashMap<>();
-    for (Target target : matching.keySet()) {
-      musterZone.addressRecord(name, target.address).stream()
-          .filter(record -> type == Type.ANY || record.getType() == type)
-          .forEach(record -> addresses.put(record, 1));
-    }
+    WeightedSample<InetAddress> addresses =
+        evenly(
+            matching.stream()
+                .map(Target::address)
+                .filter(Objects::nonNull)
+                .filter(address -> type == Type.ANY || MusterZone.typeOf(address) == type));
     if (!addresses.isEmpty()) {
-      return LookupResult.of(WeightedSample.of(addresses, DnsLimits.ANSWERS_MAX, random));
+      return name -> musterZone.addressSample(name, addresses);
     }
-    matching.keySet().removeIf(target -> target.address != null);
-    return matching.isEmpty()
-        ? LookupResult.NO_DATA
-        : musterZone.cnameResult(name, WeightedSample.of(matching, 1, random).get(0).host);
+    WeightedSample<Target> hosts =
+        evenly(matching.stream().filter(target -> target.address == null));
+    return name ->
+        hosts.isEmpty()
+            ? LookupResult.NO_DATA
+            : musterZone.cnameResult(name, hosts.draw(1, random).get(0).host);
+  }
+
+  /** Consul shuffles the instances evenly, and leaves weights to the client. */
+  private static <T> WeightedSample<T> evenly(Stream<T> items) {
+    Map<T, Integer> weights = new LinkedHashMap<>();
+    items.forEach(item -> weights.put(item, 1));
+    return new WeightedSample<>(weights);
   }
 
   private LookupResult srv(List<Target> sampled, Name name) {
@@ -196,8 +221,16 @@ final class ConsulZone implements AuthoritativeZone {
 
   private List<Target> decodeTargets(ServiceView service) {
     return ServiceEntry.all(service)
-        .filter(entry -> entry.health() != Health.CRITICAL)
-        .map(this::target)
+        .map(
+            entry ->
+                entry.derived(
+                    targetFormat,
+                    () ->
+                        Optional.of(entry)
+                            .filter(each -> each.health() != Health.CRITICAL)
+                            .map(this::target),
+                    target -> EndpointCache.ENDPOINT_BYTES))
+        .flatMap(Optional::stream)
         .toList();
   }
 

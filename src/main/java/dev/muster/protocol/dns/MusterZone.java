@@ -5,6 +5,9 @@ import dev.muster.discovery.catalog.Selection;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
 import dev.muster.format.selector.Selector;
+import dev.muster.protocol.dns.EndpointCache.Answer;
+import dev.muster.service.discovery.InstanceParts;
+import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.PublicCatalog.Snapshot;
 import dev.muster.service.discovery.ServiceView;
 import java.net.Inet4Address;
@@ -18,6 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
@@ -47,9 +52,13 @@ final class MusterZone implements AuthoritativeZone {
   private static final long EXPIRE_SECONDS = 86_400;
   private static final long SERIAL_MASK = 0xFFFF_FFFFL;
 
+  /** Estimates the heap of the decoded instance that an endpoint retains. */
+  private static final int INSTANCE_BYTES_PER_JSON_BYTE = 6;
+
   private final DnsSettings settings;
   private final DoubleSupplier random;
-  private final EndpointCache<DnsEndpoint> endpoints = new EndpointCache<>();
+  private final EndpointCache<DnsEndpoint> endpoints = new EndpointCache<>(service -> 0);
+  private final String endpointFormat;
   private final Name nameServer;
   private final Name hostmaster;
   private final AddressNames addressNames;
@@ -58,6 +67,7 @@ final class MusterZone implements AuthoritativeZone {
   MusterZone(DnsSettings settings, DoubleSupplier random) {
     this.settings = settings;
     this.random = random;
+    this.endpointFormat = "dns " + settings.domain();
     this.nameServer = subdomain("ns");
     this.hostmaster = subdomain("hostmaster");
     this.addressNames = new AddressNames(subdomain("addr"));
@@ -203,38 +213,56 @@ final class MusterZone implements AuthoritativeZone {
         : new Resolved(query, snapshot.service(namespace, service.name()), full);
   }
 
+  private record Question(
+      List<QueryName.Constraint> constraints, QueryName.@Nullable Port port, int type) {}
+
   private LookupResult serviceRecords(Resolved resolved, ServiceView service, Name name, int type) {
+    QueryName query = resolved.query;
+    Supplier<List<DnsEndpoint>> decode =
+        () -> service.select(SERVING).map(view -> endpoint(view, resolved.name)).toList();
+    Function<List<DnsEndpoint>, Answer> prepare = all -> prepare(query, service, all, type);
+    // Questions about single instances are too many to cache.
+    Answer answer =
+        isSingleInstance(query)
+            ? prepare.apply(endpoints.endpoints(service, decode))
+            : endpoints.answer(
+                service, decode, new Question(query.constraints(), query.port(), type), prepare);
+    return answer.draw(name);
+  }
+
+  private DnsEndpoint endpoint(InstanceView view, Name service) {
+    return InstanceParts.get(
+        view,
+        endpointFormat,
+        () -> DnsEndpoint.of(view, service),
+        endpoint ->
+            EndpointCache.ENDPOINT_BYTES + view.json().length() * INSTANCE_BYTES_PER_JSON_BYTE);
+  }
+
+  private Answer prepare(QueryName query, ServiceView service, List<DnsEndpoint> all, int type) {
     List<DnsEndpoint> matching =
-        endpoints
-            .getOrDecode(
-                service,
-                () ->
-                    service
-                        .select(SERVING)
-                        .map(instance -> DnsEndpoint.of(instance, resolved.name))
-                        .toList())
-            .stream()
-            .filter(endpoint -> resolved.query.constraints().stream().allMatch(endpoint::matches))
-            .filter(endpoint -> endpoint.port(resolved.query.port()) != null)
+        all.stream()
+            .filter(endpoint -> query.constraints().stream().allMatch(endpoint::matches))
+            .filter(endpoint -> endpoint.port(query.port()) != null)
             .toList();
-    if (matching.isEmpty() && !exists(resolved.query, service)) {
-      return LookupResult.NO_NAME;
+    if (matching.isEmpty() && !exists(query, service)) {
+      return name -> LookupResult.NO_NAME;
     }
     if (type == Type.ANY) {
-      return minimalAny(name);
+      return this::minimalAny;
     }
     DnsEndpoint singleInstance =
-        matching.size() == 1 && isSingleInstance(resolved.query) ? matching.get(0) : null;
+        matching.size() == 1 && isSingleInstance(query) ? matching.get(0) : null;
     if (singleInstance != null
         && singleInstance.address() == null
         && singleInstance.target() != null) {
-      return cnameResult(name, singleInstance.target());
+      return name -> cnameResult(name, singleInstance.target());
     }
     return switch (type) {
-      case Type.A, Type.AAAA -> addressRecords(resolved.query, matching, name, type);
-      case Type.SRV -> srvRecords(resolved.query, matching, name);
-      case Type.TXT -> settings.txtRecords() ? txtRecords(matching, name) : LookupResult.NO_DATA;
-      default -> LookupResult.NO_DATA;
+      case Type.A, Type.AAAA -> addressRecords(query, matching, type);
+      case Type.SRV -> srvRecords(query, matching);
+      case Type.TXT -> txtRecords(settings.txtRecords() ? matching : List.of());
+      default -> name -> LookupResult.NO_DATA;
     };
   }
 
@@ -257,8 +285,7 @@ final class MusterZone implements AuthoritativeZone {
   }
 
   /** Returns each address once, weighted by the total weight of its instances. */
-  private LookupResult addressRecords(
-      QueryName query, List<DnsEndpoint> matching, Name name, int type) {
+  private Answer addressRecords(QueryName query, List<DnsEndpoint> matching, int type) {
     Map<InetAddress, Integer> weights = new LinkedHashMap<>();
     for (DnsEndpoint endpoint : matching) {
       InetAddress address = endpoint.address();
@@ -266,8 +293,13 @@ final class MusterZone implements AuthoritativeZone {
         weights.merge(address, endpoint.instance().weight(), Integer::sum);
       }
     }
+    var sample = new WeightedSample<>(weights);
+    return name -> addressSample(name, sample);
+  }
+
+  LookupResult addressSample(Name name, WeightedSample<InetAddress> addresses) {
     List<Record> records = new ArrayList<>();
-    for (InetAddress address : WeightedSample.of(weights, DnsLimits.ANSWERS_MAX, random)) {
+    for (InetAddress address : addresses.draw(DnsLimits.ANSWERS_MAX, random)) {
       records.addAll(addressRecord(name, address));
     }
     return LookupResult.of(records);
@@ -275,7 +307,9 @@ final class MusterZone implements AuthoritativeZone {
 
   private record Target(Name name, int port) {}
 
-  private LookupResult srvRecords(QueryName query, List<DnsEndpoint> matching, Name name) {
+  private record SrvEntry(Name host, int port, int weight, @Nullable InetAddress address) {}
+
+  private Answer srvRecords(QueryName query, List<DnsEndpoint> matching) {
     Map<Target, Integer> weights = new LinkedHashMap<>();
     Map<Name, InetAddress> addresses = new LinkedHashMap<>();
     for (DnsEndpoint endpoint : matching) {
@@ -293,32 +327,49 @@ final class MusterZone implements AuthoritativeZone {
         }
       }
     }
+    Map<SrvEntry, Integer> entries = new LinkedHashMap<>();
+    weights.forEach(
+        (target, weight) ->
+            entries.put(
+                new SrvEntry(
+                    target.name,
+                    target.port,
+                    Math.min(weight, WEIGHT_MAX),
+                    addresses.get(target.name)),
+                weight));
+    var sample = new WeightedSample<>(entries);
+    return name -> srvSample(name, sample);
+  }
+
+  private LookupResult srvSample(Name name, WeightedSample<SrvEntry> entries) {
     List<Record> records = new ArrayList<>();
     Set<Record> additional = new LinkedHashSet<>();
-    for (Target target : WeightedSample.of(weights, DnsLimits.ANSWERS_MAX, random)) {
-      int weight = Math.min(weights.getOrDefault(target, 0), WEIGHT_MAX);
+    for (SrvEntry entry : entries.draw(DnsLimits.ANSWERS_MAX, random)) {
       records.add(
           new SRVRecord(
               name,
               DClass.IN,
               settings.ttlSeconds(),
               SRV_PRIORITY,
-              weight,
-              target.port,
-              target.name));
-      additional.addAll(addressRecord(target.name, addresses.get(target.name)));
+              entry.weight,
+              entry.port,
+              entry.host));
+      additional.addAll(addressRecord(entry.host, entry.address));
     }
     return new LookupResult(Rcode.NOERROR, records, List.copyOf(additional));
   }
 
-  private LookupResult txtRecords(List<DnsEndpoint> matching, Name name) {
+  private Answer txtRecords(List<DnsEndpoint> matching) {
     Map<DnsEndpoint, Integer> weights = new LinkedHashMap<>();
     matching.forEach(endpoint -> weights.put(endpoint, endpoint.instance().weight()));
-    List<Record> records = new ArrayList<>();
-    for (DnsEndpoint endpoint : WeightedSample.of(weights, DnsLimits.ANSWERS_MAX, random)) {
-      records.add(new TXTRecord(name, DClass.IN, settings.ttlSeconds(), TxtStrings.of(endpoint)));
-    }
-    return LookupResult.of(records);
+    var sample = new WeightedSample<>(weights);
+    return name -> {
+      List<Record> records = new ArrayList<>();
+      for (DnsEndpoint endpoint : sample.draw(DnsLimits.ANSWERS_MAX, random)) {
+        records.add(new TXTRecord(name, DClass.IN, settings.ttlSeconds(), TxtStrings.of(endpoint)));
+      }
+      return LookupResult.of(records);
+    };
   }
 
   List<Record> addressRecord(Name name, @Nullable InetAddress address) {
@@ -331,7 +382,7 @@ final class MusterZone implements AuthoritativeZone {
             : new AAAARecord(name, DClass.IN, settings.ttlSeconds(), address));
   }
 
-  private static int typeOf(InetAddress address) {
+  static int typeOf(InetAddress address) {
     return address instanceof Inet4Address ? Type.A : Type.AAAA;
   }
 }

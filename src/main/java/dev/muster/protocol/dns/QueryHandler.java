@@ -3,6 +3,7 @@ package dev.muster.protocol.dns;
 import dev.muster.service.discovery.PublicCatalog;
 import dev.muster.service.discovery.PublicCatalog.Snapshot;
 import io.vertx.core.Vertx;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -97,14 +98,13 @@ final class QueryHandler {
       send.accept(responder.reject(query, Rcode.SERVFAIL));
       return true;
     }
-    vertx
-        .executeBlocking(() -> respond(query, snapshot), false)
-        .onComplete(
-            done -> {
-              inFlight.decrementAndGet();
-              send.accept(
-                  done.succeeded() ? done.result() : responder.reject(query, Rcode.SERVFAIL));
-            });
+    catalog
+        .buildShared(
+            Objects.requireNonNull(query.question()).getName(), newest -> respond(query, newest))
+        .onTermination()
+        .invoke(inFlight::decrementAndGet)
+        .subscribe()
+        .with(send, bug -> send.accept(serverFailure(query, bug)));
     return true;
   }
 
@@ -116,7 +116,7 @@ final class QueryHandler {
     }
   }
 
-  private Responder.Reply serverFailure(Responder.Query query, RuntimeException bug) {
+  private Responder.Reply serverFailure(Responder.Query query, Throwable bug) {
     long now = System.nanoTime();
     long logged = lastLoggedNanos.get();
     // Rate-limited, so that clients cannot fill the disk.

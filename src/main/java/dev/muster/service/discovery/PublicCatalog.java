@@ -1,13 +1,16 @@
 package dev.muster.service.discovery;
 
+import dev.muster.service.watch.BlockingQueries;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Reads this node's catalog without authorization, rate limits or audit. It is only for DNS, which
@@ -15,8 +18,10 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class PublicCatalog {
   private final ReplicatedStore store;
+  private final BlockingQueries queries;
 
-  public PublicCatalog(ReplicatedStore store) {
+  public PublicCatalog(ReplicatedStore store, BlockingQueries queries) {
+    this.queries = queries;
     this.store = store;
   }
 
@@ -40,6 +45,11 @@ public final class PublicCatalog {
 
   public Snapshot snapshot() {
     return new Snapshot(store.local());
+  }
+
+  /** Reads the newest catalog on a worker. See {@link BlockingQueries#buildShared}. */
+  public <T> Uni<T> buildShared(Object key, Function<Snapshot, T> build) {
+    return queries.buildShared(key, state -> build.apply(new Snapshot(state)));
   }
 
   /** The catalog at one revision. Names are sorted. */

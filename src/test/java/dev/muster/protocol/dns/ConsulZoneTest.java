@@ -6,6 +6,7 @@ import static dev.muster.protocol.dns.DnsFixture.withMetadata;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.Health;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
@@ -110,6 +111,21 @@ class ConsulZoneTest {
   }
 
   @Test
+  void anInstanceFollowsTheAddressOfItsNode() throws IOException {
+    var responder = new Responder(settings, new Random(1)::nextDouble);
+    assertEquals("NOERROR 10.0.0.9", resolve(responder, "db.service.consul", "A"));
+    fixture.store.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
+    fixture.put(
+        AgentOptions.NODES_SERVICE,
+        "db1:node",
+        withMetadata(
+            at("10.0.0.8", 1),
+            null,
+            Map.of("consul.node", "db1", "consul.node-address", "10.0.0.8")));
+    assertEquals("NOERROR 10.0.0.8", resolve(responder, "db.service.consul", "A"));
+  }
+
+  @Test
   void txtRecordsCanBeTurnedOff() throws IOException {
     assertTrue(resolve("db.shop.muster", "TXT").contains("metadata."));
     settings = settings.withTxtRecords(false);
@@ -119,7 +135,10 @@ class ConsulZoneTest {
   }
 
   private String resolve(String name, String type) throws IOException {
-    var responder = new Responder(settings, new Random(1)::nextDouble);
+    return resolve(new Responder(settings, new Random(1)::nextDouble), name, type);
+  }
+
+  private String resolve(Responder responder, String name, String type) throws IOException {
     Record question =
         Record.newRecord(Name.fromString(name, Name.root), Type.value(type), DClass.IN);
     Responder.Query query = responder.read(Message.newQuery(question).toWire(), false);

@@ -12,6 +12,8 @@ import dev.muster.discovery.registration.InstanceRegistry;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
 import dev.muster.service.discovery.PublicCatalog;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
@@ -37,7 +39,9 @@ final class DnsFixture implements AutoCloseable {
   static final String NAMESPACE = "shop";
 
   final LocalStore store = new LocalStore();
-  final PublicCatalog catalog = new PublicCatalog(store);
+  // Only waiting polls need Vert.x.
+  final PublicCatalog catalog =
+      new PublicCatalog(store, new BlockingQueries(store, new WaitingCalls(), null));
   private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   private final InstanceRegistry registry =
       new InstanceRegistry(

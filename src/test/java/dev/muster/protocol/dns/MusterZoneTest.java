@@ -7,6 +7,8 @@ import static dev.muster.protocol.dns.DnsFixture.withMetadata;
 import static dev.muster.protocol.dns.DnsFixture.withPorts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.discovery.instance.Health;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -361,6 +364,30 @@ class MusterZoneTest {
         Set.of("0 1 80 0a000001.addr.muster.", "0 1 80 b.id.cart.shop.muster."),
         answers("cart.shop.muster.", Type.SRV));
     assertEquals(Set.of("10.0.0.1", "10.0.0.2"), answers("cart.shop.muster.", Type.A));
+  }
+
+  @Test
+  void aChangeDecodesOnlyTheChangedInstance() {
+    fixture.put("cart", "a", at("10.0.0.1", 80));
+    Supplier<Name> target =
+        () -> ((SRVRecord) find("a.id.cart.shop.muster.", Type.SRV).answers().get(0)).getTarget();
+    Name decoded = target.get();
+    fixture.put("cart", "b", at("10.0.0.2", 80));
+    assertSame(decoded, target.get());
+  }
+
+  @Test
+  void cachedAnswersAreSampledAnewAndFollowChanges() {
+    for (int i = 0; i < 70; i++) {
+      fixture.put("cart", "c-" + i, at("10.0.0." + i, 80));
+    }
+    assertNotEquals(answers("cart.shop.muster.", Type.A), answers("cart.shop.muster.", Type.A));
+    assertEquals(
+        "CART.shop.muster.",
+        find("CART.shop.muster.", Type.A).answers().get(0).getName().toString());
+    assertEquals(Set.of(), answers("v2.tag.cart.shop.muster.", Type.A));
+    fixture.put("cart", "c-7", DnsFixture.tagged(at("10.0.0.7", 80), "v2"));
+    assertEquals(Set.of("10.0.0.7"), answers("v2.tag.cart.shop.muster.", Type.A));
   }
 
   @Test
