@@ -4,11 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.store.hash.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Detects that an operator's edit of a copy applies to an instance. Nacos has no request that shows
@@ -22,10 +19,10 @@ import java.util.regex.Pattern;
 final class CopyEdits {
   private static final String CHECKSUM = "muster-checksum";
 
-  /** The copy's id, or {@link #SNOWFLAKE} if Nacos generates it. */
+  /** The end of the copy's id, or the name of the generator if that alone sets the id apart. */
   private static final String EXPECTED_ID = "muster-id";
 
-  /** The v3 API takes this entry out of the registered metadata, and lists it as the id. */
+  /** The v2 and v3 APIs take this entry out of the registered metadata, and list it as the id. */
   private static final String CUSTOM_ID = "customInstanceId";
 
   /** The v1 API always generates the id, and this entry chooses how. */
@@ -34,33 +31,37 @@ final class CopyEdits {
   /** The generator whose ids start with a number, whereas the default starts with the address. */
   private static final String SNOWFLAKE = "snowflake";
 
-  private static final int[] FIRST_WITH_SNOWFLAKE = {2, 3, 1};
-  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
+  private static final String DEFAULT_GENERATOR = "simple";
 
   /** The metadata entries that this class adds to a copy. */
   static final List<String> KEYS = List.of(CHECKSUM, EXPECTED_ID, CUSTOM_ID, ID_GENERATOR);
 
   private CopyEdits() {}
 
-  static boolean hasSnowflakeIds(String version) {
-    Matcher numbers = NUMBER.matcher(version);
-    int[] parts = numbers.results().mapToInt(part -> Integer.parseInt(part.group())).toArray();
-    return Arrays.compare(parts, FIRST_WITH_SNOWFLAKE) >= 0;
+  /** Returns the copy with only a checksum, for a server whose edits no instance inherits. */
+  static ObjectNode sealWithoutId(ObjectNode copy) {
+    ObjectNode sealed = copy.deepCopy();
+    sealed.withObjectProperty("metadata").remove(KEYS).put(CHECKSUM, checksum(copy));
+    return sealed;
   }
 
-  /** Returns the copy with the entries that it needs if it is registered through the v1 API. */
-  static ObjectNode sealForV1(ObjectNode copy, boolean hasSnowflakeIds) {
-    ObjectNode sealed = copy.deepCopy();
-    ObjectNode metadata = sealed.withObjectProperty("metadata").put(CHECKSUM, checksum(copy));
-    metadata.remove(EXPECTED_ID);
-    if (hasSnowflakeIds) {
+  /**
+   * Returns the copy for a server that generates its id. It asks for the generator that its
+   * original does not use.
+   */
+  static ObjectNode sealWithOtherGenerator(ObjectNode copy) {
+    ObjectNode sealed = sealWithoutId(copy);
+    ObjectNode metadata = sealed.withObjectProperty("metadata");
+    if (copy.path("metadata").path(ID_GENERATOR).asText().equals(SNOWFLAKE)) {
+      metadata.put(EXPECTED_ID, DEFAULT_GENERATOR);
+    } else {
       metadata.put(EXPECTED_ID, SNOWFLAKE).put(ID_GENERATOR, SNOWFLAKE);
     }
     return sealed;
   }
 
-  /** Returns the copy with its id, and the entries that it needs for the v3 API. */
-  static ObjectNode sealForV3(ObjectNode copy) {
+  /** Returns the copy with an id that no other instance has. */
+  static ObjectNode sealWithId(ObjectNode copy) {
     // The checksum covers the mark, which has the address and the port, so it can serve as the id.
     String id = checksum(copy);
     ObjectNode sealed = copy.deepCopy().put("instanceId", id);
@@ -78,9 +79,12 @@ final class CopyEdits {
   static boolean isInherited(JsonNode host) {
     String expected = host.path("metadata").path(EXPECTED_ID).asText();
     String id = host.path("instanceId").asText();
-    return expected.equals(SNOWFLAKE)
-        ? !id.matches("[0-9]+#.*")
-        : !expected.isEmpty() && !expected.equals(id);
+    boolean isSnowflake = id.matches("[0-9]+#.*");
+    return switch (expected) {
+      case SNOWFLAKE -> !isSnowflake;
+      case DEFAULT_GENERATOR -> isSnowflake;
+      default -> !id.endsWith(expected);
+    };
   }
 
   /** Returns a digest of the fields that an operator can edit. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.RemoteRegistry;
+import dev.muster.bridge.engine.RemoteRegistry.RejectedCopyException;
 import dev.muster.bridge.remote.CopyWrites;
 import dev.muster.bridge.remote.ListingBuilder;
 import dev.muster.bridge.remote.ListingCache;
@@ -25,7 +26,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * out of an edit before it trusts the mark. {@link CopyEdits} detects the edits.
  */
 final class NacosRemote implements RemoteRegistry {
-  private static final Logger LOG = Logger.getLogger(NacosRemote.class);
 
   private static final String UNHEALTHY_AFTER = "preserved.heart.beat.timeout";
   private static final String REMOVED_AFTER = "preserved.ip.delete.timeout";
@@ -67,6 +66,7 @@ final class NacosRemote implements RemoteRegistry {
   private static final long LEASE_MILLIS_MIN = 30_000;
 
   private static final String V1 = "/v1";
+  private static final String V2 = "/v2";
   private static final String V3_CLIENT = "/v3/client";
 
   /** What Nacos 3 responds for a route that it lacks. Only 500 can also be a passing failure. */
@@ -87,8 +87,8 @@ final class NacosRemote implements RemoteRegistry {
   /** Whether the server is a Nacos 3 that has no v1 API for clients any more. */
   private volatile boolean lacksV1;
 
-  /** Whether a Nacos 2 can generate snowflake ids, or null until it has told its version. */
-  private @Nullable Boolean hasSnowflakeIds;
+  /** The release of a Nacos 1 or 2, empty if it is hidden, or null if it must be asked for. */
+  private volatile @Nullable String release;
 
   NacosRemote(RemoteServer server, BridgeSettings settings) {
     this.server = server;
@@ -180,14 +180,48 @@ final class NacosRemote implements RemoteRegistry {
         .put(UNHEALTHY_AFTER, Long.toString(leaseMillis))
         .put(REMOVED_AFTER, Long.toString(leaseMillis))
         .remove("preserved.heart.beat.interval");
-    write(
-        () -> register(path(V1, "", copy), CopyEdits.sealForV1(host, hasSnowflakeIds())),
-        () -> {
-          ObjectNode sealed = CopyEdits.sealForV3(host);
-          // Nacos reads the id from the metadata, and Muster's own Nacos API from this parameter.
-          String id = "&instanceId=" + sealed.path("instanceId").asText();
-          return register(path(V3_CLIENT, "", copy) + id, sealed);
-        });
+    if (version.isV3()) {
+      write(
+          () -> register(path(V1, "", copy), CopyEdits.sealWithOtherGenerator(host)),
+          () -> registerWithId(V3_CLIENT, copy, host));
+      return;
+    }
+    RemoteResponse response = registerBeforeV3(copy, host);
+    if (response.status() != 200) {
+      release = null; // The server may have been upgraded.
+    }
+    CopyWrites.requireAccepted(response);
+  }
+
+  /**
+   * Registers a copy under an id of its own.
+   *
+   * <p>The v2 API takes an id, but a cluster forwards it to the responsible server only from 2.3.
+   * In earlier releases, the v1 API appends the parameter {@code serviceName} to the id, and
+   * otherwise ignores what follows a second {@code @@} in it. Nacos 1 keeps no edit for the next
+   * instance.
+   */
+  private RemoteResponse registerBeforeV3(RemoteInstance copy, ObjectNode host) {
+    String known = release();
+    if (known.startsWith("1.")) {
+      return register(path(V1, "", copy), CopyEdits.sealWithoutId(host));
+    }
+    if (!known.matches("2\\.[012]\\..*")) {
+      return registerWithId(V2, copy, host);
+    }
+    String name = ServiceId.of(namespace, copy.service()).groupedName();
+    if (name.endsWith("@")) {
+      throw new RejectedCopyException("A service whose name ends with @ needs Nacos 2.3");
+    }
+    ObjectNode sealed = CopyEdits.sealWithId(host);
+    return register(path(V1, "", copy, name + "@@" + sealed.path("instanceId").asText()), sealed);
+  }
+
+  private RemoteResponse registerWithId(String api, RemoteInstance copy, ObjectNode host) {
+    ObjectNode sealed = CopyEdits.sealWithId(host);
+    // Nacos reads the id from the metadata, and Muster's own Nacos API from this parameter.
+    return register(
+        path(api, "", copy) + "&instanceId=" + sealed.path("instanceId").asText(), sealed);
   }
 
   /**
@@ -204,25 +238,17 @@ final class NacosRemote implements RemoteRegistry {
     CopyWrites.requireAccepted(response);
   }
 
-  private synchronized boolean hasSnowflakeIds() {
-    if (version.isV3()) {
-      return true;
-    }
-    if (hasSnowflakeIds == null) {
+  private String release() {
+    String known = release;
+    if (known == null) {
       RemoteResponse state = server.get("/v1/console/server/state");
       if (state.status() == 429 || state.status() > 500) {
         state.requireSuccess();
       }
-      hasSnowflakeIds =
-          state.status() == 200
-              && CopyEdits.hasSnowflakeIds(state.json("").path("version").asText());
-      if (!hasSnowflakeIds) {
-        LOG.warn(
-            "A bridged Nacos is older than 2.3.1, or hides its version. Do not edit the copies"
-                + " there: the next instance at an edited copy's address can be taken for the copy.");
-      }
+      known = state.status() == 200 ? state.json("").path("version").asText() : "";
+      release = known;
     }
-    return hasSnowflakeIds;
+    return known;
   }
 
   private RemoteResponse register(String path, ObjectNode host) {
@@ -343,6 +369,11 @@ final class NacosRemote implements RemoteRegistry {
 
   /** Returns the path and the query that address a copy. */
   private String path(String api, String suffix, RemoteInstance copy) {
+    ServiceId service = ServiceId.of(namespace, copy.service());
+    return path(api, suffix, copy, api.equals(V1) ? service.groupedName() : service.name());
+  }
+
+  private String path(String api, String suffix, RemoteInstance copy, String serviceName) {
     ObjectNode host = host(copy.service(), copy.instance());
     ServiceId service = ServiceId.of(namespace, copy.service());
     return RemoteServer.encode(
@@ -352,7 +383,7 @@ final class NacosRemote implements RemoteRegistry {
             + "?namespaceId=%s&groupName=%s&serviceName=%s&clusterName=%s&ip=%s&port=%s",
         namespace,
         service.group(),
-        api.equals(V1) ? service.groupedName() : service.name(),
+        serviceName,
         host.path("clusterName").asText(),
         host.path("ip").asText(),
         host.path("port").asText());

@@ -1,7 +1,11 @@
 package dev.muster.bridge.nacos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteRegistry;
 import dev.muster.discovery.instance.Instance;
@@ -38,14 +42,21 @@ class NacosRemoteTest {
 
   @ParameterizedTest
   @CsvSource({
-    "7314#DEFAULT#DEFAULT_GROUP@@cart, instance instance",
-    "10.0.0.1#80#DEFAULT#DEFAULT_GROUP@@cart, batch"
+    "snowflake, 7314#DEFAULT#DEFAULT_GROUP@@cart, instance instance",
+    "snowflake, 10.0.0.1#80#DEFAULT#DEFAULT_GROUP@@cart, batch",
+    "simple, 7314#DEFAULT#DEFAULT_GROUP@@cart, batch",
+    "simple, 10.0.0.1#80#DEFAULT#DEFAULT_GROUP@@cart, instance instance",
+    "c0ffee, c0ffee, instance instance",
+    "c0ffee, 10.0.0.1#80#DEFAULT#DEFAULT_GROUP@@cart@@c0ffee, instance instance",
+    "c0ffee, 10.0.0.1#80#DEFAULT#DEFAULT_GROUP@@cart, batch",
+    "c0ffee, 7314#DEFAULT#DEFAULT_GROUP@@cart, batch"
   })
-  void tellsACopyFromAnInstanceThatInheritsItsMetadataByTheId(String id, String deleted)
-      throws IOException {
+  void tellsACopyFromAnInstanceThatInheritsItsMetadataByTheId(
+      String expected, String id, String deleted) throws IOException {
     String shown =
         COPY.replace(
-            "'metadata':{", "'instanceId':'" + id + "','metadata':{'muster-id':'snowflake',");
+            "'metadata':{",
+            "'instanceId':'" + id + "','metadata':{'muster-id':'" + expected + "',");
     List<String> deletions = new CopyOnWriteArrayList<>();
     try (var server =
         new StubServer(
@@ -63,21 +74,51 @@ class NacosRemoteTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2.3.1, true",
-    "2.10.0, true",
-    "2.4.0.1, true",
-    "2.3.0, false",
-    "1.4.8, false",
-    "'', false"
+    "1.4.8, /v1/.*=DEFAULT_GROUP@@cart&.*",
+    "2.0.3, /v1/.*=DEFAULT_GROUP@@cart@@[0-9a-f]{12}&.*",
+    "2.2.0.1, /v1/.*=DEFAULT_GROUP@@cart@@[0-9a-f]{12}&.*",
+    "2.3.0, /v2/.*=cart&.*instanceId=[0-9a-f]{12}",
+    "2.10.0, /v2/.*=cart&.*instanceId=[0-9a-f]{12}",
+    "'', /v2/.*=cart&.*instanceId=[0-9a-f]{12}"
   })
-  void knowsWhichVersionsHaveSnowflakeIds(String version, boolean expected) {
-    assertEquals(expected, CopyEdits.hasSnowflakeIds(version));
+  void registersACopyInTheWayThatGivesItAnIdInThatRelease(String release, String pattern)
+      throws IOException {
+    List<String> posts = new CopyOnWriteArrayList<>();
+    try (var server =
+        new StubServer(
+            request -> {
+              if (request.startsWith("POST")) {
+                posts.add(request.replace("POST /nacos", "").replace("%40", "@"));
+              }
+              return request.contains("/catalog/")
+                  ? CATALOG.formatted(COPY)
+                  : request.endsWith("/state") ? "{'version':'" + release + "'}" : COPY;
+            })) {
+      RemoteRegistry nacos = open(server);
+      nacos.put(nacos.list().instances().get(0));
+    }
+    assertLinesMatch(List.of(pattern), posts);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', snowflake, snowflake", "snowflake, '', simple"})
+  void asksForTheGeneratorThatTheOriginalDoesNotUse(
+      String original, String asked, String expected) {
+    String generator = "preserved.instance.id.generator";
+    ObjectNode host = JsonNodeFactory.instance.objectNode();
+    host.putObject("metadata").put(generator, original);
+    JsonNode metadata = CopyEdits.sealWithOtherGenerator(host).path("metadata");
+    assertEquals(asked, metadata.path(generator).asText());
+    assertEquals(expected, metadata.path("muster-id").asText());
+  }
+
+  private static RemoteRegistry open(StubServer server) {
+    return new NacosClients(server.http)
+        .registry(BridgeSettings.of(BridgeSettings.Type.NACOS, server.url()), "");
   }
 
   private static void removeFirstHost(StubServer server) {
-    RemoteRegistry nacos =
-        new NacosClients(server.http)
-            .registry(BridgeSettings.of(BridgeSettings.Type.NACOS, server.url()), "");
+    RemoteRegistry nacos = open(server);
     nacos.remove(nacos.list().instances().get(0));
   }
 

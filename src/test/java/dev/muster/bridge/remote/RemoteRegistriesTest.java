@@ -31,6 +31,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -252,9 +253,10 @@ class RemoteRegistriesTest {
 
   /** The edit and the real instance both equal the copy in all that an operator can see. */
   @ParameterizedTest
-  @ValueSource(strings = {"put", "remove"})
-  void leavesANacosInstanceAloneThatInheritsAnEditWithoutChanges(String write) throws IOException {
-    try (var proxy = new RecordingProxy("http://127.0.0.1:" + RestAssured.port, "/v1/")) {
+  @CsvSource({"put, /v1/", "remove, /v1/", "put, /v3/", "remove, /v3/"})
+  void leavesANacosInstanceAloneThatInheritsAnEditWithoutChanges(String write, String missing)
+      throws IOException {
+    try (var proxy = new RecordingProxy("http://127.0.0.1:" + RestAssured.port, missing)) {
       RemoteRegistry registry = openNacos(proxy);
       registry.list();
       registry.put(copy(registry, "cart", Health.PASSING));
