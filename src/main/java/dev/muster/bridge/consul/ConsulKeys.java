@@ -25,6 +25,7 @@ import java.util.Set;
  */
 public final class ConsulKeys implements RemoteKeys {
   private static final String INDEX = "X-Consul-Index";
+  private static final String NAMES = "keys&separator=/";
 
   private final RemoteServer server;
   private final String datacenter;
@@ -43,7 +44,10 @@ public final class ConsulKeys implements RemoteKeys {
     Set<String> locks = new HashSet<>();
     boolean isPartial = false;
     for (String prefix : prefixes) {
-      RemoteResponse response = RevealedSecrets.requireNone(get(prefix, "recurse"));
+      // Unlike a proxy, Muster forbids caching only for the values, and not for the names.
+      RemoteResponse response =
+          RevealedSecrets.requireNone(
+              get(prefix, "recurse"), () -> !RevealedSecrets.forbidsCaching(get(prefix, NAMES)));
       indexes.put(prefix, response.header(INDEX));
       isPartial |= response.header("X-Consul-Results-Filtered-By-ACLs").equals("true");
       if (isMissing(response)) {
@@ -71,7 +75,7 @@ public final class ConsulKeys implements RemoteKeys {
   @Override
   public boolean hasChanged() {
     for (String prefix : prefixes) {
-      String index = get(prefix, "keys&separator=/").header(INDEX);
+      String index = get(prefix, NAMES).header(INDEX);
       if (index.isEmpty() || !index.equals(indexes.get(prefix))) {
         return true;
       }

@@ -179,7 +179,8 @@ public final class NacosKeys implements RemoteKeys, DubboMappings.Nacos {
       if (ContentHashService.md5(new String(stored, UTF_8)).equals(config.path("md5").asText())) {
         return stored;
       }
-      return content(RevealedSecrets.requireNone(get(name)));
+      // Muster lists a secret without its hash.
+      return content(RevealedSecrets.requireNone(get(name), () -> !config.hasNonNull("md5")));
     }
     return content(get(name));
   }
