@@ -39,7 +39,7 @@ final class RemoteApps {
   /** Eureka writes the hash code before the applications. */
   private static final int HEAD_BYTES = 512;
 
-  private record Registration(String status, Listing converted) {}
+  private record Registration(String status, long updatedMillis, Listing converted) {}
 
   private final RemoteServer server;
   private final Function<JsonNode, Listing> conversion;
@@ -104,11 +104,21 @@ final class RemoteApps {
         json -> {
           String id = json.path("instanceId").asText(json.path("hostName").asText());
           String key = json.path("app").asText() + "/" + id;
+          long updatedMillis = json.path("lastUpdatedTimestamp").asLong();
+          Registration known = registrations.get(key);
+          // Eureka caches the delta apart from the full registry, so the delta can be older. It
+          // would
+          // undo what the full read has found, and then match its own hash code.
+          if (known != null && updatedMillis < known.updatedMillis) {
+            return;
+          }
           if (json.path("actionType").asText().equals("DELETED")) {
             registrations.remove(key);
           } else {
             registrations.put(
-                key, new Registration(json.path("status").asText(), conversion.apply(json)));
+                key,
+                new Registration(
+                    json.path("status").asText(), updatedMillis, conversion.apply(json)));
           }
         });
     var listing = new ListingBuilder();

@@ -91,6 +91,20 @@ class RemoteAppsTest {
   }
 
   @Test
+  void staleDeltaDoesNotUndoAFullRead() {
+    delta = updatedAt(1, document("UP_1_", "b UP DELETED"));
+    assertListing("a UP", "delta");
+    full = updatedAt(2, full);
+    nowNanos += RemoteApps.FULL_READ_INTERVAL.toNanos();
+    assertListing("a UP, b UP", "full");
+    assertListing("a UP, b UP", "delta", "full");
+  }
+
+  private static String updatedAt(long millis, String document) {
+    return document.replace("'app':", "'lastUpdatedTimestamp':'" + millis + "','app':");
+  }
+
+  @Test
   void believesAServerThatHasRestartedEmpty() {
     full = document("");
     delta = full;

@@ -25,6 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Moves Spring Cloud Netflix applications between Netflix's server and Muster. */
 class EurekaBridgeIT {
   private static final MusterClient HTTP = new MusterClient(Duration.ofMinutes(1));
+  private static final long LEASE_SECONDS = Tuning.TIMEOUT.toSeconds() / 2;
   private static final String JSON = "application/json";
   private static final String INSTANCE =
       """
@@ -117,6 +118,10 @@ class EurekaBridgeIT {
             false,
             "eureka.client.register-with-eureka=" + (port != 0),
             "eureka.client.fetch-registry=" + (port == 0),
+            // A heartbeat that overlaps the shutdown can register the instance again, as DOWN. That
+            // hides its address until the lease ends, and the default of 90 s outlasts the test's
+            // wait.
+            "eureka.instance.lease-expiration-duration-in-seconds=" + LEASE_SECONDS,
             "eureka.instance.instance-id=replica-" + port,
             "eureka.instance.non-secure-port=" + port));
   }
