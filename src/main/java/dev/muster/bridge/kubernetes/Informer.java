@@ -130,8 +130,12 @@ final class Informer<T> {
           });
       List<JsonNode> metadata = new ArrayList<>();
       page.forEach(List.of("metadata"), metadata::add);
+      String following = metadata.isEmpty() ? "" : metadata.get(0).path("continue").asText();
+      if (metadata.isEmpty() || (!next.isEmpty() && following.equals(next))) {
+        throw page.failure("a page that does not say where the list continues");
+      }
       listed.resourceVersion = metadata.get(0).path("resourceVersion").asText();
-      next = metadata.get(0).path("continue").asText();
+      next = following;
       page.release();
     } while (!next.isEmpty());
     return listed;
