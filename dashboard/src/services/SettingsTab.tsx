@@ -46,6 +46,8 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
   const readOnly = !canWrite && { readOnlyVariant: "default" as const };
   const fields = draft.value;
   const edit = (part: Partial<Fields>) => draft.edit({ ...fields, ...part });
+  // An empty field would be saved as 0, which switches the failover off.
+  const isFailoverValid = /^\d+$/.test(fields.failoverBelow);
   const save = () =>
     saving.mutate(
       {
@@ -135,6 +137,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           min={0}
           className="services-weight"
           value={fields.failoverBelow}
+          validated={isFailoverValid ? "default" : "error"}
           onChange={(_, failoverBelow) => edit({ failoverBelow })}
         />
         <Hint>
@@ -142,7 +145,9 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           disables failover.
         </Hint>
       </FormGroup>
-      {canWrite && <SaveBar draft={draft} saving={saving} onSave={save} />}
+      {canWrite && (
+        <SaveBar draft={draft} saving={saving} disabled={!isFailoverValid} onSave={save} />
+      )}
       {canWrite && stored.revision > 0 && !draft.edited && (
         <div>
           <Button variant="link" isDanger isInline onClick={() => setResetting(true)}>
