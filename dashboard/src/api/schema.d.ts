@@ -2829,10 +2829,10 @@ export interface components {
             retainedUntilMillis?: number;
             /**
              * Format: int64
-             * @description Since when the bridge has been synced, or failing
+             * @description Since when the bridge has been working, or failing
              */
             sinceMillis?: number;
-            /** @description One of `starting`, `synced`, `failing`, `paused` and `deleting` */
+            /** @description The state of the instances: `starting`, `synced`, `incomplete` (there are problems), `failing`, `paused` or `deleting` */
             state: string;
         };
         BridgeSyncStarted: {
@@ -5986,7 +5986,7 @@ export interface components {
             health: components["schemas"]["Health"];
             /** @description The id of the instance */
             id: string;
-            /** @description The address, ports, effective weight and labels, as in a registration */
+            /** @description The address, ports, effective weight and labels, as in a registration, and a Curator registration's JSON as `original` */
             instance: unknown;
             /** @description `original`, `dead` (an original without a sign of life), `copy` (from another registry), `remote` (from another region) or `unreachable` (from a silent region) */
             kind: components["schemas"]["RegionInstanceKind"];

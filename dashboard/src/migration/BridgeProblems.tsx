@@ -17,7 +17,7 @@ export function BridgeProblems({ bridge: { name, type, status } }: { bridge: Bri
         >
           {lastSuccessMillis !== undefined && (
             <p>
-              Last synced <RelativeTime at={lastSuccessMillis} />.
+              Last worked <RelativeTime at={lastSuccessMillis} />.
             </p>
           )}
           {retainedUntilMillis !== undefined && status.imported > 0 && (

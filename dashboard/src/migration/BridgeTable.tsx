@@ -49,7 +49,7 @@ export function BridgeTable({
             <Th>Bridge</Th>
             <Th>Registry</Th>
             <Th modifier="nowrap">Services</Th>
-            <Th>State</Th>
+            <Th>Instances</Th>
             <Th>Copies</Th>
             <Th>Configuration</Th>
             {showsLag && <Th>Lag</Th>}
@@ -73,7 +73,7 @@ export function BridgeTable({
               <Td dataLabel="Services" modifier="breakWord">
                 {bridge.services.includes("*") ? "all" : bridge.services.join(", ")}
               </Td>
-              <Td dataLabel="State">
+              <Td dataLabel="Instances">
                 <div>
                   <StateLabel state={bridge.status.state} />
                 </div>
@@ -159,7 +159,7 @@ function DeleteDialog({
         {lossOf(bridge)}
         {status.config && " Configuration items stay, and are no longer updated."}
       </p>
-      {status.state !== "synced" && (
+      {!["synced", "incomplete"].includes(status.state) && (
         <Checkbox
           id={id}
           label="Leave the copies on the other side"

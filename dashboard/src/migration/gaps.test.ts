@@ -2,16 +2,15 @@ import { expect, test } from "vitest";
 import { gapsOf } from "./gaps";
 
 const complete = { silentNodes: [], notKept: 0 };
-const status = { state: "synced", problemsTotal: 0 };
-const bridge = { name: "old", direction: "both", services: ["*"], status };
+const bridge = { name: "old", direction: "both", services: ["*"], status: { state: "synced" } };
 
 test("warns when a bridge may not import every instance", () => {
   expect(gapsOf(complete, [bridge])).toEqual([]);
   for (const change of [
     { direction: "export" },
     { services: ["cart"] },
-    { status: { ...status, state: "failing" } },
-    { status: { ...status, problemsTotal: 1 } },
+    { status: { state: "failing" } },
+    { status: { state: "incomplete" } },
   ]) {
     expect(gapsOf(complete, [{ ...bridge, ...change }])).toHaveLength(1);
   }

@@ -1,7 +1,7 @@
 import type { Bridge, Migration } from "./api";
 
 type Coverage = Pick<Bridge, "name" | "direction" | "services"> & {
-  readonly status: Pick<Bridge["status"], "state" | "problemsTotal">;
+  readonly status: Pick<Bridge["status"], "state">;
 };
 
 /** Lists the reasons why a report may overstate the progress or miss consumers. */
@@ -11,10 +11,7 @@ export function gapsOf(
 ): string[] {
   const partial = bridges.filter(
     ({ direction, services, status }) =>
-      direction === "export" ||
-      !services.includes("*") ||
-      status.state !== "synced" ||
-      status.problemsTotal > 0,
+      direction === "export" || !services.includes("*") || status.state !== "synced",
   );
   return [
     ...partial.map(

@@ -34,8 +34,8 @@ BridgeConfigBody, ConfigSettings:
   rollout: The canary that delivers each change of another region; without it, all clients get a change at once
 
 BridgeProgress:
-  state: One of `starting`, `synced`, `failing`, `paused` and `deleting`
-  sinceMillis: Since when the bridge has been synced, or failing
+  state: "The state of the instances: `starting`, `synced`, `incomplete` (there are problems), `failing`, `paused` or `deleting`"
+  sinceMillis: Since when the bridge has been working, or failing
   lastSuccessMillis: When a failing bridge last worked; absent if that is unknown
   retainedUntilMillis: When the imported copies are removed, if the other registry cannot be listed until then
   error: Why the bridge is failing or paused

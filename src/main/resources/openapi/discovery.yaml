@@ -289,7 +289,7 @@ RegionInstance:
   kind: "`original`, `dead` (an original without a sign of life), `copy` (from another registry), `remote` (from another region) or `unreachable` (from a silent region)"
   health: The health for a copy to show
   drained: Whether the original is drained or its host is in maintenance
-  instance: The address, ports, effective weight and labels, as in a registration
+  instance: The address, ports, effective weight and labels, as in a registration, and a Curator registration's JSON as `original`
 
 RegionProblem:
   detail: Why the instance cannot be copied

@@ -164,6 +164,7 @@ final class BridgeClient {
 
   /** Returns whether every selected instance and key has been copied. */
   static boolean isSynced(JsonNode bridge) {
+    // A server of version 0.2.0 reports "synced" even if there are problems.
     return state(bridge).equals("synced")
         && bridge.at("/status/problemsTotal").asInt() == 0
         && List.of("", "synced").contains(configState(bridge));

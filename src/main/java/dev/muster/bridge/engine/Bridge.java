@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,7 +180,10 @@ public record Bridge(String namespace, String name, Node node, Definition defini
 
   /** Returns a mark whose digest changes with any field of the original, and with its status. */
   private OriginMark mark(String origin, Entry original) {
-    String status = original.health().text() + (original.drained() ? " drained" : "");
+    String status =
+        original.health().text()
+            + (original.drained() ? " drained" : "")
+            + Objects.requireNonNullElse(original.payload(), "");
     byte[] content = StoredInstance.encode(original.instance(), null, List.of(), status).array();
     String digest = Sha256.hex(content).substring(0, DIGEST_CHARS);
     return new OriginMark(

@@ -49,9 +49,11 @@ public record BridgeStatus(
 
   /** The state of a bridge as the API and the metrics report it. */
   public enum Phase {
-    /** No pass has ended since the definition changed. */
+    /** The first copying since the definition changed has not ended. */
     STARTING,
     SYNCED,
+    /** The pass has succeeded, except for the problems. */
+    INCOMPLETE,
     FAILING,
     /** The bridge exports nothing, because its definition was restored from a backup. */
     PAUSED,
@@ -68,7 +70,10 @@ public record BridgeStatus(
       if (status.revision != bridge.revision()) {
         return STARTING;
       }
-      return status.failure == null ? SYNCED : FAILING;
+      if (status.failure != null) {
+        return FAILING;
+      }
+      return status.problemsTotal == 0 ? SYNCED : INCOMPLETE;
     }
 
     @JsonValue

@@ -39,6 +39,9 @@ final class BridgeSync {
   /** The most instances that one pass looks up individually, in {@link #withoutMoved}. */
   static final int LOOKUPS_MAX = 100;
 
+  /** How long every pass may leave work for the next one before that is reported as a problem. */
+  static final long BACKLOG_MILLIS_MAX = 60_000;
+
   private final SyncContext context;
   private final Bridge bridge;
   private final BridgeSettings settings;
@@ -64,6 +67,9 @@ final class BridgeSync {
 
   /** When a pass last brought the imports up to date, or null if none has. */
   private volatile @Nullable Long importedMillis;
+
+  /** When a pass last left no work, or else when the passes began. */
+  private long caughtUpMillis;
 
   private @Nullable Planned planned;
 
@@ -108,6 +114,7 @@ final class BridgeSync {
     this.afterExport = afterExport;
     this.status = new StatusRecorder(context, bridge);
     this.startMillis = context.monotonicMillis();
+    this.caughtUpMillis = startMillis;
   }
 
   /**
@@ -163,8 +170,17 @@ final class BridgeSync {
     listing.problems().stream()
         .filter(problem -> settings.imports() && settings.selects(problem.service()))
         .forEach(problems::add);
+    boolean hasBacklog = current.imports.hasBacklog || exports.hasBacklog;
+    if (!hasBacklog) {
+      caughtUpMillis = context.monotonicMillis();
+    } else if (context.monotonicMillis() - caughtUpMillis >= BACKLOG_MILLIS_MAX) {
+      problems.add(
+          new Problem("*", Problem.UNKNOWN_IDS, "The bridge has not caught up for a minute."));
+    } else if (exports.error == null && status.stored().revision() != bridge.revision()) {
+      return true; // The bridge is still starting, because some copies have never been written.
+    }
     status.record(current.imports.copies, exports.copies, problems, exports.error, null);
-    return current.imports.hasBacklog || exports.hasBacklog;
+    return hasBacklog;
   }
 
   private Listing retain(Listing listing) {

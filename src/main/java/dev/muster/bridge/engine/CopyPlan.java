@@ -54,7 +54,8 @@ record CopyPlan(
           original.health(),
           original.drained(),
           Role.OWN_COPY,
-          "");
+          "",
+          original.payload());
     }
   }
 
@@ -107,7 +108,8 @@ record CopyPlan(
                         copy.health(),
                         copy.drained(),
                         Role.OWN_COPY,
-                        "")
+                        "",
+                        null)
                     : copy)
         .toList();
   }

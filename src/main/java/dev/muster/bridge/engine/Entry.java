@@ -21,9 +21,16 @@ import org.jspecify.annotations.Nullable;
  *     except between regions, where drains and weights are copied too.
  * @param drained whether a copy in another region must be drained
  * @param handle the {@link RemoteInstance#handle} of a listed instance, or empty for one in Muster
+ * @param payload the {@link RemoteInstance#payload} for a copy in another region
  */
 record Entry(
-    String id, Instance instance, Health health, boolean drained, Role role, String handle) {
+    String id,
+    Instance instance,
+    Health health,
+    boolean drained,
+    Role role,
+    String handle,
+    @Nullable String payload) {
   enum Role {
     /** An instance that registered itself. */
     ORIGINAL,
@@ -45,7 +52,7 @@ record Entry(
   }
 
   Entry(String id, Instance instance, Health health, Role role, String handle) {
-    this(id, instance, health, false, role, handle);
+    this(id, instance, health, false, role, handle, null);
   }
 
   /** Classifies an instance of the other registry. Any critical original there counts as dead. */
@@ -62,7 +69,13 @@ record Entry(
       role = listed.health() == Health.CRITICAL ? Role.DEAD_ORIGINAL : Role.ORIGINAL;
     }
     return new Entry(
-        listed.id(), listed.instance(), listed.health(), listed.drained(), role, listed.handle());
+        listed.id(),
+        listed.instance(),
+        listed.health(),
+        listed.drained(),
+        role,
+        listed.handle(),
+        listed.payload());
   }
 
   /**
@@ -91,7 +104,8 @@ record Entry(
           InstanceStatus.health(node),
           Copies.hasOriginalDrain(node),
           Role.OWN_COPY,
-          "");
+          "",
+          null);
     }
     if (bridge.isRegion()) {
       return forRegion(settings, id, node);
@@ -122,7 +136,7 @@ record Entry(
     Health health = InstanceStatus.isProtected(node) ? Health.PASSING : InstanceStatus.health(node);
     if (Copies.isRemote(node)) {
       Role role = Copies.isUnreachable(node) ? Role.UNREACHABLE_COPY : Role.REGION_COPY;
-      return new Entry(id, instance, health, Copies.hasOriginalDrain(node), role, "");
+      return new Entry(id, instance, health, Copies.hasOriginalDrain(node), role, "", null);
     }
     Role role;
     OriginMark mark = OriginMark.of(instance);
@@ -139,7 +153,8 @@ record Entry(
         health,
         InstanceStatus.isDrained(node),
         role,
-        "");
+        "",
+        StoredInstance.of(node).originalPayload());
   }
 
   /**
@@ -199,10 +214,10 @@ record Entry(
   }
 
   Entry withInstance(Instance other) {
-    return new Entry(id, other, health, drained, role, handle);
+    return new Entry(id, other, health, drained, role, handle, payload);
   }
 
   RemoteInstance toRemote(String service) {
-    return new RemoteInstance(service, id, instance, health, handle);
+    return new RemoteInstance(service, id, instance, health, handle, false, null, payload);
   }
 }

@@ -214,7 +214,8 @@ final class ImportWriter {
      */
     private List<Change> store(InstanceKey key, Entry copy) {
       limits.check(key, copy.instance(), state);
-      Bytes data = new Registration(copy.instance(), new Presence.Persistent()).encode();
+      Bytes data =
+          new Registration(copy.instance(), new Presence.Persistent()).encode(copy.payload());
       Node before = state.tree().find(key.path());
       if (before == null) {
         reserveQuota();

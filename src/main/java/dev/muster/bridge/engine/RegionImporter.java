@@ -1,6 +1,7 @@
 package dev.muster.bridge.engine;
 
 import dev.muster.bridge.engine.RegionExport.Exported;
+import dev.muster.bridge.engine.RegionExport.RemovedCopy;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InvalidInstanceException;
@@ -45,7 +46,9 @@ public class RegionImporter {
   public Exported write(String namespace, RegionExport export) {
     Path lease = RegionLeases.path(namespace, export.bridgeId());
     RegionLeases.renew(store, sessions, lease, export.retainSeconds());
+    Set<RemovedCopy> removed = new HashSet<>(export.remove());
     List<Problem> problems = new ArrayList<>();
+    Set<RemovedCopy> rejected = new HashSet<>();
     Map<String, List<Entry>> originals = new HashMap<>();
     for (RegionInstance sent : export.put()) {
       try {
@@ -53,11 +56,14 @@ public class RegionImporter {
         originals.computeIfAbsent(sent.service(), service -> new ArrayList<>()).add(original);
       } catch (MusterException | LimitExceededException invalid) {
         problems.add(new Problem(sent.service(), sent.id(), String.valueOf(invalid.getMessage())));
+        // The old copy can no longer follow the original's health, so it must not stay.
+        rejected.add(new RemovedCopy(sent.service(), sent.id()));
       }
     }
     Set<String> services = new TreeSet<>(originals.keySet());
-    export.remove().forEach(copy -> services.add(copy.service()));
-    Set<RegionExport.RemovedCopy> removed = new HashSet<>(export.remove());
+    removed.addAll(rejected);
+    removed.forEach(copy -> services.add(copy.service()));
+
     // The names of local bridges have no '@'.
     var owner =
         new CopyOwner(
@@ -77,7 +83,10 @@ public class RegionImporter {
                             original -> Objects.requireNonNull(OriginMark.of(original.instance())),
                             RemoteRegistry::defaultCopyIds)
                         .removingOnly(
-                            id -> removed.contains(new RegionExport.RemovedCopy(service, id))));
+                            id ->
+                                removed.contains(new RemovedCopy(service, id))
+                                    || rejected.contains(
+                                        new RemovedCopy(service, id.replaceFirst("@[^@]*$", "")))));
     problems.addAll(result.problems);
     long version = store.local().tree().subtreeRevision(NamespaceNodes.services(namespace));
     return new Exported(version, result.copies, problems);
@@ -91,6 +100,12 @@ public class RegionImporter {
       throw new InvalidInstanceException("metadata", "must have the bridge's " + OriginMark.KEY);
     }
     return new Entry(
-        sent.id(), decoded.instance(), sent.health(), sent.drained(), Entry.Role.ORIGINAL, "");
+        sent.id(),
+        decoded.instance(),
+        sent.health(),
+        sent.drained(),
+        Entry.Role.ORIGINAL,
+        "",
+        decoded.payload());
   }
 }

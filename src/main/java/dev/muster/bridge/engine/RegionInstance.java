@@ -4,13 +4,17 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.muster.compat.zookeeper.model.CuratorInstances;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.StoredJson;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -19,8 +23,9 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /**
  * An instance as regions send it to each other. Health checks stay in the instance's own region.
  *
- * @param instance the fields of an {@link Instance}, with the effective weight. They stay JSON, so
- *     that an instance that the receiver cannot read does not affect the others.
+ * @param instance the fields of an {@link Instance}, with the effective weight, and any Curator
+ *     payload, as {@link StoredInstance} encodes them. They stay JSON, so that an instance that the
+ *     receiver cannot read does not affect the others.
  */
 public record RegionInstance(
     String service,
@@ -54,7 +59,6 @@ public record RegionInstance(
     }
   }
 
-  private static final StoredJson<Instance> INSTANCE = new StoredJson<>(Instance.class);
   private static final StoredJson<JsonNode> TREE = new StoredJson<>(JsonNode.class);
 
   /** Describes an instance of this cluster. */
@@ -65,18 +69,35 @@ public record RegionInstance(
   static RegionInstance of(String service, Entry entry) {
     Kind kind =
         Stream.of(Kind.values()).filter(each -> each.role == entry.role()).findAny().orElseThrow();
-    JsonNode fields =
-        JsonNodeFactory.instance.rawValueNode(new RawValue(INSTANCE.toText(entry.instance())));
+    Bytes encoded = StoredInstance.encode(entry.instance(), null, List.of(), entry.payload());
+    JsonNode fields = JsonNodeFactory.instance.rawValueNode(new RawValue(encoded.utf8()));
     return new RegionInstance(service, entry.id(), kind, entry.health(), entry.drained(), fields);
   }
 
   /** Decodes the instance. Fails like {@link Instance} if it is invalid. */
   public RemoteInstance toRemote() {
     try {
-      Instance decoded = INSTANCE.read(TREE.toBytes(instance));
+      StoredInstance stored = StoredInstance.of(TREE.toBytes(instance));
+      Instance decoded = stored.instance();
+      String payload = stored.originalPayload();
+      // ZooKeeper clients call the payload's address, but the address policy checks the instance's.
+      if (payload != null
+          && !CuratorInstances.read(Bytes.utf8(payload).array())
+              .instance()
+              .address()
+              .equals(decoded.address())) {
+        throw new InvalidInstanceException("address", "differs from that of its Curator payload");
+      }
       // A kind that a later release has added is null. Such an instance is left alone.
       return new RemoteInstance(
-          service, id, decoded, health, "", drained, Objects.requireNonNullElse(kind, Kind.COPY));
+          service,
+          id,
+          decoded,
+          health,
+          "",
+          drained,
+          Objects.requireNonNullElse(kind, Kind.COPY),
+          payload);
     } catch (UncheckedIOException malformed) {
       throw new InvalidInstanceException("instance", "must have the fields of an instance");
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     RemoteRegistry#put}.
  * @param drained whether another region has drained the instance. Its health is then its own.
  * @param kind what another region says that the instance is, or null for other registries
+ * @param payload the JSON that a Curator client has registered in another region, or null
  */
 public record RemoteInstance(
     String service,
@@ -25,7 +26,8 @@ public record RemoteInstance(
     Health health,
     String handle,
     boolean drained,
-    RegionInstance.@Nullable Kind kind) {
+    RegionInstance.@Nullable Kind kind,
+    @Nullable String payload) {
   /** The objects of an instance without metadata, and its entries in a bridge's plans. */
   private static final int BASE_BYTES = 768;
 
@@ -33,7 +35,7 @@ public record RemoteInstance(
 
   public RemoteInstance(
       String service, String id, Instance instance, Health health, String handle) {
-    this(service, id, instance, health, handle, false, null);
+    this(service, id, instance, health, handle, false, null, null);
   }
 
   /** Estimates the memory that a bridge needs for this instance. */
@@ -41,7 +43,8 @@ public record RemoteInstance(
     long bytes =
         BASE_BYTES
             + (long) instance.ports().size() * 2 * TEXT_BYTES
-            + heapBytes(service, id, handle);
+            + heapBytes(service, id, handle)
+            + (payload == null ? 0 : heapBytes(payload));
     for (var entry : instance.metadata().entrySet()) {
       bytes += heapBytes(entry.getKey(), entry.getValue());
     }

@@ -85,7 +85,8 @@ public record BridgeView(
   private static BridgeProgress progress(Call call, State state, Bridge bridge, RegionLag lag) {
     BridgeStatus status = bridge.status();
     Phase phase = Phase.of(state, bridge);
-    boolean isRunning = phase == Phase.SYNCED || phase == Phase.FAILING;
+    boolean isRunning =
+        phase == Phase.SYNCED || phase == Phase.INCOMPLETE || phase == Phase.FAILING;
     Failure failure = phase == Phase.FAILING ? status.failure() : null;
     Long retainedSince = failure == null ? null : failure.retainedSinceMillis();
     long retainMillis = TimeUnit.SECONDS.toMillis(bridge.settings().retainSeconds());

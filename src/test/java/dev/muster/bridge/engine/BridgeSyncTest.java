@@ -217,7 +217,7 @@ class BridgeSyncTest extends BridgeFixture {
     register(key("good"), Instance.of("10.0.0.4", 1));
     passes(2);
     assertEquals(List.of("new", "old"), problemIds());
-    assertEquals(Phase.SYNCED, phase());
+    assertEquals(Phase.INCOMPLETE, phase());
     assertEquals(List.of("cart/fine"), copyNames());
     assertEquals(List.of("cart/good"), remote.copyNames());
     long revision = store.local().revision();

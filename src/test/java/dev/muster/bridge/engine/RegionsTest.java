@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.bridge.engine.BridgeStatus.Phase;
+import dev.muster.bridge.remote.ListingBuilder;
+import dev.muster.compat.zookeeper.model.CuratorInstances;
 import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.catalog.ServiceSettingsStore;
@@ -19,8 +21,10 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.outbound.RemoteException;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.session.Sessions;
 import java.util.ArrayList;
@@ -145,16 +149,18 @@ class RegionsTest {
     public Listing list() {
       connect();
       ServiceSettings settings = ServiceSettings.of(target.cart());
-      return new Listing(
-          target.instances(NS).entrySet().stream()
-              .map(
-                  each -> {
-                    String[] names = each.getKey().split("/", 2);
-                    return RegionInstance.of(names[0], settings, names[1], each.getValue())
-                        .toRemote();
-                  })
-              .toList(),
-          List.of());
+      var listing = new ListingBuilder();
+      target
+          .instances(NS)
+          .forEach(
+              (name, node) -> {
+                String[] names = name.split("/", 2);
+                listing.add(
+                    names[0],
+                    names[1],
+                    RegionInstance.of(names[0], settings, names[1], node)::toRemote);
+              });
+      return listing.build();
     }
 
     @Override
@@ -377,13 +383,48 @@ class RegionsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ab", "ba"})
+  void curatorPayloadIsCopiedAndListedOnlyAfterAFailover(String link) {
+    join(link);
+    for (String nested : List.of("[1]", "[2]")) {
+      String json = registerPayload("10.1.0.2", nested);
+      passes(2);
+      assertEquals(json, StoredInstance.of(b.node(key("2"))).originalPayload());
+    }
+    Path cart = InstanceKey.servicePath(NS, "cart");
+    assertFalse(
+        CuratorInstances.render(b.store.local(), cart, b.cart()).children().containsKey("2"));
+    b.drain("1", true);
+    assertTrue(
+        CuratorInstances.render(b.store.local(), cart, b.cart()).children().containsKey("2"));
+
+    registerPayload("192.0.2.1", "[2]");
+    passes(2);
+    assertNull(b.node(key("2")));
+    assertEquals(Phase.INCOMPLETE, Phase.of(region(link.charAt(0)).store.local(), bridge(link)));
+  }
+
+  /** Stores an instance at 10.1.0.2 in region a, and returns its Curator JSON. */
+  private String registerPayload(String address, String nested) {
+    String json =
+        "{\"address\":\"%s\",\"port\":80,\"payload\":{\"list\":%s}}".formatted(address, nested);
+    Bytes data = StoredInstance.encode(Instance.of("10.1.0.2", 80), null, List.of(), json);
+    a.write(new Change.Put(key("2").path(), data, a.node(key("1")).attributes()));
+    return json;
+  }
+
   @Test
   void exportsOnlyWhatChanged() {
     for (int i = 0; i < 3_000; i++) {
       a.register(new InstanceKey(NS, "s" + i / 3, "i" + i), Instance.of("10.1.1.1", 1 + i));
     }
-    join("ab");
-    passes(2);
+    var settings = BridgeSettings.of(BridgeSettings.Type.MUSTER, "http://b");
+    a.bridges.put(new BridgeKey(NS, "ab"), settings, null).join();
+    a.pass();
+    assertEquals(
+        Phase.STARTING, Phase.of(a.store.local(), bridge("ab")), "one request is not enough");
+    passes(4);
     assertEquals(3_001, bridge("ab").status().exported());
     exports.clear();
     a.drain("1", true);

@@ -216,11 +216,15 @@ class PodRegistrationsTest extends BridgeFixture {
   @Test
   void anEndpointLeavesWithItsPodBeforeItsSliceChanges() {
     slices = slice("10.0.0.1", "{'name':'a-name-that-is-too-long','port':80}");
-    show(OLD);
+    pods = OLD;
+    passes(2);
+    assertEquals(BridgeStatus.Phase.INCOMPLETE, phase());
     assertTrue(receivesTraffic(CART));
     assertEquals("port a-name-that-is-too-long", bridge().status().problems().get(0).id());
 
-    show(TERMINATING);
+    pods = TERMINATING;
+    passes(2);
+    assertEquals(BridgeStatus.Phase.INCOMPLETE, phase());
     assertEquals(List.of(), copyNames());
   }
 }
