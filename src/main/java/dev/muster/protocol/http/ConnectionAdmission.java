@@ -5,6 +5,7 @@ import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.ClientMemory.Use;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.memory.MemoryAccount;
+import dev.muster.store.memory.SocketBudget;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -12,20 +13,22 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits HTTP connections while there is memory for them. Thread-safe.
+ * Admits HTTP connections while there are memory and file descriptors for them. Thread-safe.
  *
  * <p>An admitted connection has memory for one request at a time, including a long poll. Beyond the
  * limit, new connections use a small reserve and serve one request each, without long polling, so
  * that probes, heartbeats and administration keep working.
  */
 final class ConnectionAdmission {
-  static final ConnectionAdmission INSTANCE = new ConnectionAdmission(Heap.CLIENTS);
+  static final ConnectionAdmission INSTANCE =
+      new ConnectionAdmission(Heap.CLIENTS, SocketBudget.INSTANCE);
 
   /** The heap size of an idle connection, as measured with a heap histogram. */
   private static final long CONNECTION_BYTES = 4 << 10;
@@ -45,12 +48,17 @@ final class ConnectionAdmission {
       """;
 
   private final ClientMemory memory;
+  private final SocketBudget sockets;
 
   /** The reserve's connections that have not sent a request yet, oldest first. */
   private final Set<Admission> idle = new LinkedHashSet<>();
 
-  ConnectionAdmission(ClientMemory memory) {
+  /** The reserve's connections. Guarded by {@link #idle}. */
+  private final Set<Admission> inReserve = new HashSet<>();
+
+  ConnectionAdmission(ClientMemory memory, SocketBudget sockets) {
     this.memory = memory;
+    this.sockets = sockets;
   }
 
   /** The memory reservation of one connection. */
@@ -102,9 +110,12 @@ final class ConnectionAdmission {
 
     private void release() {
       account.close();
-      if (reserve != null) {
+      if (reserve == null) {
+        sockets.release();
+      } else {
         synchronized (idle) {
           idle.remove(this);
+          inReserve.remove(this);
           reserve.close();
         }
       }
@@ -123,7 +134,7 @@ final class ConnectionAdmission {
         new Admission(
             channel, memory.account(Use.HTTP_CONNECTIONS, MemoryAccount.WATCHES_RETAINED_BYTES));
     channel.attr(KEY).set(admission);
-    if (admission.account.tryAdd(bytes)) {
+    if (admission.account.tryAdd(bytes) && sockets.tryAcquire()) {
       admission.account.release(WaitingCalls.CALL_BYTES); // Stays reserved for a long poll.
     } else {
       admission.account.close();
@@ -136,14 +147,14 @@ final class ConnectionAdmission {
   }
 
   /**
-   * Takes memory from the reserve, evicting its oldest idle connections if needed so that they
+   * Takes a place in the reserve, evicting its oldest idle connections if needed so that they
    * cannot fill it.
    */
   private boolean enterReserve(Admission admission, long bytes) {
     MemoryAccount reserve = memory.account(Use.HTTP_RESERVE);
     admission.reserve = reserve;
     synchronized (idle) {
-      while (!reserve.tryAdd(bytes)) {
+      while (inReserve.size() >= sockets.reserveMax() || !reserve.tryAdd(bytes)) {
         Iterator<Admission> oldestFirst = idle.iterator();
         if (!oldestFirst.hasNext()) {
           return false;
@@ -153,6 +164,7 @@ final class ConnectionAdmission {
         oldest.channel.eventLoop().execute(oldest::evict);
       }
       idle.add(admission);
+      inReserve.add(admission);
       return true;
     }
   }

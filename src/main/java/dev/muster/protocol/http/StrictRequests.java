@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ServerChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.HttpServerOptions;
@@ -17,10 +18,10 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Installs a {@link StrictRequestDecoder} and the memory limits on each HTTP connection. Quarkus
- * has no hook for malformed requests (it never calls Vert.x' {@code invalidRequestHandler}), so
- * this is a Netty extension, loaded as a service and enabled by a system property that {@code
- * dev.muster.boot.Main} sets.
+ * Installs a {@link StrictRequestDecoder} and the memory limits on each HTTP connection, and an
+ * {@link AcceptGate} on the listener of every protocol. Quarkus has no hook for malformed requests
+ * (it never calls Vert.x' {@code invalidRequestHandler}), so this is a Netty extension, loaded as a
+ * service and enabled by a system property that {@code dev.muster.boot.Main} sets.
  *
  * <p>An HTTP/1-only server has its decoder from the start. With HTTP/2 enabled, the decoder is
  * added once the first bytes identify the protocol, and is replaced before they reach it.
@@ -61,6 +62,11 @@ public final class StrictRequests extends ChannelInitializerExtension {
               .setPerFrameWebSocketCompressionSupported(false)
               .setPerMessageWebSocketCompressionSupported(false);
     }
+  }
+
+  @Override
+  public void postInitializeServerListenerChannel(ServerChannel listener) {
+    listener.pipeline().addFirst(new AcceptGate());
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.memory.ClientMemory;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.memory.MemoryAccount;
+import dev.muster.store.memory.SocketBudget;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
@@ -162,7 +163,9 @@ public class NacosServer {
     private void accept(HttpConnection transport) {
       MemoryAccount memory = Heap.CLIENTS.account(ClientMemory.Use.NACOS_CONNECTIONS);
       if (connectionCount.get() >= CONNECTIONS_MAX
-          || !memory.tryAdd(CONNECTION_BYTES + (options.isSsl() ? TLS_BYTES : 0))) {
+          || !memory.tryAdd(CONNECTION_BYTES + (options.isSsl() ? TLS_BYTES : 0))
+          || !SocketBudget.INSTANCE.tryAcquire()) {
+        memory.close();
         transport.close(); // The client tries another node.
         return;
       }
@@ -173,6 +176,7 @@ public class NacosServer {
           closed -> {
             connections.remove(transport);
             connectionCount.decrementAndGet();
+            SocketBudget.INSTANCE.release();
             connection.onClientGone();
             connection.releaseMemory();
           });

@@ -7,6 +7,7 @@ import dev.muster.compat.zookeeper.model.ZnodeSession;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.store.memory.ClientMemory.Use;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.memory.SocketBudget;
 import dev.muster.subscription.ClientIdentity;
 import dev.muster.subscription.Protocols;
 import io.micrometer.core.instrument.Timer;
@@ -144,9 +145,20 @@ public final class ZooKeeperServer implements AutoCloseable {
           .onComplete(started);
     }
 
+    private boolean tryAdmit(long bytes) {
+      if (!SocketBudget.INSTANCE.tryAcquire()) {
+        return false;
+      }
+      boolean fits = Heap.CLIENTS.tryReserve(Use.ZOOKEEPER_CONNECTIONS, bytes);
+      if (!fits) {
+        SocketBudget.INSTANCE.release();
+      }
+      return fits;
+    }
+
     private void accept(NetSocket socket) {
       long bytes = CONNECTION_BYTES + (socket.isSsl() ? TLS_BYTES : 0);
-      if (!Heap.CLIENTS.tryReserve(Use.ZOOKEEPER_CONNECTIONS, bytes)) {
+      if (!tryAdmit(bytes)) {
         serverContext.stats().rejectedConnections.increment();
         var unused = socket.close(); // The client tries another node.
         return;
@@ -163,6 +175,7 @@ public final class ZooKeeperServer implements AutoCloseable {
             connectionsByAddress.computeIfPresent(
                 address, (key, count) -> count == 1 ? null : count - 1);
             Heap.CLIENTS.adjust(Use.ZOOKEEPER_CONNECTIONS, -bytes);
+            SocketBudget.INSTANCE.release();
             connection.onClosed();
           });
       socket.drainHandler(ignored -> connection.onDrained());

@@ -1,4 +1,4 @@
-/** How a node divides its heap. The state machine must not depend on this. */
+/** How a node divides its heap and sockets. The state machine must not depend on this. */
 @NullMarked
 package dev.muster.store.memory;
 

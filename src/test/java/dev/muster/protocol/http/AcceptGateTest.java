@@ -1,0 +1,74 @@
+package dev.muster.protocol.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.store.memory.SocketBudget;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class AcceptGateTest {
+  private long nowNanos;
+
+  /** Starts one connection at a time, and has file descriptors for six. */
+  private final EmbeddedChannel listener =
+      new EmbeddedChannel(new AcceptGate(new SocketBudget(8), 1, () -> nowNanos));
+
+  private List<EmbeddedChannel> accept(int count) {
+    List<EmbeddedChannel> accepted = Stream.generate(EmbeddedChannel::new).limit(count).toList();
+    accepted.forEach(listener::writeInbound);
+    return accepted;
+  }
+
+  /** Lets the event loop of the started connection take a turn, and returns that connection. */
+  private EmbeddedChannel serveNext() {
+    EmbeddedChannel started = listener.readInbound();
+    assertNull(listener.readInbound(), "only one connection may be starting");
+    started.runPendingTasks();
+    listener.runPendingTasks();
+    return started;
+  }
+
+  private static List<Boolean> areOpen(List<EmbeddedChannel> connections) {
+    return connections.stream().map(EmbeddedChannel::isOpen).toList();
+  }
+
+  @Test
+  void aBurstIsServedAtTheEventLoopsPaceAndNewestFirst() {
+    List<EmbeddedChannel> burst = accept(3);
+    assertSame(burst.get(0), serveNext());
+    EmbeddedChannel heartbeat = accept(1).get(0);
+    assertSame(burst.get(2), serveNext());
+    assertSame(heartbeat, serveNext());
+    assertSame(burst.get(1), serveNext());
+  }
+
+  @Test
+  void aConnectionThatWaitedTooLongIsClosedUnread() {
+    List<EmbeddedChannel> burst = accept(2);
+    nowNanos += AcceptGate.WAIT_NANOS_MAX;
+    serveNext();
+    assertEquals(List.of(true, false), areOpen(burst));
+    assertNull(listener.readInbound());
+  }
+
+  @Test
+  void theOldestWaitingConnectionYieldsItsFileDescriptor() {
+    List<EmbeddedChannel> burst = accept(7);
+    assertEquals(List.of(true, false, true, true, true, true, true), areOpen(burst));
+    var unused = serveNext().close();
+    accept(1);
+    assertTrue(burst.get(2).isOpen(), "the closed connection has made room");
+  }
+
+  @Test
+  void closingTheListenerClosesTheWaitingConnections() {
+    List<EmbeddedChannel> burst = accept(2);
+    var unused = listener.close();
+    assertEquals(List.of(true, false), areOpen(burst));
+  }
+}
