@@ -6,7 +6,7 @@
 
   <groupId>dev.muster</groupId>
   <artifactId>muster</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <name>Muster</name>
   <description>Configuration and service-discovery center on a Raft-replicated tree</description>
   <licenses>

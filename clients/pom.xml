@@ -7,7 +7,7 @@
   <!-- Builds the clients together, and is the parent of the Quarkus modules. -->
   <groupId>dev.muster</groupId>
   <artifactId>muster-clients</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Muster clients</name>
   <licenses>

@@ -7,7 +7,7 @@
   <!-- Unmodified clients and programs run against Muster. Each has its own module, because their dependencies conflict. -->
   <groupId>dev.muster</groupId>
   <artifactId>muster-compatibility</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Muster compatibility</name>
 

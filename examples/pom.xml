@@ -6,7 +6,7 @@
 
   <groupId>dev.muster.examples</groupId>
   <artifactId>muster-examples</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Muster examples</name>
 

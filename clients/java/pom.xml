@@ -6,7 +6,7 @@
 
   <groupId>dev.muster</groupId>
   <artifactId>muster-client</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <name>Muster Java client</name>
   <description>Configuration, service discovery and coordination with Muster, for any Java 17 program; no dependencies</description>
   <licenses>

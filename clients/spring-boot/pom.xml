@@ -7,7 +7,7 @@
   <!-- Does not inherit from muster-clients, so that Spring applications do not download the Quarkus BOM. -->
   <groupId>dev.muster</groupId>
   <artifactId>muster-spring-boot-parent</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Muster for Spring Boot: parent</name>
   <licenses>

@@ -14,7 +14,7 @@
 
   <groupId>dev.muster.examples</groupId>
   <artifactId>kiosk</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
 
   <dependencyManagement>
     <dependencies>

@@ -13,7 +13,7 @@
 
   <groupId>dev.muster.examples</groupId>
   <artifactId>storefront</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
 
   <dependencyManagement>
     <dependencies>
@@ -35,7 +35,7 @@
     <dependency>
       <groupId>dev.muster</groupId>
       <artifactId>muster-spring-boot-starter</artifactId>
-      <version>0.2.0</version>
+      <version>0.3.0</version>
     </dependency>
   </dependencies>
 
