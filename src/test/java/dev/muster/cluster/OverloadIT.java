@@ -29,6 +29,7 @@ import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException.Code;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -207,10 +208,12 @@ class OverloadIT {
 
   @Test
   void excessNacosSubscriptionsAreRejected() {
+    // The connections take turns, because the server closes an idle one and frees its memory.
+    List<NacosTestClient> connections = Stream.generate(this::nacos).limit(7).toList();
     int code = 0;
     NacosTestClient connection = null;
     for (int i = 0; i < 20_000 && code == 0; i++) {
-      connection = i % 3_000 == 0 ? nacos() : connection;
+      connection = connections.get(i % connections.size());
       Map<String, Object> service = Map.of("serviceName", "s" + i, "subscribe", true);
       code = connection.request("SubscribeService", service).path("errorCode").asInt();
     }

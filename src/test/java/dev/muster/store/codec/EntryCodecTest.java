@@ -177,7 +177,7 @@ class EntryCodecTest {
   void unknownNumberReportsWriterVersion() {
     Output out = new Output(64);
     out.octet(EntryCodec.FORMAT);
-    out.text("0.3.0");
+    out.text("99.0.0");
     out.zigzag(1);
     out.text("node-1");
     out.zigzag(1);
@@ -185,7 +185,7 @@ class EntryCodecTest {
     out.varint(1);
     out.varint(99); // An unknown command number.
     assertEquals(
-        "entry 4711 contains command number 99, written by Muster 0.3.0; this is Muster "
+        "entry 4711 contains command number 99, written by Muster 99.0.0; this is Muster "
             + Version.CURRENT
             + ": upgrade this node",
         messageOf(4711, out.toByteArray()));
