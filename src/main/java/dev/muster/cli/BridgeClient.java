@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class BridgeClient {
   private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Eureka's cache can list a removed copy for 35 seconds. */
+  private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(60);
+
   private static final long POLL_MILLIS = 200;
   private static final List<String> SPEC_FIELDS =
       List.of(
@@ -75,6 +79,20 @@ final class BridgeClient {
 
   JsonNode delete(boolean force) {
     return api.json(request("DELETE").param("force", force));
+  }
+
+  /**
+   * Waits at most {@link #DELETION_TIMEOUT} for a deleted bridge, and returns whether it is gone.
+   */
+  boolean awaitDeletion() {
+    long startNanos = System.nanoTime();
+    while (find() != null) {
+      if (System.nanoTime() - startNanos > DELETION_TIMEOUT.toNanos()) {
+        return false;
+      }
+      pause();
+    }
+    return true;
   }
 
   /** Triggers a sync of the configuration, waits for its result, and returns the bridge. */

@@ -154,8 +154,15 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
               + ". Resolve this, or pass --anyway.");
       return Cli.EXIT_CHECK_FAILED;
     }
-    JsonNode result = client.delete(force);
+    ObjectNode result = client.delete(force).deepCopy();
     boolean isGone = client.find() == null;
+    if (!isGone && !terminal.json) {
+      result.path("warnings").forEach(warning -> terminal.note(warning.asText()));
+    }
+    if (!isGone && client.awaitDeletion()) {
+      isGone = true;
+      result.put("result", "deleted").remove("warnings");
+    }
     terminal.result(
         result,
         isGone

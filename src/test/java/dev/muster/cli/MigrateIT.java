@@ -161,6 +161,23 @@ class MigrateIT {
     muster(0, "bridge delete nacos -n new");
   }
 
+  /** The old server is another namespace, through Muster's Eureka API. */
+  @Test
+  @Tag("release")
+  void deletingABridgeWaitsForEurekasCache() throws IOException {
+    String instance = "/api/v1/namespaces/fleet/services/cart/instances/c1";
+    http.put(node, "/api/v1/namespaces/legacy", "").expect(201);
+    http.put(node, "/api/v1/namespaces/fleet", "").expect(201);
+    muster(0, "migrate eureka -n fleet --from " + node.resolve("/ns/legacy/eureka"));
+    http.putJson(node, instance, Map.of("address", "127.0.0.1", "port", 1, "ttlSeconds", 600))
+        .expect(201);
+    String copy = "/ns/legacy/eureka/apps/CART";
+    Await.until(TIMEOUT, () -> "the copy exists", () -> http.get(node, copy).status() == 200);
+
+    assertContains("Deleted bridge eureka.", muster(0, "bridge delete eureka -n fleet"));
+    http.get(node, copy).expect(404);
+  }
+
   /** Nacos 3 is another namespace, through the v3 part of Muster's Nacos API. */
   @Test
   void migratesFromNacos3WithDubboAndReportsWhatIsLeftBehind() throws IOException {
