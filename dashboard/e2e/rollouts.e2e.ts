@@ -275,7 +275,7 @@ test("the canary of a new item is aborted, and another is published untried", as
 
   await startCanary();
   await click("Promote");
-  await page.getByText("no client had tried the canary").waitFor();
+  await page.getByText("before every application had tried it").waitFor();
   expect(await published(name)).toContain("pool: 1");
 
   await browser.go("/events?tab=configs&namespace=shop");

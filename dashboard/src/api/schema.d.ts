@@ -3123,7 +3123,7 @@ export interface components {
             rollout?: components["schemas"]["RolloutSummary"];
             /** @description The request's state or, once it has started a rollout, one of `running`, `paused`, `halted`, `aborted` and `published` */
             state: string;
-            /** @description Whether the change has or had a canary that no client has received */
+            /** @description Whether the change has or had a canary that no client, or no client of a running application that it affects, has received */
             untried: boolean;
         };
         ChangeRequestBody: {
@@ -6310,7 +6310,7 @@ export interface components {
              * @description The change request's number in its namespace
              */
             number: number;
-            /** @description What became of the published request: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (promoted before any client had received it), `aborted` or `rolled-back`; absent without a rollout or rollback */
+            /** @description What became of the published request: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (promoted before every affected application had received it), `aborted` or `rolled-back`; absent without a rollout or rollback */
             outcome?: string;
             /**
              * Format: int64

@@ -33,7 +33,7 @@ export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFr
     case "running":
       return failed && alert("warning", "Some clients failed to apply the change.");
     default:
-      return untried && alert("warning", "Published although no client had tried the canary.");
+      return untried && alert("warning", "Published before every application had tried it.");
   }
 }
 

@@ -48,7 +48,7 @@ export function stagesOf(
         { name: "Rolled back", status: "failed" },
       ];
     case "untried":
-      stages.push({ name: "Canary", status: "warning", note: "No client tried it" });
+      stages.push({ name: "Canary", status: "warning", note: "Not tried by all" });
       break;
     case "promoted":
       stages.push({ name: "Canary", status: "done" });

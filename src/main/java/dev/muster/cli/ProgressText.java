@@ -57,7 +57,9 @@ final class ProgressText {
               + (progress.hasNonNull("publishedRevision")
                   ? " (revision " + progress.path("publishedRevision") + ")"
                   : "")
-              + (progress.path("untried").asBoolean() ? ", but no client tried the canary." : ".");
+              + (progress.path("untried").asBoolean()
+                  ? ", but not every application tried the canary."
+                  : ".");
       default -> "was " + state + " and is not published.";
     };
   }

@@ -68,11 +68,14 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
             .json(connection.request("POST", "source", "sync").param("reapply", reapply));
     if (wait.isRequested() && source.hasNonNull("request")) {
       int exitCode = wait.forRequest(connection, terminal, source.path("request").asLong());
-      if (exitCode != 0) {
-        return exitCode;
-      }
       // The request may have left out files that were stopped earlier.
       source = connection.open().json(connection.request("GET", "source").linearizable());
+      if (exitCode != 0) {
+        if (source.path("state").asText().equals("halted")) {
+          terminal.note("If the commit is at fault, push a fix or a revert, which replaces it.");
+        }
+        return exitCode;
+      }
     }
     print(source);
     List<JsonNode> behind =

@@ -33,6 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The plan that makes a namespace mirror a commit, with the rules of an import. */
 final class CommitPlan {
@@ -101,14 +102,15 @@ final class CommitPlan {
     // Without the right to compare secrets, each commit would publish all of them again.
     var changeSet = new ChangeSet(namespace, changes, publication).withReveal(item -> true);
     this.whole = pipeline.plan(state, changeSet);
+    SourceProgress progress = SourceProgress.of(state, source);
     this.stopped =
         source.wantsReapply()
             ? StoppedFiles.NONE
-            : StoppedFiles.in(fingerprints, differing(), state, SourceProgress.of(state, source));
+            : StoppedFiles.in(fingerprints, differing(), state, progress);
     Plan plan = stopped.removeFrom(whole);
     SourceSettings.Canary canary = settings.canary();
     // A revert restores what all clients had before, so it needs no canary.
-    Plan revert = canary == null ? null : plan.asRollback();
+    Plan revert = canary == null ? null : asRevert(plan, progress);
     var route =
         new ChangePipeline.Route(
             ChangePipeline.ReviewMode.AUTO,
@@ -116,6 +118,23 @@ final class CommitPlan {
             EDITOR,
             openRequest);
     this.submission = pipeline.prepare(revert == null ? plan : revert, route);
+  }
+
+  /**
+   * Returns a plan as a rollback if it only undoes an earlier change, or else null. Drift must not
+   * hold up a revert, and undoing it would need the canary, so it then stays.
+   */
+  private @Nullable Plan asRevert(Plan plan, SourceProgress progress) {
+    Plan revert = plan.asRollback();
+    if (revert != null || progress.source().wantsReapply()) {
+      return revert;
+    }
+    Set<String> fromGit =
+        fingerprints.differences(progress.source().fingerprints(progress.current()));
+    fromGit.addAll(progress.status().withheld());
+    return plan.withSteps(
+            plan.steps().stream().filter(step -> fromGit.contains(step.item())).toList())
+        .asRollback();
   }
 
   /** Returns the items that differ from the commit, including the stopped ones. */

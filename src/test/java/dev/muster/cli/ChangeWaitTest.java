@@ -98,7 +98,7 @@ class ChangeWaitTest extends CliFixture {
     assertContains("is paused at 50%", ended(3, wait).out());
     var resume = waiting("rollout", "resume", "old.yaml", "--wait");
     ok("rollout", "promote", CANARY);
-    assertContains("but no client tried the canary", ended(0, resume).out());
+    assertContains("but not every application tried the canary", ended(0, resume).out());
 
     assertContains(
         "not yet applied: 1 created, 1 replaced, 1 deleted",
@@ -136,7 +136,7 @@ class ChangeWaitTest extends CliFixture {
     String published = ok("request", "publish", "2", "--wait").out();
     assertContains(
         "Published change request 2.\nChange request 2 is published (revision ", published);
-    assertFalse(published.contains("no client"));
+    assertFalse(published.contains("tried"));
   }
 
   @Test
@@ -158,12 +158,12 @@ class ChangeWaitTest extends CliFixture {
 
     var promoting = waiting(start);
     ok("rollout", "promote", CANARY);
-    assertContains("but no client tried the canary", ended(0, promoting).out());
+    assertContains("but not every application tried the canary", ended(0, promoting).out());
 
     Http.put(namespace, CANARY, "pool: 4\n");
     var trying = waiting(start);
     report(null);
     ok("rollout", "promote", CANARY);
-    assertFalse(ended(0, trying).out().contains("no client"));
+    assertFalse(ended(0, trying).out().contains("tried"));
   }
 }

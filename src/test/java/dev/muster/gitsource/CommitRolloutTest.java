@@ -137,6 +137,78 @@ class CommitRolloutTest extends CanaryFixture {
   }
 
   @Test
+  void oneApplicationsCanaryDoesNotPromoteAnothersFile() {
+    followWithCanary("", "cart.yml", "pool: 1");
+    register("tea", "10.0.0.2", Health.PASSING);
+    push("cart.yml", "pool: 2", "tea.yml", "price: banana");
+    report("cart@1", "cart.yml", null);
+    assertPausesFor("tea");
+    promote();
+    assertEquals(ChangeRequest.Outcome.UNTRIED, ChangeRequest.find(store.local(), NS, 1).outcome());
+  }
+
+  @Test
+  void oneProfilesCanaryDoesNotPromoteAnothersFile() {
+    followWithCanary("", "cart.yml", "pool: 1", "cart-prod.yml", "pool: 2");
+    report("cart@prod", "cart-prod.yml", null);
+    push("cart.yml", "pool: 3", "cart-prod.yml", "pool: banana");
+    report("cart@dev", "cart.yml", null);
+    assertPausesFor("cart-prod.yml");
+  }
+
+  @Test
+  void aSharedFileWaitsForEachApplicationThatHasReadIt() {
+    followWithCanary("", "application.yml", "size: 1", "cart.yml", "a: 1", "tea.yml", "b: 1");
+    register("database", "10.0.0.3", Health.PASSING);
+    report("tea@1", "application.yml", null);
+    push("application.yml", "size: 2");
+    report("cart@1", "application.yml", null);
+    assertPausesFor("tea");
+
+    report("tea@2", "application.yml", null);
+    done(
+        rollouts.updatePlan(
+            NS, "application.yml", plan -> plan.withStatus(RolloutStatus.RUNNING, ""), NONE));
+    advance(STEP_MILLIS);
+    Await.until("the promotion", () -> "size: 2".equals(content("application.yml")));
+    assertEquals(
+        ChangeRequest.Outcome.PROMOTED, ChangeRequest.find(store.local(), NS, 1).outcome());
+  }
+
+  private void assertPausesFor(String name) {
+    advance(STEP_MILLIS);
+    assertEquals(99, rollout().plan().audience().percent());
+    advance(STEP_MILLIS);
+    assertEquals(RolloutStatus.PAUSED, rollout().plan().status());
+    assertEquals(
+        "No client of '" + name + "' has tried the canary",
+        rollout().plan().reason().split("\\. ")[0]);
+  }
+
+  @Test
+  void aHaltNamesEachFileThatTheClientSuspects() {
+    followWithCanary("", "application.yml", "size: 1", "tea.yml", "price: 1");
+    push("application.yml", "size: 2", "tea.yml", "price: banana");
+    report("victim", "application.yml", "cannot start");
+    halt("tea.yml");
+    assertEquals(
+        "1 client(s) failed to apply the new content. victim (application.yml or tea.yml): cannot start",
+        rollout().plan().reason());
+  }
+
+  @Test
+  void driftDoesNotSendARevertThroughTheCanary() {
+    followWithCanary("", "cart.yml", "pool: 1");
+    push("cart.yml", "pool: 2");
+    promote();
+    edit("notes.txt", "by hand");
+    push("cart.yml", "pool: 1");
+    assertEquals("pool: 1", content("cart.yml"));
+    assertEquals(Phase.SYNCED, progress().phase());
+    assertEquals(Map.of("notes.txt", Fingerprints.Drift.ADDED), progress().drift(store.local()));
+  }
+
+  @Test
   void aRevertNeedsNoCanaryButRepeatingTheChangeDoes() {
     followWithCanary("", "cart.yml", "pool: 1");
     push("cart.yml", "pool: 2", "cart-prod.yml", "new: 1");

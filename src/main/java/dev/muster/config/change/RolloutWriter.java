@@ -155,7 +155,7 @@ public class RolloutWriter {
    *
    * @param publication empty fields default to the rollout's author and message
    * @param precondition applies to the rollout
-   * @param wasTried returns whether a client has received the canary
+   * @param wasTried returns whether every affected application has received the canary
    */
   public CompletableFuture<WriteResult> promote(
       String namespace,

@@ -17,8 +17,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * What a rollout's clients have made of its canary. Each application is judged by its own clients
@@ -124,9 +126,8 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
    */
   private static Collection<String> applicationsOf(
       String client, Set<String> candidates, Map<String, Set<String>> instanceNames) {
-    String prefix = client.substring(0, Math.max(0, client.indexOf('@')));
-    if (instanceNames.containsKey(prefix)) {
-      return List.of(prefix);
+    if (instanceNames.containsKey(prefix(client))) {
+      return List.of(prefix(client));
     }
     if (candidates.size() == 1) {
       return candidates;
@@ -141,6 +142,11 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
     return running.isEmpty() ? List.of(UNKNOWN) : running;
   }
 
+  /** Returns what a client's name has before an {@code @}, or an empty string. */
+  private static String prefix(String client) {
+    return client.substring(0, Math.max(0, client.indexOf('@')));
+  }
+
   /** Returns the failures that clients have reported, by item and client. */
   public static List<CanaryFailure> failures(State state, ChangeRollout rollout) {
     List<CanaryFailure> failures = new ArrayList<>();
@@ -152,18 +158,46 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
     return failures;
   }
 
-  /** Returns whether any client has received the canary. */
+  /** Returns whether the canary has reached a client, and nothing is {@link #untried}. */
   public static boolean wasTried(State state, ChangeRollout rollout) {
-    return rollout.items().stream()
-        .anyMatch(
-            part ->
-                !Deliveries.of(state, rollout.namespace(), part.item(), part.revision()).isEmpty());
+    return !canaryClients(state, rollout).isEmpty() && untried(state, rollout).isEmpty();
   }
 
-  /** Returns whether an affected application runs, or a client has recently read a changed item. */
-  static boolean hasAffectedClients(State state, ChangeRollout rollout) {
-    return !rollout.applications().registered().isEmpty()
-        || rollout.itemNames().stream()
-            .anyMatch(item -> !Deliveries.recipients(state, rollout.namespace(), item).isEmpty());
+  /**
+   * Returns the applications and items that are in use, but none of whose clients has received the
+   * canary. A registration alone does not show that a service reads a shared item from Muster, so
+   * such a service is waited for only until the first client of any application has the canary.
+   */
+  static SortedSet<String> untried(State state, ChangeRollout rollout) {
+    AffectedApplications affected = rollout.applications();
+    Set<String> canaries = canaryClients(state, rollout);
+    SortedSet<String> inUse = new TreeSet<>(canaries.isEmpty() ? affected.registered() : Set.of());
+    Set<String> tried = new HashSet<>();
+    for (String item : rollout.itemNames()) {
+      Set<String> readers = affected.readers().getOrDefault(item, Set.of());
+      if (readers.size() == 1 && affected.registered().containsAll(readers)) {
+        inUse.addAll(readers);
+      }
+      for (var recipient : Deliveries.recipients(state, rollout.namespace(), item)) {
+        Set<String> names = canaries.contains(recipient.client()) ? tried : inUse;
+        names.add(item);
+        if (readers.size() == 1) {
+          names.addAll(readers);
+        } else if (readers.contains(prefix(recipient.client()))) {
+          names.add(prefix(recipient.client()));
+        }
+      }
+    }
+    inUse.removeAll(tried);
+    return inUse;
+  }
+
+  private static Set<String> canaryClients(State state, ChangeRollout rollout) {
+    return rollout.items().stream()
+        .flatMap(
+            part ->
+                Deliveries.of(state, rollout.namespace(), part.item(), part.revision()).stream())
+        .map(Deliveries.DeliveryRecord::client)
+        .collect(Collectors.toSet());
   }
 }

@@ -11,12 +11,16 @@ import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.List;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /** What a rollout does next, decided from its reports, its health and the time. */
 sealed interface RolloutStep {
   /** How often a health gate is evaluated. */
   long HEALTH_INTERVAL_MILLIS = 1_000;
+
+  /** How many items the reason for a halt names. */
+  int LISTED_ITEMS_MAX = 3;
 
   /** Does nothing until a write, or for this long. */
   record Wait(long millis) implements RolloutStep {}
@@ -79,13 +83,23 @@ sealed interface RolloutStep {
     long failedClients = failures.stream().map(CanaryFailure::client).distinct().count();
     if (failedClients > plan.failuresMax()) {
       CanaryFailure first = failures.get(0);
-      String where = rollout.items().size() == 1 ? "" : " (" + first.item() + ")";
+      String where = rollout.items().size() == 1 ? "" : " (" + itemsOf(first, failures) + ")";
       String reason =
           "%d client(s) failed to apply the new content. %s%s: %s"
               .formatted(failedClients, first.client(), where, first.reason());
       return new Update(plan.withStatus(RolloutStatus.HALTED, reason), first.item());
     }
     return null;
+  }
+
+  /** Lists the items that a failed client has reported. It may not know which one is at fault. */
+  private static String itemsOf(CanaryFailure failure, List<CanaryFailure> all) {
+    List<String> items =
+        all.stream()
+            .filter(each -> each.client().equals(failure.client()))
+            .map(CanaryFailure::item)
+            .toList();
+    return items.size() > LISTED_ITEMS_MAX ? items.size() + " items" : String.join(" or ", items);
   }
 
   private static Update halt(RolloutPlan plan, ApplicationProgress application, String reason) {
@@ -97,13 +111,13 @@ sealed interface RolloutStep {
   private static RolloutStep advance(State state, ChangeRollout rollout, int percent) {
     RolloutPlan plan = rollout.plan();
     Rejected rejection = ChangeRule.rejection(state, rollout.namespace(), plan);
+    SortedSet<String> untried = CanaryProgress.untried(state, rollout);
     RolloutPlan next;
     if (rejection != null) {
       next = plan.withStatus(RolloutStatus.PAUSED, rejection.detail());
     } else if (percent < RolloutSteps.PROMOTION_PERCENT) {
       next = plan.withAudience(plan.audience().withPercent(percent));
-    } else if (CanaryProgress.wasTried(state, rollout)
-        || !CanaryProgress.hasAffectedClients(state, rollout)) {
+    } else if (untried.isEmpty()) {
       return new Promote();
     } else if (plan.audience().percent() < RolloutSteps.LAST_TRIAL_PERCENT) {
       next = plan.withAudience(plan.audience().withPercent(RolloutSteps.LAST_TRIAL_PERCENT));
@@ -111,7 +125,8 @@ sealed interface RolloutStep {
       next =
           plan.withStatus(
               RolloutStatus.PAUSED,
-              "No affected client has tried the canary. Resume the rollout once one has, or promote it untried.");
+              "No client of '%s' has tried the canary. Resume the rollout once one has, or promote it untried."
+                  .formatted(untried.first()));
     }
     return new Update(next, rollout.first().item());
   }

@@ -91,7 +91,7 @@ public record ChangeRequest(
     /** The rollout has not ended. It may be paused or halted. */
     ROLLING_OUT,
     PROMOTED,
-    /** Promoted, although no client had received the canary. */
+    /** Promoted, although not every affected application had received the canary. */
     UNTRIED,
     /** Aborted, or ended by another write after it had halted. */
     ABORTED;

@@ -17,7 +17,7 @@ public record RolloutSteps(List<Step> steps) {
   /** The percentage at which the rollout is promoted. */
   public static final int PROMOTION_PERCENT = 100;
 
-  /** The step that is added before the promotion of a canary that no client has tried. */
+  /** The step that is added before the promotion of an untried canary. */
   public static final int LAST_TRIAL_PERCENT = 99;
 
   private static final Pattern STEP = Pattern.compile("(\\d{1,3})(?::(\\d{1,9})([smhd]))?");
