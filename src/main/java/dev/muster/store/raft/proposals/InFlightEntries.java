@@ -123,7 +123,7 @@ final class InFlightEntries {
     return included;
   }
 
-  /** Switches to an incarnation above any in the state, and returns the abandoned proposals. */
+  /** Switches to an incarnation above any in the state, and returns the proposals in flight. */
   List<PendingProposal> startNewIncarnation(State state) {
     Proposer known = proposerIn(state);
     long newest =

@@ -20,6 +20,15 @@ final class ProposalQueue {
     return true;
   }
 
+  /** Puts back proposals that were sent but not applied, except those that have timed out. */
+  void addFirst(List<PendingProposal> oldestFirst) {
+    for (int i = oldestFirst.size() - 1; i >= 0; i--) {
+      if (!oldestFirst.get(i).expired) {
+        queue.addFirst(oldestFirst.get(i));
+      }
+    }
+  }
+
   boolean isEmpty() {
     return queue.isEmpty();
   }

@@ -227,7 +227,12 @@ public final class Proposals implements AutoCloseable {
         return;
       }
       if (inFlight.isIncarnationObsolete(entry, result)) {
-        abandoned = inFlight.startNewIncarnation(result.state());
+        List<PendingProposal> unfinished = inFlight.startNewIncarnation(result.state());
+        if (result.verdict() == Proposer.Verdict.STALE) {
+          queue.addFirst(unfinished); // This node would have seen any of them being applied.
+        } else {
+          abandoned = unfinished;
+        }
       } else {
         done = inFlight.onApplied(entry, result.verdict());
       }
@@ -255,9 +260,10 @@ public final class Proposals implements AutoCloseable {
     synchronized (lock) {
       included = inFlight.removeApplied(known);
       // The state knows a later incarnation: the clock went back and the directory was emptied, or
-      // a second process uses this node's name.
+      // a second process uses this node's name. The log after the snapshot may hold even later
+      // ones, so the new incarnation is chosen only when an entry of this run comes back stale.
       if (known.incarnation() > inFlight.nextId().incarnation()) {
-        abandoned = inFlight.startNewIncarnation(state);
+        abandoned = inFlight.drain();
       }
       lock.notifyAll();
     }

@@ -150,11 +150,21 @@ class ProposalsTest {
   void startsNewIncarnationWhenStateKnowsLaterOne() throws Exception {
     log.state = log.state.apply(1, new Entry(1, "n1", 99, 1, List.of(create(1_000)))).state();
     proposals.start();
-    CompletableFuture<Reply> lost = submit(create(1));
-    ExecutionException failure =
-        assertThrows(ExecutionException.class, () -> lost.get(20, TimeUnit.SECONDS));
-    assertInstanceOf(UnavailableException.class, failure.getCause());
-    assertInstanceOf(Reply.Done.class, submit(create(2)).get(20, TimeUnit.SECONDS));
+    for (CompletableFuture<Reply> reply : List.of(submit(create(1)), submit(create(2)))) {
+      assertInstanceOf(Reply.Done.class, reply.get(20, TimeUnit.SECONDS));
+    }
+    assertEquals(
+        List.of("c1-0000000001", "c1000-0000000000", "c2-0000000002"),
+        List.copyOf(log.state.tree().root().children().keySet()));
+  }
+
+  @Test
+  void doesNotReuseIncarnationThatFollowsSnapshot() throws Exception {
+    State snapshot = log.state.apply(1, new Entry(1, "n1", 99, 1, List.of())).state();
+    proposals.onRestored(snapshot);
+    log.state = snapshot.apply(2, new Entry(1, "n1", 100, 1, List.of())).state();
+    proposals.start();
+    assertInstanceOf(Reply.Done.class, submit(create(1)).get(20, TimeUnit.SECONDS));
   }
 
   @Test
