@@ -228,8 +228,9 @@ final class Contender implements Runnable {
     return tokens;
   }
 
+  /** Retries throughout an outage, which the session and its claim survive. */
   private void release(Target target) {
-    for (int tries = 0; tries < 20; tries++) {
+    while (true) {
       try {
         Response response =
             contention.client.delete(
