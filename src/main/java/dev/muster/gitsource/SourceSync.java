@@ -158,8 +158,9 @@ final class SourceSync {
         earlier != null && progress.hasOpenRequest()
             ? ChangeRequest.find(state, namespace, earlier.request())
             : null;
-    // If the earlier request is published meanwhile, the commit must be planned again.
-    ReplicatedStore guarded = open == null ? store : new GuardedStore(store, unchanged(open));
+    // The commit must be planned again after a rollback, or if the earlier request is published.
+    ReplicatedStore fenced = new GuardedStore(store, StoppedFiles.noRollback(state, atStart));
+    ReplicatedStore guarded = open == null ? fenced : new GuardedStore(fenced, unchanged(open));
     var pipeline = new ChangePipeline(new ChangeRequests(guarded, secrets));
     var plan =
         new CommitPlan(
@@ -182,14 +183,15 @@ final class SourceSync {
       apply(checkout);
       return;
     }
+    plan.checkBlockers();
     if (open != null
         && plan.publishesOwnRequest()
         && checkout.commit().equals(progress.status().latest())
         && plan.isStoredIn(open)) {
-      publish(open.number()); // An earlier sync could store the request, but not publish it.
+      // An earlier sync could store the request, but not publish it.
+      publish(fenced, open.number());
       return;
     }
-    plan.checkBlockers();
     Submission.Outcome outcome =
         plan.submission()
             .run(request -> alongside(progress, plan, checkout.commit(), open, request))
@@ -197,14 +199,15 @@ final class SourceSync {
     WriteResult.Rejected.throwIfPresent(outcome.rejection());
     proposed = outcome.request() == 0 ? null : new Proposal(checkout.commit(), outcome.request());
     if (plan.publishesOwnRequest()) {
-      publish(outcome.request());
+      publish(fenced, outcome.request());
     }
   }
 
   /** Publishes a request that only carries the canary, and records that the sync has succeeded. */
-  private void publish(long request) {
+  private void publish(ReplicatedStore fenced, long request) {
     var actor = new ChangeRequests.Actor(CommitPlan.EDITOR, any -> {});
-    requireDone(new ChangeRequests(store, secrets).publish(namespace, request, actor, null).join());
+    requireDone(
+        new ChangeRequests(fenced, secrets).publish(namespace, request, actor, null).join());
     SourceProgress progress = progress(store.local());
     record(progress.source(), progress.status().withResult(null, atStart.trigger()), List.of());
   }

@@ -14,12 +14,14 @@ import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.SourceStatus.Proposal;
 import dev.muster.gitsource.SourceStatus.Stopped;
 import dev.muster.gitsource.git.Commit;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -136,6 +138,29 @@ record StoppedFiles(List<Stopped> changes, SortedSet<String> items) {
         .filter(item -> item.startsWith(settings.prefix()))
         .filter(isRolledBack.and(settings.excludedItems().negate()))
         .toList();
+  }
+
+  /**
+   * Returns the guards that the last published commit is not rolled back before the next canary
+   * starts. One of its items is enough, because a rollback changes them all.
+   */
+  static Guard[] noRollback(State state, Source source) {
+    String namespace = source.namespace();
+    Node histories = state.tree().find(Releases.path(namespace));
+    if (histories == null || source.settings().canary() == null) {
+      return new Guard[0];
+    }
+    return histories.children().entrySet().stream()
+        .sorted(Comparator.comparingLong(history -> -history.getValue().stat().subtreeRevision()))
+        .map(history -> Segments.decode(history.getKey()))
+        .filter(
+            item -> {
+              Release latest = Releases.latest(state, namespace, item);
+              return latest != null && CommitPlan.isOfCommit(latest);
+            })
+        .limit(1)
+        .map(item -> new Guard.Unchanged(Releases.path(namespace, item), state.revision()))
+        .toArray(Guard[]::new);
   }
 
   /** Returns the plan without the stopped files. */

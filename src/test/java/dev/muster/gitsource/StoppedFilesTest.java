@@ -2,6 +2,7 @@ package dev.muster.gitsource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.change.ChangeSet;
@@ -16,6 +17,7 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.store.core.Bytes;
 import java.util.List;
@@ -59,6 +61,39 @@ class StoppedFilesTest extends CanaryFixture {
 
   private void assertOldCart() {
     assertEquals(Map.of("timeout", "5", "pool", "1"), values("cart", true));
+  }
+
+  @Test
+  void aRollbackCannotChangeWhatALaterCanaryBuildsOn() {
+    promote();
+    long revision = ChangeRequest.find(store.local(), NS, 1).publishedRevision();
+    push("application.yml", "timeout: 6");
+    var refusal = assertThrows(MusterException.class, () -> rollBack(revision));
+    assertEquals(ErrorCode.ROLLOUT_UNDER_WAY, refusal.code());
+    assertEquals(Map.of("timeout", "6", "pool", "0", "new", "1"), values("cart", true));
+    abort();
+    rollBack(revision);
+    assertOldCart();
+  }
+
+  @Test
+  void anotherApplicationsCanaryDoesNotHoldUpARollback() {
+    promote();
+    push("pay.yml", "fee: 2");
+    rollBack(ChangeRequest.find(store.local(), NS, 1).publishedRevision());
+    assertOldCart();
+  }
+
+  @Test
+  void aRequestFromBeforeARollbackDoesNotStartItsCanary() {
+    promote();
+    setRule(1);
+    push("application.yml", "timeout: 6");
+    setRule(0);
+    rollBack(ChangeRequest.find(store.local(), NS, 1).publishedRevision());
+    poll();
+    assertOldCart();
+    assertEquals(Phase.BLOCKED, progress().phase());
   }
 
   @ParameterizedTest

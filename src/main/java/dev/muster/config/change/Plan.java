@@ -62,6 +62,10 @@ public final class Plan {
           || (after != null && after.metadata().isSecret());
     }
 
+    public boolean isRollback() {
+      return after != null ? after.origin() != 0 : change.edit().undoneCreation() != 0;
+    }
+
     /** Returns whether the step replaces the stored bytes or type of an existing item. */
     public boolean replacesContent() {
       return action == Action.REPLACE

@@ -82,7 +82,10 @@ public final class Submission {
 
   private List<Blocker> findBlockers() {
     if (!opensRequest()) {
-      return changes.blockers();
+      return Stream.concat(
+              changes.blockers().stream(),
+              Blocker.from(null, () -> RollbackCheck.guards(changes)).stream())
+          .toList();
     }
     return changes.problems().isEmpty()
         ? Blocker.from(null, () -> planRequest(changes, request -> List.of()))
@@ -165,7 +168,8 @@ public final class Submission {
       return CompletableFuture.completedFuture(earlier);
     }
     boolean isFirst = earlier.published.isEmpty();
-    return submit(batch, isFirst, planned -> planned.toWrite().with(List.of(), more))
+    return submit(
+            batch, isFirst, planned -> planned.toWrite().with(RollbackCheck.guards(planned), more))
         .thenApply(
             result -> {
               if (result instanceof Rejected rejected) {
