@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs ten thousand heartbeating instances against three server processes. Live instances must stay
  * listed and passing through leader failures, and silent ones must be removed in time.
  */
-@Tag("extended")
+@Tag("release")
 class DiscoveryIT {
   private static final Fleet.Size MASS_EXPIRY = new Fleet.Size(2, 20, 500, 0, 10, 0);
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the last stage of {@code Dockerfile.jvm} outside a container. Skipped without a JDK 25. */
-@Tag("extended")
+@Tag("release")
 class ImageIT {
   private static final Path LOGS = Path.of("target", "cluster-logs", "ImageIT");
   private static final Path PACKAGE = Path.of("target", "quarkus-app");
