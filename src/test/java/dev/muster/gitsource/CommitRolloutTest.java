@@ -182,7 +182,7 @@ class CommitRolloutTest extends CanaryFixture {
     assertEquals(RolloutStatus.PAUSED, rollout().plan().status());
     assertEquals(
         "No client of '" + name + "' has tried the canary",
-        rollout().plan().reason().split("\\. ")[0]);
+        rollout().plan().reason().split("\\. ", 2)[0]);
   }
 
   @Test
