@@ -4,24 +4,19 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <groupId>dev.muster</groupId>
+  <parent>
+    <groupId>dev.muster</groupId>
+    <artifactId>muster-parent</artifactId>
+    <version>0.3.0</version>
+    <relativePath>parent/pom.xml</relativePath>
+  </parent>
+
   <artifactId>muster</artifactId>
   <version>0.3.0</version>
   <name>Muster</name>
   <description>Configuration and service-discovery center on a Raft-replicated tree</description>
-  <licenses>
-    <license>
-      <name>Apache-2.0</name>
-      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
-    </license>
-  </licenses>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-
-    <quarkus.version>3.34.1</quarkus.version>
     <!-- Builds the dashboard with the machine's Node.js and serves it; -Dquarkus.quinoa=false leaves it out. -->
     <quinoa.version>2.8.3</quinoa.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
@@ -45,26 +40,9 @@
     <bucket4j.version>8.21.0</bucket4j.version>
     <jgit.version>7.8.1.202611041320-r</jgit.version>
     <sshd.version>2.19.0</sshd.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <spring-boot.version>3.5.16</spring-boot.version>
     <archunit.version>1.4.1</archunit.version>
     <!-- The BOM's version is missing from some repositories. -->
     <certmanager-model.version>7.5.2</certmanager-model.version>
-    <error-prone.version>2.42.0</error-prone.version>
-    <nullaway.version>0.12.10</nullaway.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
-
-    <compiler-plugin.version>3.14.1</compiler-plugin.version>
-    <surefire-plugin.version>3.5.4</surefire-plugin.version>
-    <resources-plugin.version>3.4.0</resources-plugin.version>
-    <assembly-plugin.version>3.7.1</assembly-plugin.version>
-    <clean-plugin.version>3.5.0</clean-plugin.version>
-    <jar-plugin.version>3.5.0</jar-plugin.version>
-    <install-plugin.version>3.1.4</install-plugin.version>
-    <deploy-plugin.version>3.1.4</deploy-plugin.version>
-    <site-plugin.version>3.21.0</site-plugin.version>
-    <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
-    <spotless-plugin.version>3.0.0</spotless-plugin.version>
 
     <!-- JUnit tag expressions that select a tier. The profiles below override them. -->
     <tests.included>any() | none()</tests.included>
@@ -74,13 +52,7 @@
     <!-- The tag of tests that start the server in their own JVM. -->
     <tests.of-application>io.quarkus.test.junit.QuarkusTest</tests.of-application>
     <tests.of-application.phase>test</tests.of-application.phase>
-    <!-- Test JVMs exit before the optimizing compiler pays off. -->
-    <!-- Skipping bytecode verification shortens every start. PackageIT and MemoryIT run with it. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
     <argLine>${tests.jvm} -Xms1g -XX:ReservedCodeCacheSize=240m</argLine>
-
-    <!-- Newer compilers add warnings, so only the oldest supported JDK fails on them. -->
-    <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
   </properties>
 
   <dependencyManagement>
@@ -393,32 +365,6 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>${enforcer-plugin.version}</version>
-        <executions>
-          <execution>
-            <id>toolchain</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireJavaVersion>
-                  <version>[17,)</version>
-                </requireJavaVersion>
-                <requireMavenVersion>
-                  <version>[3.8.7,)</version>
-                </requireMavenVersion>
-                <requirePluginVersions>
-                  <phases>clean,verify</phases>
-                </requirePluginVersions>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
         <version>${quarkus.version}</version>
@@ -446,19 +392,13 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>${compiler-plugin.version}</version>
         <configuration>
-          <parameters>true</parameters>
-          <showWarnings>true</showWarnings>
           <proc>none</proc>
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>${surefire-plugin.version}</version>
         <executions>
           <execution>
             <id>default-test</id>
@@ -501,17 +441,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>${surefire-plugin.version}</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
         <configuration>
           <groups>${tests.included}</groups>
           <excludedGroups>${tests.excluded}</excludedGroups>
@@ -527,32 +457,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>${spotless-plugin.version}</version>
-        <configuration>
-          <java>
-            <googleJavaFormat>
-              <version>${google-java-format.version}</version>
-            </googleJavaFormat>
-            <removeUnusedImports/>
-          </java>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-resources-plugin</artifactId>
-        <version>${resources-plugin.version}</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <version>${clean-plugin.version}</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>${jar-plugin.version}</version>
         <configuration>
           <archive>
             <manifest>
@@ -562,9 +467,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>${assembly-plugin.version}</version>
         <configuration>
           <descriptors>
             <descriptor>src/main/dist/assembly.xml</descriptor>
@@ -583,34 +486,10 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-install-plugin</artifactId>
-        <version>${install-plugin.version}</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-deploy-plugin</artifactId>
-        <version>${deploy-plugin.version}</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-site-plugin</artifactId>
-        <version>${site-plugin.version}</version>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <profile>
-      <id>strict</id>
-      <activation>
-        <jdk>[17,18)</jdk>
-      </activation>
-      <properties>
-        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
-      </properties>
-    </profile>
     <profile>
       <!-- Tests selected with -Dtest run in one execution, so that a pattern without a match fails the build. -->
       <id>named</id>
@@ -645,55 +524,6 @@
         <tests.excluded>release | soak</tests.excluded>
         <tests.of-application.phase>none</tests.of-application.phase>
       </properties>
-    </profile>
-    <profile>
-      <!-- Error Prone and NullAway. Has its own output directory, so it can run while tests do. -->
-      <id>lint</id>
-      <build>
-        <directory>${project.basedir}/target/lint</directory>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <proc combine.self="override"/>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-              <compilerArgs>
-                <!-- ReferenceEquality is off because the code detects changes by comparing references to immutable values. -->
-                <!-- processing: Quarkus annotations have no processor. classfile: libraries refer to optional annotations. -->
-                <arg>-Xlint:all,-processing,-classfile</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=dev.muster -Xep:NullAway:ERROR -Xep:ReferenceEquality:OFF -XepOpt:NullAway:CheckOptionalEmptiness=true</arg>
-              </compilerArgs>
-            </configuration>
-            <executions>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compilerArgs combine.self="override">
-                    <arg>-Xlint:all,-processing,-classfile</arg>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -Xep:ReferenceEquality:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:OFF -XepOpt:NullAway:AnnotatedPackages=dev.muster</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- All tiers at full size, and long runs of random faults. -->

@@ -5,19 +5,26 @@
   <modelVersion>4.0.0</modelVersion>
 
   <!-- An ordinary Spring Boot project, without any Muster library. -->
+  <!-- The parent holds only build settings. Your application can use spring-boot-starter-parent. -->
   <parent>
-    <groupId>org.springframework.boot</groupId>
-    <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.16</version>
-    <relativePath/>
+    <groupId>dev.muster</groupId>
+    <artifactId>muster-parent</artifactId>
+    <version>0.3.0</version>
+    <relativePath>../../parent/pom.xml</relativePath>
   </parent>
 
   <groupId>dev.muster.examples</groupId>
   <artifactId>kiosk</artifactId>
-  <version>0.3.0</version>
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-dependencies</artifactId>
+        <version>${spring-boot.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>org.springframework.cloud</groupId>
         <artifactId>spring-cloud-dependencies</artifactId>

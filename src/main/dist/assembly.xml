@@ -26,6 +26,7 @@
         <include>docs/**</include>
         <include>k8s/**</include>
         <include>examples/**</include>
+        <include>parent/pom.xml</include>
         <include>clients/java/README.md</include>
       </includes>
       <excludes>

@@ -38,7 +38,7 @@ class ImagesTest {
     Dockerfile dockerfile = Dockerfile.of(file);
     Set<Integer> versions = versions(dockerfile, JAVA);
     assertEquals(1, versions.size(), versions::toString);
-    int needed = number(Path.of("pom.xml"), "<maven.compiler.release>(\\d+)<");
+    int needed = number(Path.of("parent", "pom.xml"), "<maven.compiler.release>(\\d+)<");
     if (dockerfile.image().all("RUN").toString().contains("AOTCache")) {
       needed = Math.max(needed, JAVA_WITH_AOT_CACHE);
     }
