@@ -68,6 +68,7 @@
             <include>dev/muster/cluster/Guardian.java</include>
             <include>dev/muster/cluster/Ports.java</include>
             <include>dev/muster/cluster/Await.java</include>
+            <include>dev/muster/cluster/Prerequisites.java</include>
             <include>dev/muster/kubernetes/ApiServer.java</include>
             <include>dev/muster/kubernetes/Program.java</include>
             <include>dev/muster/kubernetes/Shop.java</include>

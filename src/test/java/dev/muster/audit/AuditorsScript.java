@@ -1,5 +1,6 @@
 package dev.muster.audit;
 
+import dev.muster.cluster.Prerequisites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -21,15 +22,11 @@ public final class AuditorsScript {
         Files.writeString(
             folder.resolve("check.py"), page.substring(start, page.indexOf("```", start)));
     Path exported = Files.write(folder.resolve("audit.jsonl"), lines);
-    Process python;
-    try {
-      python =
+    Prerequisites.requireProgram("python3");
+Process python =
           new ProcessBuilder("python3", script.toString(), exported.toString())
               .redirectErrorStream(true)
               .start();
-    } catch (IOException missing) {
-      return Assumptions.abort("python3 is not installed:" + missing.getMessage());
-    }
     String output = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, python.waitFor(), output);
     return output;

@@ -40,7 +40,7 @@ class ImageIT {
   @BeforeAll
   static void build() throws Exception {
     String java = System.getenv("JAVA25_HOME");
-    assumeTrue(java != null, "needs a JDK of 25 or newer, which JAVA25_HOME names");
+    Prerequisites.require(java != null, "a JDK of 25 or newer, which JAVA25_HOME names");
     path = Path.of(java, "bin") + ":" + System.getenv("PATH");
     image = Dockerfile.of("Dockerfile.jvm").image();
     for (Instruction step : image.instructions()) {

@@ -64,10 +64,7 @@ class MonitoringIT {
   }
 
   private void promtool(String command, String file) throws Exception {
-    assumeTrue(
-        Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool"))),
-        "promtool is not installed");
+    Prerequisites.requireProgram("promtool");
     Process process =
         new ProcessBuilder("promtool", command, "rules", file)
             .directory(directory.toFile())

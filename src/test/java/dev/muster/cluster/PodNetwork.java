@@ -67,23 +67,17 @@ final class PodNetwork implements AutoCloseable {
         });
   }
 
-  /** Skips the calling test, and prints the reason, if this machine cannot create the network. */
+  /** Ends the calling test if this machine cannot create the network; see {@link Prerequisites}. */
   static void assumePossible() {
     List<String> missing = new ArrayList<>(TOOLS);
-    String[] folders = System.getenv("PATH").split(File.pathSeparator, -1);
-    missing.removeIf(
-        tool -> Arrays.stream(folders).anyMatch(each -> Files.isExecutable(Path.of(each, tool))));
+    missing.removeIf(Prerequisites::isInstalled);
     if (!System.getProperty("user.name").equals("root")) {
       missing.add("root privileges");
     }
     if (missing.isEmpty() && !mayUnshare()) {
       missing.add("permission to create namespaces, which a container may lack");
     }
-    String reason = "SKIPPED: pods are simulated on Linux, which needs " + missing;
-    if (!missing.isEmpty()) {
-      System.err.println(reason);
-    }
-    assumeTrue(missing.isEmpty(), reason);
+    Prerequisites.require(missing.isEmpty(), "simulated pods, and they need " + missing);
   }
 
   private static boolean mayUnshare() {

@@ -1,5 +1,6 @@
 package dev.muster.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the software bills of materials list every shipped library. */
+@Tag("extended")
 class SbomIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path PACKAGE = Path.of(System.getProperty("muster.jar")).getParent();
@@ -50,7 +52,7 @@ class SbomIT {
 
   @Test
   void listsEveryLibraryOfTheDashboard() throws IOException {
-    assumeTrue(Files.exists(DASHBOARD), "packaged without the dashboard");
+    Prerequisites.require(Files.exists(DASHBOARD), "a build with the dashboard");
     Set<String> listed = new TreeSet<>();
     JSON.readTree(DASHBOARD.toFile())
         .path("components")

@@ -1,5 +1,6 @@
 package dev.muster.kubernetes;
 
+import dev.muster.cluster.Prerequisites;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -80,14 +81,7 @@ public final class Manifests {
    * kustomize is missing.
    */
   public static Manifests of(String folder) throws IOException, InterruptedException {
-    List<String> kustomize = kustomize();
-    if (kustomize.isEmpty()) {
-      String reason =
-          "SKIPPED: manifests are rendered by kubectl or kustomize; neither is on the PATH";
-      System.err.println(reason);
-      assumeTrue(false, reason);
-    }
-    List<String> command = new ArrayList<>(kustomize);
+    List<String> command = new ArrayList<>(kustomize());
     command.add(Path.of("k8s", folder).toString());
     Path errorLog = Files.createTempFile("kustomize", ".log");
     Process process = new ProcessBuilder(command).redirectError(errorLog.toFile()).start();
@@ -124,15 +118,11 @@ public final class Manifests {
   }
 
   private static List<String> kustomize() {
-    for (String folder : System.getenv("PATH").split(File.pathSeparator, -1)) {
-      if (Files.isExecutable(Path.of(folder, "kustomize"))) {
-        return List.of("kustomize", "build");
-      }
-      if (Files.isExecutable(Path.of(folder, "kubectl"))) {
-        return List.of("kubectl", "kustomize");
-      }
+    if (Prerequisites.isInstalled("kustomize")) {
+      return List.of("kustomize", "build");
     }
-    return List.of();
+    Prerequisites.requireProgram("kubectl");
+    return List.of("kubectl", "kustomize");
   }
 
   public <T extends HasMetadata> List<T> all(Class<T> type) {

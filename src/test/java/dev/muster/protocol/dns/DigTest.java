@@ -1,5 +1,6 @@
 package dev.muster.protocol.dns;
 
+import dev.muster.cluster.Prerequisites;
 import static dev.muster.protocol.dns.DnsFixture.at;
 import static dev.muster.protocol.dns.DnsFixture.get;
 import static dev.muster.protocol.dns.DnsFixture.withMetadata;
@@ -64,14 +65,8 @@ class DigTest {
                 "+timeout=20",
                 "+tries=1"));
     command.addAll(List.of(arguments));
-    Process dig;
-    try {
-      dig = new ProcessBuilder(command).redirectErrorStream(true).start();
-    } catch (IOException missing) {
-      System.err.println("SKIPPED: dig is not installed (Debian: bind9-dnsutils)");
-      assumeTrue(false, "dig is not installed");
-      throw missing;
-    }
+    Prerequisites.requireProgram("dig");
+Process dig = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(dig.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertTrue(dig.waitFor(30, TimeUnit.SECONDS), "dig exits");
     assertEquals(0, dig.exitValue(), output);

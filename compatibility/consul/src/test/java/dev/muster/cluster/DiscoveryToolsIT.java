@@ -78,11 +78,8 @@ class DiscoveryToolsIT {
   }
 
   @Test
-  @EnabledIfEnvironmentVariable(
-      named = "PROMETHEUS",
-      matches = ".+",
-      disabledReason = "Set PROMETHEUS to a binary with Consul discovery; Debian's has none")
   void prometheusDiscoversTargets() throws Exception {
+    Prerequisites.require(System.getenv("PROMETHEUS") != null, "PROMETHEUS set to a binary with Consul discovery, which Debian's lacks");
     register("scraped", muster.getPort(), Map.of());
     Path directory = Servers.newDirectory("prometheus");
     Files.writeString(

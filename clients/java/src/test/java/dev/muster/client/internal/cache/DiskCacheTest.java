@@ -1,5 +1,7 @@
 package dev.muster.client.internal.cache;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -125,8 +127,8 @@ class DiskCacheTest {
   }
 
   @Test
+  @DisabledOnOs(OS.WINDOWS)
   void restrictsFilesToOwner() throws IOException {
-    assumeTrue(Files.getFileStore(parent).supportsFileAttributeView("posix"));
     cache.write(ITEM, snapshot(7, "a secret"));
     assertEquals("rwx------", permissions(directory));
     assertEquals("rw-------", permissions(file()));
