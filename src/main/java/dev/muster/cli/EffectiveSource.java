@@ -24,6 +24,7 @@ final class EffectiveSource implements SyncSource {
   private final ApiClient api;
   private final Supplier<ApiRequest> request;
   private final PropertyForm form;
+  private final String envPrefix;
   private final String file;
   private final @Nullable Function<String, Optional<String>> environment;
   private String etag = "";
@@ -38,12 +39,14 @@ final class EffectiveSource implements SyncSource {
       ApiClient api,
       Supplier<ApiRequest> request,
       PropertyForm form,
+      String envPrefix,
       String file,
       @Nullable Function<String, Optional<String>> environment) {
     this.api = api;
     // The server resolves references too, so that it reports a canary with a cycle as failed.
     this.request = () -> request.get().param("resolve", environment != null);
     this.form = form;
+    this.envPrefix = envPrefix;
     this.file = file;
     this.environment = environment;
   }
@@ -73,7 +76,7 @@ final class EffectiveSource implements SyncSource {
     try {
       var values =
           environment == null ? written : ReferenceResolver.resolveAll(written, environment);
-      return new Snapshot(Map.of(file, form.write(values)), revisions, null);
+      return new Snapshot(Map.of(file, form.write(values, envPrefix)), revisions, null);
     } catch (MusterException e) {
       return new Snapshot(Map.of(), revisions, e.detail());
     }

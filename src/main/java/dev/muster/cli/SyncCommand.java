@@ -62,6 +62,12 @@ final class SyncCommand implements Callable<Integer> {
   @Nullable String form;
 
   @Option(
+      names = "--env-prefix",
+      paramLabel = "PREFIX",
+      description = "The start of each variable's name with --as env, such as APP_.")
+  String envPrefix = "";
+
+  @Option(
       names = "--file",
       paramLabel = "NAME",
       description = "The application's file. Default: application.EXT or .env.")
@@ -163,6 +169,9 @@ final class SyncCommand implements Callable<Integer> {
   }
 
   private SyncSource source(ApiClient api) {
+    if (!envPrefix.isEmpty() && !"env".equals(form)) {
+      throw new CliException("--env-prefix requires --as env.");
+    }
     String name = app;
     if (name == null) {
       if (profile != null || form != null || file != null || keepsReferences) {
@@ -185,6 +194,7 @@ final class SyncCommand implements Callable<Integer> {
                 .param("profile", profile)
                 .param("labels", joinedLabels()),
         as,
+        EnvText.requirePrefix(envPrefix, rule -> new CliException("--env-prefix " + rule + ".")),
         Objects.requireNonNullElse(file, as.fileName()),
         keepsReferences ? null : this::environment);
   }

@@ -180,6 +180,15 @@ class SyncCommandTest extends CliFixture {
   }
 
   @Test
+  void aReservedVariableNeedsAPrefix() throws IOException {
+    put("web.yaml", "path: /uploads");
+    assertContains(
+        "--env-prefix", exits(1, "sync", out(), "--app=web", "--as=env", "--once").err());
+    ok("sync", out(), "--app=web", "--as=env", "--env-prefix=APP_", "--once");
+    assertEquals("APP_PATH=/uploads\n", read("out/.env"));
+  }
+
+  @Test
   void withoutACommandAChangedFileNeedsARestart() throws IOException {
     put("web.properties", "pool=1\n");
     start("sync", out(), "--app", "web");

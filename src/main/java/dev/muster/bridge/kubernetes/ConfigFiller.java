@@ -154,7 +154,7 @@ final class ConfigFiller {
     }
     // Spring and Quarkus resolve references in their own formats, also from the pod's environment.
     boolean resolves = form == PropertyForm.TYPED || form == PropertyForm.ENV;
-    byte[] content = form.write(EffectiveConfig.of(layers, resolves).values());
+    byte[] content = object.content(EffectiveConfig.of(layers, resolves).values());
     if (object.bridge().isEmpty() || !object.checksum().equals(Sha256.hex(content))) {
       if (!context.isCurrent(bridge)) {
         throw new RemoteException("The leader or the bridge's settings have changed");

@@ -8,10 +8,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.error.MusterException;
+import dev.muster.format.Property;
+import dev.muster.format.edit.EnvText;
 import dev.muster.format.edit.PropertyForm;
 import dev.muster.store.hash.Sha256;
 import java.util.Base64;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +22,7 @@ import java.util.stream.Stream;
  *
  * @param profiles the profiles, separated by commas
  * @param key the key to fill, whose extension selects the format
+ * @param envPrefix the start of each variable's name in a {@code .env} file
  * @param bridge the bridge that has filled the object, or empty if none has
  * @param checksum the SHA-256 of the key's value, or empty if the object's annotation has another
  */
@@ -30,11 +34,13 @@ record ConfigObject(
     String application,
     String profiles,
     String key,
+    String envPrefix,
     String bridge,
     String checksum) {
   static final String APPLICATION = "muster.dev/application";
   static final String PROFILES = "muster.dev/profiles";
   static final String KEY = "muster.dev/key";
+  static final String ENV_PREFIX = "muster.dev/env-prefix";
   static final String BRIDGE = "muster.dev/bridge";
   static final String CHECKSUM = "muster.dev/checksum";
 
@@ -69,6 +75,7 @@ record ConfigObject(
         metadata.path("labels").path(APPLICATION).asText(),
         annotations.path(PROFILES).asText(),
         key,
+        annotations.path(ENV_PREFIX).asText(),
         annotations.path(BRIDGE).asText(),
         value.isTextual() && checksum.equals(annotations.path(CHECKSUM).asText()) ? checksum : "");
   }
@@ -84,6 +91,25 @@ record ConfigObject(
           throw MusterException.invalidField(
               KEY, "must end with .properties, .yaml, .yml, .json or .env");
     };
+  }
+
+  /**
+   * Returns the key's content. The error for a {@code .env} file names no property, because the
+   * bridge's status is shown to callers who may not read items.
+   */
+  byte[] content(SortedMap<String, Property> properties) {
+    EnvText.requirePrefix(envPrefix, rule -> MusterException.invalidField(ENV_PREFIX, rule));
+    try {
+      return form().write(properties, envPrefix);
+    } catch (MusterException refused) {
+      if (form() != PropertyForm.ENV) {
+        throw refused;
+      }
+      throw MusterException.field(
+          KEY,
+          "A property cannot be a variable. Read the configuration with as=env to see which. For a reserved name, set the annotation %s."
+              .formatted(ENV_PREFIX));
+    }
   }
 
   /** Describes the application as a client in a namespace. Fails if a name is invalid. */
@@ -134,6 +160,6 @@ record ConfigObject(
   }
 
   long heapBytes() {
-    return 1_024L + profiles.length() + key.length() + bridge.length();
+    return 1_024L + profiles.length() + key.length() + envPrefix.length() + bridge.length();
   }
 }

@@ -39,14 +39,18 @@ public enum PropertyForm {
     return fileName;
   }
 
-  /** Writes the properties, or throws a {@code MusterException} if this form cannot hold them. */
-  public byte[] write(SortedMap<String, Property> properties) {
+  /**
+   * Writes the properties, or throws a {@code MusterException} if this form cannot hold them.
+   *
+   * @param envPrefix the start of each variable's name in {@link #ENV}. Other forms ignore it.
+   */
+  public byte[] write(SortedMap<String, Property> properties, String envPrefix) {
     return switch (this) {
       case PROPERTIES -> PropertyText.properties(properties);
       case YAML -> PropertyText.yaml(properties);
       case FLAT -> PropertyText.json(properties);
       case TYPED -> PropertyText.typedJson(properties);
-      case ENV -> EnvText.write(properties);
+      case ENV -> EnvText.write(properties, envPrefix);
     };
   }
 }

@@ -3,6 +3,7 @@ package dev.muster.protocol.rest.config.effective;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.error.MusterException;
+import dev.muster.format.edit.EnvText;
 import dev.muster.service.config.effective.AppQuery;
 import dev.muster.service.config.effective.ConfigServerSettings;
 import jakarta.ws.rs.DefaultValue;
@@ -34,6 +35,9 @@ public record EffectiveParams(
         @Schema(enumeration = {"json", "properties", "yaml", "flat", "typed", "env", "spring"})
         @DefaultValue("json")
         String as,
+    @Parameter(description = "The start of each variable's name, such as `APP_`. Requires `as=env`")
+        @RestQuery
+        @Nullable String envPrefix,
     @Parameter(description = "`false` leaves references unresolved")
         @RestQuery
         @DefaultValue("true")
@@ -55,6 +59,18 @@ public record EffectiveParams(
   /** Returns whether the format has value origins. Only that one can report omitted secrets. */
   boolean isDetailed() {
     return as.equals("json");
+  }
+
+  /** Returns the validated prefix of the variables, or "" if there is none. */
+  String variablePrefix() {
+    if (envPrefix == null) {
+      return "";
+    }
+    if (!as.equals("env")) {
+      throw MusterException.invalidParameter("envPrefix", "requires as=env");
+    }
+    return EnvText.requirePrefix(
+        envPrefix, rule -> MusterException.invalidParameter("envPrefix", rule));
   }
 
   AppQuery query() {

@@ -97,14 +97,16 @@ public class EffectiveResource {
       @BeanParam PollParams poll) {
     AppQuery query = params.isSpring() ? params.springQuery(spring) : params.query();
     String format = params.as();
+    String prefix = params.variablePrefix();
     var renderer =
         new CachingRenderer<EffectiveConfig>(
             cache,
-            format,
+            prefix + format,
             merged ->
                 params.isSpring()
                     ? Json.encode(SpringConfiguration.of(merged.layers(), spring.overrides()))
-                    : encode(format, merged, () -> Configuration.of(query.client(), merged)));
+                    : encode(
+                        format, prefix, merged, () -> Configuration.of(query.client(), merged)));
     return configs
         .resolve(call(), query, rollouts, poll.options(), ConfigHttp.tracking(poll), renderer)
         .map(
@@ -139,22 +141,26 @@ public class EffectiveResource {
     if (diff && !params.isDetailed()) {
       throw MusterException.invalidParameter("diff", "requires as=json");
     }
+    String prefix = params.variablePrefix();
     return configs
         .preview(call(), params.query(), body.edits(), body.appNamedLayers(), diff, read.options())
-        .flatMap(result -> Workers.run(result.large(), () -> previewResponse(result, params.as())));
+        .flatMap(
+            result ->
+                Workers.run(result.large(), () -> previewResponse(result, params.as(), prefix)));
   }
 
   private static HttpResult previewResponse(
-      Versioned<EffectiveService.Previewed> result, String format) {
+      Versioned<EffectiveService.Previewed> result, String format, String prefix) {
     return HttpResult.from(
         result,
-        (head, value) -> withBody(head, format, encode(format, value.effective(), value::details)));
+        (head, value) ->
+            withBody(head, format, encode(format, prefix, value.effective(), value::details)));
   }
 
   private static byte[] encode(
-      String format, EffectiveConfig merged, Supplier<Configuration> details) {
+      String format, String prefix, EffectiveConfig merged, Supplier<Configuration> details) {
     return PropertyForm.named(format)
-        .map(form -> form.write(merged.values()))
+        .map(form -> form.write(merged.values(), prefix))
         .orElseGet(() -> Json.encode(details.get()));
   }
 

@@ -236,6 +236,16 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
   }
 
   @Test
+  void theEnvFormNeedsAPrefixForAReservedVariable() {
+    put("x.yaml", "path: /uploads");
+    assertEquals("A_PATH=/uploads\n", get("x", "?as=env&envPrefix=A_").extract().asString());
+    assertEquals("B_PATH=/uploads\n", get("x", "?as=env&envPrefix=B_").extract().asString());
+    get("x", "?as=env").statusCode(400).body("parameter", equalTo("as"));
+    get("x", "?as=env&envPrefix=1").statusCode(400).body("parameter", equalTo("envPrefix"));
+    get("x", "?envPrefix=A_").statusCode(400).body("parameter", equalTo("envPrefix"));
+  }
+
+  @Test
   void theEnvFormRejectsKeysWithTheSameVariable() {
     put("x.yaml", "{db: {pool-size: 5, name: a b}}");
     assertEquals("DB_NAME='a b'\nDB_POOL_SIZE=5\n", get("x", "?as=env").extract().asString());
