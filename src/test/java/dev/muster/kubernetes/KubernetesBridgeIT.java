@@ -234,8 +234,9 @@ class KubernetesBridgeIT {
   }
 
   /**
-   * While the bridge cannot reach the API server, a pod that has no Service is deleted, another pod
-   * is created, and the token rotates. This test is last, because it changes the server's options.
+   * While the bridge cannot reach the API server, a pod that has registered itself is deleted,
+   * another pod is created, and the token rotates. This test is last, because it changes the
+   * server's options.
    */
   @Order(Integer.MAX_VALUE)
   @Test
@@ -246,9 +247,11 @@ class KubernetesBridgeIT {
         tokenFile, shop.token("--bound-object-kind=Secret --bound-object-name=anchor"));
     shop.createService("mail");
     shop.createPod("mail", "mail-1", "10.244.4.1");
-    putBridge(Map.of("labelSelector", "app=mail"));
+    putBridge(Map.of("labelSelector", "app in (mail,job)"));
     awaitTraffic("mail", "mail-1");
+    shop.createService("job");
     shop.createPod("job", "job-1", "10.244.4.9");
+    awaitTraffic("job", "job-1");
     register("job", "self", "10.244.4.9");
     awaitPass("mail", "mail-1", "10.244.4.1");
 
@@ -363,13 +366,23 @@ class KubernetesBridgeIT {
         .putJson(
             muster.uri(),
             "/v1/agent/service/register",
-            Map.of("Name", "by-consul", "Address", address, "Port", 8080))
+            Map.of(
+                "Name",
+                "by-consul",
+                "Address",
+                address,
+                "Port",
+                8080,
+                "Check",
+                Map.of("TTL", "1h", "Status", "passing")))
         .expect(200);
     CLIENT
         .send(
             muster.uri(),
             "POST",
-            "/nacos/v1/ns/instance?serviceName=by-nacos&ephemeral=false&port=8080&ip=" + address,
+            "/nacos/v1/ns/instance?serviceName=by-nacos&port=8080&ip="
+                + address
+                + "&metadata=%7B%22preserved.heart.beat.timeout%22:%223600000%22%7D",
             null)
         .expect(200);
   }

@@ -37,12 +37,15 @@ final class BridgeCleanup {
   }
 
   /**
-   * Removes a deleted bridge's copies from Muster. Deletes the bridge itself once those copies are
-   * gone and no retired registry is left.
+   * Removes a deleted bridge's copies and pod bindings from Muster. Deletes the bridge itself once
+   * those copies are gone and no retired registry is left.
    *
    * @return whether the next pass should start at once, because copies remain or a write conflicted
    */
   boolean removeImports() {
+    if (!PodBinding.releaseOrphans(context, bridge)) {
+      return true;
+    }
     SyncResult result =
         new ImportWriter(context, bridge)
             .write(Set.of(), (service, local) -> CopyPlan.retaining(local, copy -> false));

@@ -73,6 +73,9 @@ final class BridgeSync {
 
   private @Nullable Planned planned;
 
+  /** Whether the pod bindings of earlier definitions are gone. */
+  private boolean hasReleasedPods;
+
   /**
    * How many originals the latest plan found on both sides, in a registry whose listing can be
    * stale.
@@ -127,6 +130,7 @@ final class BridgeSync {
   boolean pass() {
     hasRemoteChange = false;
     handledRevision = -1;
+    hasReleasedPods = hasReleasedPods || PodBinding.releaseOrphans(context, bridge);
     long startRevision = servicesRevision();
     Connection open;
     Listing listing;

@@ -121,7 +121,8 @@ final class KubernetesRemote implements RemotePlatform {
     if (seen.pods == null) {
       return new Reconciled(listing, 0, List.of(), seen.error, false);
     }
-    PodRegistrations.Outcome bound = registrations.update(context, bridge, seen.pods);
+    PodRegistrations.Outcome bound =
+        registrations.update(context, bridge, seen.pods, listing.instances());
     // A pod shows that it is terminating before the controller updates its slices.
     Set<String> terminating =
         seen.pods.stream().filter(Pod::isTerminating).map(Pod::uid).collect(Collectors.toSet());

@@ -10,11 +10,13 @@ import java.util.List;
  * The fields of a pod that tell which registrations are its own.
  *
  * @param created the creation time in RFC 3339, which sorts as text
- * @param addresses its IP addresses and host names. A pod in the host's network shares the node's
- *     address, so it has {@code address:port} for each declared port instead. A pod whose
- *     containers have ended has none.
+ * @param addresses its IP addresses, and {@code hostname.subdomain.svc} if it has a DNS name. A pod
+ *     in the host's network shares the node's address, so it has {@code address:port} for each
+ *     declared port instead, once it has started. A pod whose containers have ended has none.
  */
 record Pod(String name, String uid, String created, boolean isTerminating, List<String> addresses) {
+  static final String DNS_SUFFIX = ".svc";
+
   /** Of two pods with one address, the greater one has it now. */
   static final Comparator<Pod> BY_CLAIM =
       Comparator.comparing((Pod pod) -> !pod.isTerminating).thenComparing(Pod::created);
@@ -37,16 +39,24 @@ record Pod(String name, String uid, String created, boolean isTerminating, List<
         pod.at("/status/podIPs").findValuesAsText("ip").stream()
             .map(InstanceAddresses::canonical)
             .toList();
-    if (spec.path("hostNetwork").asBoolean()) {
+    boolean sharesAddress = spec.path("hostNetwork").asBoolean();
+    if (ips.isEmpty() || (sharesAddress && pod.at("/status/phase").asText().equals("Pending"))) {
+      return List.of();
+    }
+    if (sharesAddress) {
       List<String> ports = spec.path("containers").findValuesAsText("containerPort");
       return ips.stream().flatMap(ip -> ports.stream().map(port -> ip + ":" + port)).toList();
     }
     List<String> addresses = new ArrayList<>(ips);
-    addresses.add(name);
     if (spec.hasNonNull("subdomain")) {
-      addresses.add(spec.path("hostname").asText(name) + "." + spec.path("subdomain").asText());
+      addresses.add(
+          spec.path("hostname").asText(name) + "." + spec.path("subdomain").asText() + DNS_SUFFIX);
     }
     return List.copyOf(addresses);
+  }
+
+  boolean hasShortName(String host) {
+    return name.equals(host) || addresses.contains(host + DNS_SUFFIX);
   }
 
   long heapBytes() {

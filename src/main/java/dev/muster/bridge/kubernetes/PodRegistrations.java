@@ -3,6 +3,9 @@ package dev.muster.bridge.kubernetes;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.PodBinding;
+import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.SyncContext;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
@@ -16,6 +19,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,24 +29,27 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the traffic to pods that have registered themselves, without waiting for their leases.
  *
- * <p>An instance at a pod's address is bound to that pod by an attribute, so that a later leader,
- * too, can tell the pod from one that reuses the address. The instance is in maintenance while its
- * pod terminates, and is removed once the pod no longer has the address. One thread at a time may
- * use this class.
+ * <p>An instance with a lease or session, in a selected service and at a selected pod's address, is
+ * bound to that pod by an attribute, so that a later leader, too, can tell the pod from one that
+ * reuses the address. The instance is in maintenance while its pod terminates, and is removed once
+ * the pod no longer has the address. One thread at a time may use this class.
  */
 final class PodRegistrations {
-  private static final String ATTRIBUTE = "pod";
-
   /** The UID in the binding of an instance that has registered again after its pod was deleted. */
   private static final String DELETED = "deleted";
 
-  private static final int TRANSACTION_INSTANCES_MAX = 250;
+  /**
+   * How long a deleted pod's process may keep running. One that runs for longer is not the pod's.
+   */
+  private static final Duration SHUTDOWN_MAX = Duration.ofMinutes(10);
 
   /** Matches the end of a pod's DNS name, after its host name and subdomain. */
   private final Pattern domain;
@@ -51,43 +58,33 @@ final class PodRegistrations {
    * The instances that were removed recently. The process of a deleted pod may still be running.
    */
   private final Cache<List<String>, Boolean> removed =
-      Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(10)).maximumSize(10_000).build();
+      Caffeine.newBuilder().expireAfterWrite(SHUTDOWN_MAX).maximumSize(10_000).build();
+
+  /**
+   * The UIDs of the pods that have been endpoints of a listed Service. A terminating pod is no
+   * longer listed.
+   */
+  private final Set<String> listedPods = new HashSet<>();
 
   PodRegistrations(String kubernetesNamespace) {
-    domain = Pattern.compile("\\." + Pattern.quote(kubernetesNamespace) + "(\\.svc(\\..*)?)?$");
+    domain = Pattern.compile("\\." + Pattern.quote(kubernetesNamespace) + "\\.svc(\\..*)?$");
   }
 
   /**
    * The result of a pass.
    *
-   * @param registered the service and the pod's UID of each bound instance whose lease has not
-   *     expired
+   * @param registered the service and the pod's UID of each instance at a pod's address whose lease
+   *     has not expired
    * @param isComplete false if a write conflicted or was left to the next pass
    */
   record Outcome(Set<List<String>> registered, boolean isComplete) {}
 
-  /**
-   * The value of the attribute.
-   *
-   * @param owner the bridge that watches the pod
-   * @param endpoint the instance's address and port at the time. An instance that changes them is
-   *     another process.
-   */
-  private record Binding(String owner, String uid, String endpoint) {
-    static @Nullable Binding of(Node instance) {
-      String text = instance.attributes().get(ATTRIBUTE);
-      String[] parts = text == null ? null : text.split(" ", 3);
-      return parts == null ? null : new Binding(parts[0], parts[1], parts[2]);
-    }
-
-    String text() {
-      return String.join(" ", owner, uid, endpoint);
-    }
-  }
-
   /** Brings the instances of the bridge's namespace in line with its pods. Blocks. */
-  Outcome update(SyncContext context, Bridge bridge, List<Pod> pods) {
-    var plan = new Plan(context.store().local(), bridge, pods);
+  Outcome update(
+      SyncContext context, Bridge bridge, List<Pod> pods, List<RemoteInstance> endpoints) {
+    endpoints.forEach(endpoint -> listedPods.add(endpoint.handle()));
+    listedPods.retainAll(pods.stream().map(Pod::uid).collect(Collectors.toSet()));
+    var plan = new Plan(context, bridge, pods);
     bridge
         .services(plan.state)
         .forEach(
@@ -95,20 +92,9 @@ final class PodRegistrations {
                 InstanceKey.instances(node)
                     .forEach((id, instance) -> plan.add(service, id, instance)));
     // A conflict with a pod that is starting must not delay the pods that are stopping.
-    boolean hasStopped = commit(context, bridge, plan.stops);
-    boolean hasBound = commit(context, bridge, plan.others);
+    boolean hasStopped = PodBinding.commit(context, bridge, plan.stops);
+    boolean hasBound = PodBinding.commit(context, bridge, plan.others);
     return new Outcome(plan.registered, hasStopped && hasBound);
-  }
-
-  private static boolean commit(SyncContext context, Bridge bridge, List<List<Change>> writes) {
-    List<Change> changes =
-        writes.stream().limit(TRANSACTION_INSTANCES_MAX).flatMap(List::stream).toList();
-    return changes.isEmpty()
-        || (context.commit(bridge, changes) && writes.size() <= TRANSACTION_INSTANCES_MAX);
-  }
-
-  private static String owner(Bridge bridge) {
-    return bridge.definition().id() + "/" + bridge.definition().target().generation();
   }
 
   /** Collects the writes of one pass, each as the changes of one instance. */
@@ -117,16 +103,20 @@ final class PodRegistrations {
     final Set<List<String>> registered = new HashSet<>();
     final List<List<Change>> stops = new ArrayList<>();
     final List<List<Change>> others = new ArrayList<>();
+    private final ClusterClock clock;
+    private final BridgeSettings settings;
     private final String namespace;
     private final String owner;
     private final Set<String> otherOwners = new HashSet<>();
     private final Map<String, Pod> byAddress = new HashMap<>();
 
-    Plan(State state, Bridge bridge, List<Pod> pods) {
-      this.state = state;
+    Plan(SyncContext context, Bridge bridge, List<Pod> pods) {
+      state = context.store().local();
+      clock = context.clock();
+      settings = bridge.settings();
       namespace = bridge.namespace();
-      owner = owner(bridge);
-      Bridge.list(state, namespace).forEach(each -> otherOwners.add(owner(each)));
+      owner = PodBinding.ownerOf(bridge);
+      otherOwners.addAll(PodBinding.owners(state, namespace));
       otherOwners.remove(owner);
       for (Pod pod : pods) {
         pod.addresses()
@@ -135,21 +125,29 @@ final class PodRegistrations {
     }
 
     void add(String service, String id, Node node) {
-      Binding stored = Binding.of(node);
-      if (Copies.isCopy(node) || (stored != null && otherOwners.contains(stored.owner))) {
+      PodBinding stored = PodBinding.of(node);
+      if (Copies.isCopy(node) || (stored != null && otherOwners.contains(stored.owner()))) {
         return;
       }
       Instance instance = StoredInstance.of(node).instance();
       String endpoint = OriginMark.endpoint(instance);
       String boundUid =
-          stored != null && stored.owner.equals(owner) && stored.endpoint.equals(endpoint)
-              ? stored.uid
+          stored != null && stored.owner().equals(owner) && stored.endpoint().equals(endpoint)
+              ? stored.uid()
               : null;
-      Pod pod = podAt(instance, node.stat().lifetime().isEphemeral());
+      Pod pod = podAt(instance);
       List<String> registration = List.of(service, id, endpoint);
       Path path = InstanceKey.SERVICES.child(namespace).child(service).child(id);
 
-      if (boundUid != null && !boundUid.equals(pod == null ? DELETED : pod.uid())) {
+      boolean isReplaced = boundUid != null && !boundUid.equals(pod == null ? DELETED : pod.uid());
+      if (pod != null && !isReplaced && !InstanceStatus.of(node).isLeaseExpired()) {
+        registered.add(List.of(service, pod.uid()));
+      }
+      boolean isSelected =
+          settings.selects(service) && (pod == null || boundUid != null || selects(pod));
+      if (!isSelected || !node.stat().lifetime().isEphemeral()) {
+        bind(path, node, null, null);
+      } else if (isReplaced) {
         removed.put(registration, true);
         stops.add(
             List.of(
@@ -158,48 +156,46 @@ final class PodRegistrations {
         bind(
             path,
             node,
-            new Binding(owner, pod.uid(), endpoint),
+            new PodBinding(owner, pod.uid(), endpoint),
             pod.isTerminating() ? "The pod " + pod.name() + " is terminating." : null);
-        if (!InstanceStatus.of(node).isLeaseExpired()) {
-          registered.add(List.of(service, pod.uid()));
-        }
-      } else if (boundUid != null || removed.getIfPresent(registration) != null) {
+      } else if ((boundUid != null || removed.getIfPresent(registration) != null)
+          && clock.ageMillis(node.stat().createdMillis()) < SHUTDOWN_MAX.toMillis()) {
         // Removing it again would only make the process register again.
-        bind(path, node, new Binding(owner, DELETED, endpoint), "The pod has been deleted.");
+        bind(path, node, new PodBinding(owner, DELETED, endpoint), "The pod has been deleted.");
       } else if (stored != null) {
         bind(path, node, null, null);
       }
     }
 
     /**
-     * Returns the pod that has an instance's address, if any. A host name counts only for an
-     * instance with a lease or session, because an operator's entry for {@code db-0.db} is meant to
-     * outlive the pod.
+     * Returns the pod that has an instance's address, if any. A pod can take any machine's name, so
+     * a host name outside the Kubernetes namespace's domain counts only if the instance also
+     * reports the pod's IP address, as Eureka's clients do.
      */
-    private @Nullable Pod podAt(Instance instance, boolean isEphemeral) {
+    private @Nullable Pod podAt(Instance instance) {
       String address = InstanceAddresses.canonical(instance.address());
-      boolean isHostName = !address.contains(":") && address.chars().anyMatch(Character::isLetter);
-      if (isHostName) {
-        return isEphemeral ? byAddress.get(domain.matcher(address).replaceFirst("")) : null;
+      Matcher inDomain = domain.matcher(address);
+      if (inDomain.find()) {
+        return byAddress.get(inDomain.replaceFirst(Pod.DNS_SUFFIX));
+      }
+      if (!address.contains(":") && address.chars().anyMatch(Character::isLetter)) {
+        Pod pod = byAddress.get(instance.metadata().getOrDefault("eureka.ipAddr", ""));
+        return pod != null && pod.hasShortName(address) ? pod : null;
       }
       return byAddress.getOrDefault(OriginMark.endpoint(instance), byAddress.get(address));
     }
 
-    private void bind(Path path, Node node, @Nullable Binding binding, @Nullable String stopping) {
-      if (Objects.equals(binding, Binding.of(node))
+    private boolean selects(Pod pod) {
+      return settings.kubernetes().labelSelector().isBlank() || listedPods.contains(pod.uid());
+    }
+
+    private void bind(
+        Path path, Node node, @Nullable PodBinding binding, @Nullable String stopping) {
+      if (Objects.equals(binding, PodBinding.of(node))
           && Objects.equals(stopping, InstanceStatus.stopping(node))) {
         return;
       }
-      var attributes =
-          binding == null
-              ? node.attributes().minus(ATTRIBUTE)
-              : node.attributes().plus(ATTRIBUTE, binding.text());
-      attributes = InstanceStatus.withStopping(attributes, stopping);
-      (stopping == null ? others : stops)
-          .add(
-              List.of(
-                  new Change.Require(GuardedWrites.unchanged(path, node)),
-                  new Change.SetAttributes(path, attributes)));
+      (stopping == null ? others : stops).add(PodBinding.write(path, node, binding, stopping));
     }
   }
 }

@@ -52,20 +52,20 @@ import org.junit.jupiter.api.BeforeEach;
 public abstract class BridgeFixture {
   protected static final String NS = "shop";
   static final String URL = "http://old";
-  static final BridgeKey BRIDGE = new BridgeKey(NS, "legacy");
+  protected static final BridgeKey BRIDGE = new BridgeKey(NS, "legacy");
   static final BridgeSettings DEFAULTS = BridgeSettings.of(BridgeSettings.Type.EUREKA, URL);
   protected static final Instance A = Instance.of("10.0.0.1", 8080);
   protected static final Instance B = Instance.of("10.0.0.2", 8080);
 
   private final long startMillis = System.currentTimeMillis();
-  long elapsedMillis;
+  protected long elapsedMillis;
   protected final LocalStore store = new LocalStore(this::clock, Runnable::run);
   final InterleavedStore leaderStore = new InterleavedStore(store);
   final InterleavedStore clientStore = new InterleavedStore(store);
   final Credentials credentials = new Credentials(new Secrets(TestMasterKeys.of("a")));
-  final BridgeWriter bridges = new BridgeWriter(store, credentials);
+  protected final BridgeWriter bridges = new BridgeWriter(store, credentials);
   final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
-  final InstanceRegistry registry =
+  protected final InstanceRegistry registry =
       new InstanceRegistry(
           clientStore,
           new Sessions(store, heartbeats),

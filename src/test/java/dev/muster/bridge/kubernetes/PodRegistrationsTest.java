@@ -2,6 +2,7 @@ package dev.muster.bridge.kubernetes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.bridge.engine.Bridge;
@@ -23,14 +24,19 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.OriginMark;
 import dev.muster.discovery.instance.Port;
+import dev.muster.discovery.registration.Presence;
+import dev.muster.discovery.registration.Registration;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.outbound.StubServer;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the bridge's passes over lists of pods, with an in-memory store. */
 class PodRegistrationsTest extends BridgeFixture {
@@ -61,26 +67,29 @@ class PodRegistrationsTest extends BridgeFixture {
             request ->
                 "{'metadata':{'resourceVersion':'1'},'items':[%s]}"
                     .formatted(request.contains("/pods") ? pods : slices));
-    var settings =
+    var configs = new EffectiveConfigs(new Secrets(TestMasterKeys.of("a")));
+    RemoteServer server = RemoteServer.withToken(api.http, api.url(), "");
+    connector =
+        (state, bridge, target) ->
+            withoutWatches(new KubernetesRemote(() -> server, target.settings(), configs));
+    elect();
+    select("*", "");
+  }
+
+  private void select(String services, String labelSelector) {
+    put(
         new BridgeSettings(
             BridgeSettings.Type.KUBERNETES,
             api.url(),
             BridgeSettings.Direction.IMPORT,
-            List.of("*"),
+            List.of(services),
             300,
             "",
             "shop",
             "",
             null,
             "",
-            KubernetesSettings.NONE);
-    var configs = new EffectiveConfigs(new Secrets(TestMasterKeys.of("a")));
-    RemoteServer server = RemoteServer.withToken(api.http, api.url(), "");
-    connector =
-        (state, bridge, target) ->
-            withoutWatches(new KubernetesRemote(() -> server, settings, configs));
-    elect();
-    put(settings);
+            new KubernetesSettings(labelSelector, false, false)));
   }
 
   /** Makes each pass list again, so that the test needs no thread. */
@@ -226,5 +235,102 @@ class PodRegistrationsTest extends BridgeFixture {
     passes(2);
     assertEquals(BridgeStatus.Phase.INCOMPLETE, phase());
     assertEquals(List.of(), copyNames());
+  }
+
+  private void assertOutlivesThePods(Instance instance) {
+    registerAndBind(instance);
+    show();
+    assertTrue(receivesTraffic(CART));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pay-1.example", "pay-1", "10.0.0.9"})
+  void aPodDoesNotOwnTheMachineThatItIsNamedAfter(String name) {
+    pods = "{'metadata':{'name':'%s','uid':'pending'}}".formatted(name);
+    assertOutlivesThePods(Instance.of(name, 80));
+    pods = pod(name, "running", "10.0.0.1");
+    assertOutlivesThePods(Instance.of(name, 80));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pay-1.example", "pay-1.example.shop"})
+  void aSubdomainDoesNotClaimANameOutsideTheCluster(String name) {
+    pods = OLD.replace("'spec':{}", "'spec':{'hostname':'pay-1','subdomain':'example'}");
+    assertOutlivesThePods(Instance.of(name, 80));
+  }
+
+  @Test
+  void aPendingPodOwnsNoPortOfItsNode() {
+    pods =
+        OLD.replace("'podIPs'", "'phase':'Pending','podIPs'")
+            .replace(
+                "'spec':{}",
+                "'spec':{'hostNetwork':true,'containers':[{'ports':[{'containerPort':8080}]}]}");
+    assertOutlivesThePods(A);
+  }
+
+  @Test
+  void aShortHostNameCountsTogetherWithThePodsAddress() {
+    registerAndBind(Instance.of("cart-1", 80).withMetadata("eureka.ipAddr", "10.0.0.1"));
+    show();
+    assertNull(node(CART));
+  }
+
+  @Test
+  void anInstanceWithoutALeaseIsLeftAlone() {
+    registry.register(CART, new Registration(A, new Presence.Persistent())).join();
+    show(TERMINATING);
+    show();
+    assertTrue(receivesTraffic(CART));
+  }
+
+  @Test
+  void anUnselectedServiceIsLeftAlone() {
+    select("pay", "");
+    assertOutlivesThePods(A);
+  }
+
+  @Test
+  void aLabelSelectorCoversOnlyThePodsOfItsServices() {
+    select("*", "team=shop");
+    assertOutlivesThePods(A);
+
+    slices = slice("10.0.0.1", "{'port':80}");
+    show(OLD);
+    slices = "";
+    elect();
+    show(OLD);
+    show(TERMINATING);
+    assertFalse(receivesTraffic(CART));
+  }
+
+  @Test
+  void deletingTheBridgeReturnsItsInstancesToTraffic() {
+    registerAndBind(A);
+    show(TERMINATING);
+    bridges.delete(BRIDGE, false).join();
+    passes(2);
+    assertNull(bridge());
+    assertTrue(receivesTraffic(CART));
+  }
+
+  @Test
+  void narrowingTheBridgeReturnsItsInstancesToTrafficDuringAnOutage() {
+    registerAndBind(A);
+    show(TERMINATING);
+    pods = "not JSON";
+    select("pay", "");
+    assertTrue(receivesTraffic(CART));
+  }
+
+  @Test
+  void aProcessThatOutlivesADeletedPodReturnsToTraffic() {
+    registerAndBind(A);
+    show();
+    register(CART, A);
+    show();
+    elapsedMillis += Duration.ofMinutes(10).toMillis();
+    show();
+    assertTrue(receivesTraffic(CART));
   }
 }
