@@ -176,22 +176,27 @@ public final class LabelNamespaces {
   }
 
   /**
-   * Adopts an empty namespace, which is what a leader leaves if it fails between the two writes.
+   * Adopts an empty namespace with a label's description, which is what a leader leaves if it fails
+   * between the two writes.
    */
   private void create(String label) {
     String name = name(owner.namespace(), label);
     State state = store.local();
-    if (!NamespaceNodes.exists(state, name)) {
+    String description =
+        "A label of '%s'. It is deleted with its branch or tag.".formatted(owner.namespace());
+    Node existing = NamespaceNodes.find(state, name);
+    if (existing == null) {
       var quota =
           NamespaceQuota.of(Objects.requireNonNull(NamespaceNodes.find(state, owner.namespace())));
       var update =
           new Namespaces.NamespaceUpdate(
-              "A label of '%s'. It is deleted with its branch or tag.".formatted(owner.namespace()),
+              description,
               Retention.Update.NONE,
               null,
               new NamespaceQuota.Update(quota.itemsMax(), quota.bytesMax()));
       requireDone(new Namespaces(store).put(name, update, new Precondition.Absent()).join());
-    } else if (Source.find(state, name) != null
+    } else if (!Namespaces.description(existing).equals(description)
+        || Source.find(state, name) != null
         || Stream.of(NamespaceNodes.configs(name), NamespaceNodes.services(name))
             .map(state.tree()::find)
             .anyMatch(node -> node != null && !node.children().isEmpty())) {

@@ -98,6 +98,18 @@ class LabelNamespacesTest extends SourceFixture {
   }
 
   @Test
+  void anEmptyNamespaceIsAdoptedOnlyIfTheSourceCreatedIt() {
+    var namespaces = new Namespaces(store);
+    done(namespaces.put(LabelNamespaces.name(NS, "foreign"), "", NONE));
+    String description = "A label of '" + NS + "'. It is deleted with its branch or tag.";
+    done(namespaces.put(LabelNamespaces.name(NS, "own"), description, NONE));
+    repository.git("branch", "foreign");
+    repository.git("branch", "own");
+    followWith(ALL);
+    assertEquals(Set.of("own"), labels());
+  }
+
+  @Test
   void theOwnersSecretIsASecretInEveryLabel() {
     repository.git("branch", "old");
     repository.commit("Hide the cart", ".muster.yaml", "items: {cart.yml: {secret: true}}");
