@@ -2709,7 +2709,7 @@ export interface components {
             config?: components["schemas"]["BridgeConfigBody"];
             /** @description Whether to fill the ConfigMaps that have the label `muster.dev/application` */
             configMaps?: boolean;
-            /** @description A token or `USER:PASSWORD`; kept if omitted, removed if empty, and required again for another URL */
+            /** @description A token or `USER:PASSWORD`; kept if omitted, removed if empty, and required again if the bridge would reach anything new */
             credential?: string;
             /** @description The Consul datacenter; the agent's own by default */
             datacenter?: string;
@@ -6151,9 +6151,9 @@ export interface components {
             pin?: string;
             /** @description The branch or tag to follow; the default `HEAD` is the repository's default branch */
             ref?: string;
-            /** @description The SSH private key, without a passphrase; kept if omitted and the server is the same */
+            /** @description The SSH private key, without a passphrase; kept if omitted, and required again to read other files */
             sshKey?: string;
-            /** @description The HTTP password or access token; kept if omitted and the server is the same, removed if empty */
+            /** @description The HTTP password or access token; kept if omitted and the server is the same, removed if empty, and required again to read other files */
             token?: string;
             /** @description The repository, as `https://`, `http://`, `ssh://`, `git://` or `user@host:path`, without a password */
             url: string;
@@ -7075,9 +7075,9 @@ export interface components {
             repositories?: components["schemas"]["RepositoryBody"][];
             /** @description The canary for the items that a commit changes; without it, all clients get a commit at once */
             rollout?: components["schemas"]["PlannedRollout"];
-            /** @description The SSH private key, without a passphrase; kept if omitted and the server is the same */
+            /** @description The SSH private key, without a passphrase; kept if omitted, and required again to read other files */
             sshKey?: string;
-            /** @description The HTTP password or access token; kept if omitted and the server is the same, removed if empty */
+            /** @description The HTTP password or access token; kept if omitted and the server is the same, removed if empty, and required again to read other files */
             token?: string;
             /** @description The repository, as `https://`, `http://`, `ssh://`, `git://` or `user@host:path`, without a password */
             url: string;
@@ -7532,7 +7532,7 @@ export interface components {
              * @enum {string}
              */
             format?: "standard" | "slack";
-            /** @description The signing secret, `whsec_` followed by 24 to 64 bytes in base64; empty to stop signing */
+            /** @description The signing secret, `whsec_` followed by 24 to 64 bytes in base64; empty to stop signing, and required again for another URL */
             secret?: string;
             /** @description The HTTP or HTTPS URL, within `muster.outbound.allow`; required to create a webhook or change its format */
             url?: string;
@@ -11448,6 +11448,8 @@ export interface operations {
                 as?: "json" | "properties" | "yaml" | "flat" | "typed" | "env" | "spring";
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
+                /** @description The start of each variable's name, such as `APP_`. Requires `as=env` */
+                envPrefix?: string;
                 /** @description File extensions of the application's layers, lowest first, or `none` */
                 extensions?: string;
                 /** @description Comma-separated items to use below the application's layers; `name?` is optional */
@@ -11564,6 +11566,8 @@ export interface operations {
                 consistency?: "local" | "linearizable";
                 /** @description Lists the changed keys with their old and new values. Requires `as=json` */
                 diff?: boolean;
+                /** @description The start of each variable's name, such as `APP_`. Requires `as=env` */
+                envPrefix?: string;
                 /** @description File extensions of the application's layers, lowest first, or `none` */
                 extensions?: string;
                 /** @description Comma-separated items to use below the application's layers; `name?` is optional */

@@ -14,7 +14,9 @@ export function RemoteFields({
 }) {
   const { field, checkbox } = useFields(draft, onChange);
   const transport = transportOf(draft.url);
-  const keptCredential = draft.hasCredential ? `${KEPT} Another server needs a new one.` : "";
+  const keptCredential = draft.hasCredential
+    ? `${KEPT} Enter it again if you change the connection, the labels or which files are read.`
+    : "";
   return (
     <>
       {field("url", "Repository URL", "https://, ssh://, git:// or git@host:path")}

@@ -25,6 +25,8 @@ export function WebhookForm({
   const [secret, setSecret] = useState("");
   const [stopSigning, setStopSigning] = useState(false);
   const keepsUrl = wasSlack && isSlack;
+  const secretPlaceholder = webhook?.signed ? "Unchanged" : "Optional";
+  const needsSecret = webhook?.signed === true && !stopSigning && url !== (webhook.url ?? "");
   const client = useQueryClient();
   const saving = useMutation({
     mutationFn: () =>
@@ -48,7 +50,7 @@ export function WebhookForm({
     <FormDialog
       title={webhook === undefined ? "New webhook" : `Edit ${webhook.name}`}
       action={webhook === undefined ? "Create" : "Save"}
-      isReady={name !== "" && (url !== "" || keepsUrl)}
+      isReady={name !== "" && (url !== "" || keepsUrl) && (secret !== "" || !needsSecret)}
       mutation={saving}
       onSubmit={saving.mutate}
       onClose={onClose}
@@ -90,12 +92,12 @@ export function WebhookForm({
         ))}
         <Hint>If none is selected, all events are sent.</Hint>
       </FormGroup>
-      <FormGroup isStack label="Signing secret" fieldId="webhook-secret">
+      <FormGroup isStack label="Signing secret" fieldId="webhook-secret" isRequired={needsSecret}>
         <TextInput
           id="webhook-secret"
           type="password"
           autoComplete="new-password"
-          placeholder={webhook?.signed ? "Unchanged" : "Optional"}
+          placeholder={needsSecret ? "Required for a new URL" : secretPlaceholder}
           isDisabled={stopSigning}
           value={secret}
           onChange={(_, value) => setSecret(value.trim())}

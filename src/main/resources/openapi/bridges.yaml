@@ -17,7 +17,7 @@ BridgeBody, BridgeView:
   secrets: Whether to fill the Secrets that have that label, including secret values
 
 BridgeBody:
-  credential: A token or `USER:PASSWORD`; kept if omitted, removed if empty, and required again for another URL
+  credential: A token or `USER:PASSWORD`; kept if omitted, removed if empty, and required again if the bridge would reach anything new
 
 BridgeView:
   name: The bridge's name

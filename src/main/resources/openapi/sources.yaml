@@ -23,8 +23,8 @@ RepositoryBody, FurtherRepository:
   patterns: The applications that read it instead of the layer before it, such as `cart*` or `cart/prod`; empty to make it a layer
 
 SourceBody, RepositoryBody:
-  token: The HTTP password or access token; kept if omitted and the server is the same, removed if empty
-  sshKey: The SSH private key, without a passphrase; kept if omitted and the server is the same
+  token: The HTTP password or access token; kept if omitted and the server is the same, removed if empty, and required again to read other files
+  sshKey: The SSH private key, without a passphrase; kept if omitted, and required again to read other files
 
 SourceBody:
   webhookSecret: The secret that signs push webhooks; kept if omitted, removed if empty

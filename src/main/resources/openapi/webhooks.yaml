@@ -7,7 +7,7 @@ WebhookBody, WebhookInfo:
 
 WebhookBody:
   url: The HTTP or HTTPS URL, within `muster.outbound.allow`; required to create a webhook or change its format
-  secret: The signing secret, `whsec_` followed by 24 to 64 bytes in base64; empty to stop signing
+  secret: The signing secret, `whsec_` followed by 24 to 64 bytes in base64; empty to stop signing, and required again for another URL
 
 WebhookInfo, WebhookWritten:
   name: The webhook's name

@@ -79,7 +79,7 @@ final class Migration {
     boolean force = follow != null && follow.force;
     // A real run also previews first, so that a wrong address or credential fails before anything
     // has been created.
-    JsonNode preview = client.preview(spec, force);
+    JsonNode preview = preview(client, spec, force);
     if (dryRun) {
       boolean isSame = existing != null && BridgeClient.spec(existing).equals(spec);
       describePreview(name, existing == null ? "create" : isSame ? "keep" : "update", preview);
@@ -111,6 +111,21 @@ final class Migration {
               + command("bridge cut-over " + name));
     }
     stepsAfterMove.add("When every service has moved: " + command("bridge delete " + name));
+  }
+
+  /** Previews the bridge. If the server asks for the credential, the error says how to pass it. */
+  private static JsonNode preview(BridgeClient client, JsonNode spec, boolean force) {
+    try {
+      return client.preview(spec, force);
+    } catch (CliException failure) {
+      if (spec.has("credential")
+          || !failure.problem().path("field").asText().equals("credential")) {
+        throw failure;
+      }
+      String detail =
+          failure.getMessage() + " Pass --from-credentials-file, or set MUSTER_WITH_CREDENTIALS.";
+      throw new CliException(failure.problem().<ObjectNode>deepCopy().put("detail", detail));
+    }
   }
 
   /**

@@ -7,11 +7,13 @@ import static dev.muster.gitsource.SourceSettings.require;
 import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
 
 import dev.muster.config.effective.layer.RepositoryLayout;
+import dev.muster.config.secret.CredentialScope;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Exclusions;
 import dev.muster.gitsource.git.GitUrl;
 import dev.muster.gitsource.git.SshKeys;
 import dev.muster.outbound.CaCertificates;
+import java.util.Collections;
 import java.util.List;
 import org.eclipse.jgit.lib.Repository;
 
@@ -54,6 +56,20 @@ public record SourceRepository(
   /** Returns the name under which the token or SSH key is encrypted. */
   String credentialOwner() {
     return name.isEmpty() ? Source.CREDENTIAL : Source.CREDENTIAL + "/" + name;
+  }
+
+  /**
+   * Compares these stored settings with new ones, and allows the changes that reach nothing new.
+   */
+  CredentialScope credentialScope(SourceRepository next) {
+    boolean appendsExclusions =
+        Collections.indexOfSubList(next.exclude, exclude) == 0
+            && next.exclude.stream()
+                .skip(exclude.size())
+                .noneMatch(added -> added.strip().startsWith("!"));
+    return CredentialScope.compare(this, next)
+        .allow("patterns")
+        .allowIf("exclude", appendsExclusions);
   }
 
   SourceRepository at(String label) {

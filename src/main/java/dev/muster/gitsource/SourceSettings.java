@@ -4,6 +4,7 @@ import dev.muster.config.DisplayText;
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.secret.CredentialScope;
 import dev.muster.error.MusterException;
 import dev.muster.format.Wildcards;
 import dev.muster.format.selector.Selector;
@@ -88,6 +89,16 @@ public record SourceSettings(
         new SourceRepository(
             "", url, ref, pin, folder, exclude, List.of(), username, hostKeys, caCertificate);
     return Stream.concat(Stream.of(first), repositories.stream()).toList();
+  }
+
+  /** Compares the settings that apply to the credentials of all repositories with new ones. */
+  CredentialScope credentialScope(SourceSettings next) {
+    return CredentialScope.compare(this, next)
+        .allow("into", "intervalSeconds", "canary", "labelsMax")
+        .allowIf("labels", next.labels.isEmpty())
+        // Each repository compares these for its own credential.
+        .allow("repositories", "url", "ref", "pin", "folder", "exclude")
+        .allow("username", "hostKeys", "caCertificate");
   }
 
   /** Returns whether a member without {@code Feature.WHOLE_CHANGES} would sync this correctly. */

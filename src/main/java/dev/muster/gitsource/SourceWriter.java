@@ -151,7 +151,7 @@ public class SourceWriter {
       String text = isSsh ? update.of(repository).sshKey : update.of(repository).token;
       String credential =
           text == null
-              ? storedCredential(before, repository)
+              ? storedCredential(before, settings, repository)
               : encrypt(state, namespace, repository.credentialOwner(), text, guards, changes);
       if (isSsh && credential.isEmpty()) {
         throw MusterException.invalidField(
@@ -180,16 +180,24 @@ public class SourceWriter {
   }
 
   /**
-   * Returns a repository's credential if its server is the same. Otherwise an administrator could
-   * read a credential by pointing the source at their server.
+   * Returns the credential for a repository whose update omits it, or "" if none is stored for its
+   * server. Fails if the settings reach anything on that server that the stored ones do not.
    */
-  private static String storedCredential(@Nullable Source before, SourceRepository repository) {
-    return before != null
-            && before.settings().allRepositories().stream()
-                .filter(stored -> stored.name().equals(repository.name()))
-                .anyMatch(stored -> stored.gitUrl().origin().equals(repository.gitUrl().origin()))
-        ? before.definition().credentialOf(repository)
-        : "";
+  private static String storedCredential(
+      @Nullable Source before, SourceSettings settings, SourceRepository repository) {
+    if (before == null || before.definition().credentialOf(repository).isEmpty()) {
+      return "";
+    }
+    for (SourceRepository stored : before.settings().allRepositories()) {
+      if (stored.name().equals(repository.name())
+          && stored.gitUrl().origin().equals(repository.gitUrl().origin())) {
+        String field = repository.field(repository.gitUrl().isSsh() ? "sshKey" : "token");
+        stored.credentialScope(repository).check(field);
+        before.settings().credentialScope(settings).check(field);
+        return before.definition().credentialOf(repository);
+      }
+    }
+    return "";
   }
 
   private String encrypt(

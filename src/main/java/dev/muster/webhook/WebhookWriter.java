@@ -6,6 +6,7 @@ import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.Preconditions;
+import dev.muster.config.secret.CredentialScope;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.outbound.HttpUrl;
@@ -74,6 +75,8 @@ public class WebhookWriter {
     if (existing == null) {
       int count = Webhook.list(state, namespace).size();
       Limits.requireAtMost("namespace.webhooks", count + 1L, PER_NAMESPACE_MAX, "webhooks");
+    } else if (spec.secret() == null && !existing.settings().encryptedSecret().isEmpty()) {
+      requireSameUrl(state, existing, spec.url());
     }
     List<Guard> guards = new ArrayList<>();
     guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
@@ -102,6 +105,24 @@ public class WebhookWriter {
     changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
     changes.add(new Change.Put(path, Bytes.EMPTY, settings.attributes()));
     return PlannedWrite.put(guards, changes, node == null ? Effect.CREATED : Effect.REPLACED);
+  }
+
+  /**
+   * Fails if the URL changes, because its new receiver could replay signed requests to the old one.
+   */
+  private void requireSameUrl(State state, Webhook webhook, @Nullable HttpUrl url) {
+    if (url == null) {
+      return;
+    }
+    Settings stored = webhook.settings();
+    String owner = Webhook.credentialOwner(webhook.name(), "url");
+    String storedUrl =
+        stored.encryptedUrl().isEmpty()
+            ? stored.url()
+            : credentials.decrypt(state, webhook.namespace(), owner, stored.encryptedUrl());
+    if (!storedUrl.equals(url.uri().toString())) {
+      throw CredentialScope.requiredAgain("secret", List.of("url"));
+    }
   }
 
   /** Applies a spec. The function encrypts a field's credential. */

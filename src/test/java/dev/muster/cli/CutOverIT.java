@@ -187,7 +187,7 @@ class CutOverIT {
     assertEquals("{\"port\":1}", east.item("shop", "app.json"));
     east.bridge(0, "shop", "cut-over other");
     east.send("DELETE", "namespaces/shop/bridges/other", "").expect(200, 202);
-    west.follow("shop", east, "'config':{}").expect(200);
+    west.follow("shop", east, followEast).expect(200);
     west.awaitState("shop", "synced");
     east.publish("shop", "db.json", "'back'");
     Await.until(
@@ -231,7 +231,8 @@ class CutOverIT {
     assertEquals("1", west.item("bank", "web/key.json"));
 
     east.grant("bank", "'read','reveal'", "");
-    west.follow("bank", east, "'config':{'rollout':{'steps':'10:1h,100'}}").expect(200);
+    west.follow("bank", east, credential + "'config':{'rollout':{'steps':'10:1h,100'}}")
+        .expect(200);
     east.publish("bank", "web/a.json", "2");
     west.awaitState("bank", "rolling-out");
     west.bridge(3, "bank", "cut-over other");

@@ -5,20 +5,29 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.muster.bridge.engine.BridgeKey;
+import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.BridgeWriter;
 import dev.muster.cli.CliFixture.Run;
 import dev.muster.cluster.Await;
 import dev.muster.outbound.StubServer;
 import dev.muster.protocol.rest.TokensOnly;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.restassured.specification.RequestSpecification;
+import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -34,6 +43,9 @@ class MigrateTest {
 
   @ConfigProperty(name = "muster.data.dir")
   Path data;
+
+  @Inject BridgeWriter bridges;
+  @Inject ReplicatedStore store;
 
   private final Map<String, String> environment = new HashMap<>();
   private String token;
@@ -69,6 +81,21 @@ class MigrateTest {
         "[{\"item\":\"app\",\"action\":\"replace\"}]",
         forced.json().at("/preview/changes").toString());
     assertEquals("[]", run(0, "bridge", "list", "--json").out().strip());
+  }
+
+  @Test
+  void saysHowToGiveTheCredentialAgain() {
+    run(0, "namespace", "create", namespace);
+    var key = new BridgeKey(namespace, "nacos");
+    var settings = BridgeSettings.of(BridgeSettings.Type.NACOS, CliFixture.url());
+    bridges.put(key, settings, environment.remove("MUSTER_WITH_CREDENTIALS")).join();
+    try {
+      assertContains("'remoteNamespace'. Pass --from-credentials-file", nacos(1).err());
+    } finally {
+      // No leader task runs here that would finish a deletion.
+      var delete = new Change.DeleteSubtree(NamespaceNodes.bridges(namespace));
+      store.submit(new Command.Transact(List.of(), List.of(delete))).join();
+    }
   }
 
   @Test

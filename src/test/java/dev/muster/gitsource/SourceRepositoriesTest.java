@@ -121,7 +121,12 @@ class SourceRepositoriesTest extends SourceFixture {
             "team",
             "http://127.0.0.1:1/a",
             new CredentialUpdate(null, null, null, Map.of("team", token))));
-    assertTrue(hasToken("team", "http://127.0.0.1:1/b", CredentialUpdate.NONE));
+    assertTrue(hasToken("team", "http://127.0.0.1:1/a", CredentialUpdate.NONE));
+    var failure =
+        assertThrows(
+            CompletionException.class,
+            () -> hasToken("team", "http://127.0.0.1:1/b", CredentialUpdate.NONE));
+    assertEquals("repositories.team.token", ((MusterException) failure.getCause()).member("field"));
     assertFalse(progress().source().node().data().utf8().contains("hunter2"));
     assertFalse(hasToken("team", "http://127.0.0.1:2/b", CredentialUpdate.NONE));
   }

@@ -20,7 +20,9 @@ import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.watch.Scope;
 import io.vertx.core.http.HttpServerOptions;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -160,5 +162,48 @@ class SourceWriterTest extends SourceFixture {
             100);
     String message = assertThrows(RuntimeException.class, settings::validate).getMessage();
     assertTrue(message.contains("intervalSeconds"), message);
+  }
+
+  @Test
+  void readingOtherFilesNeedsTheTokenAgain() {
+    Map<String, Object> stored =
+        Map.of("url", "http://127.0.0.1:1/a", "folder", "shop", "exclude", List.of("private"));
+    var token = new CredentialUpdate("hunter2", null, null);
+    Map.of(
+            "url",
+            "http://127.0.0.1:1/b",
+            "ref",
+            "other",
+            "pin",
+            "a".repeat(40),
+            "folder",
+            "",
+            "exclude",
+            List.of("private", "!private"),
+            "username",
+            "other",
+            "labels",
+            List.of("*"))
+        .forEach(
+            (field, value) -> {
+              sources.put(NS, settings(stored), token).join();
+              var fields = new HashMap<>(stored);
+              fields.put(field, value);
+              SourceSettings changed = settings(fields);
+              assertThrows(
+                  MusterException.class,
+                  () -> sources.preview(store.local(), NS, changed, CredentialUpdate.NONE),
+                  field);
+              assertEquals(
+                  "token",
+                  failure(sources.put(NS, changed, CredentialUpdate.NONE)).member("field"));
+              sources.put(NS, changed, token).join();
+            });
+
+    sources.put(NS, settings(stored), token).join();
+    var narrower = new HashMap<>(stored);
+    narrower.putAll(Map.of("exclude", List.of("private", "*.md"), "intervalSeconds", 5));
+    sources.put(NS, settings(narrower), CredentialUpdate.NONE).join();
+    assertFalse(progress().source().definition().credential().isEmpty());
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.bridge.engine;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.muster.config.secret.CredentialScope;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.outbound.HttpUrl;
 import java.util.Collections;
@@ -148,10 +149,33 @@ public record BridgeSettings(
    * the case of names. The internal service that stores Consul's nodes is never copied.
    */
   public boolean selects(String service) {
-    String name = service.toLowerCase(Locale.ROOT);
     return !service.equals(AgentOptions.NODES_SERVICE)
         && (group.isEmpty() || group.equals(groupOf(service)))
-        && services.stream().anyMatch(glob -> matches(glob.toLowerCase(Locale.ROOT), name));
+        && matchesServices(service);
+  }
+
+  /** Also accepts a pattern, which matches only if all the names that it stands for do. */
+  private boolean matchesServices(String service) {
+    String name = service.toLowerCase(Locale.ROOT);
+    return services.stream().anyMatch(glob -> matches(glob.toLowerCase(Locale.ROOT), name));
+  }
+
+  /**
+   * Compares these stored settings with new ones, and allows the changes that reach nothing new.
+   */
+  CredentialScope credentialScope(BridgeSettings next) {
+    return CredentialScope.compare(this, next)
+        .allow("retainSeconds", "config.intervalSeconds", "config.rollout")
+        .allowIf("url", !next.url.isEmpty() && urls().containsAll(next.urls()))
+        .allowIf("direction", direction == Direction.BOTH)
+        .allowIf("services", next.services.stream().allMatch(this::matchesServices))
+        .allowIf("group", group.isEmpty())
+        .allowIf("config", next.config == null)
+        .allowIf(
+            "config.prefixes", config != null && next.config != null && config.covers(next.config))
+        .allowIf("kubernetes.labelSelector", kubernetes.labelSelector().isBlank())
+        .allowIf("kubernetes.configMaps", !next.kubernetes.configMaps())
+        .allowIf("kubernetes.secrets", !next.kubernetes.secrets());
   }
 
   /**

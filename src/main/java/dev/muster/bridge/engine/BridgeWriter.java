@@ -160,19 +160,14 @@ public class BridgeWriter {
   }
 
   /**
-   * Returns the stored, encrypted credential for a write that omits it. Fails if a URL is new or
-   * the type changes, because an administrator could otherwise obtain the credential by pointing
-   * the bridge at their own server.
+   * Returns the stored, encrypted credential for a write that omits it. Fails if the settings reach
+   * anything that the stored ones do not.
    */
   private static String keptCredential(@Nullable Bridge before, BridgeSettings settings) {
     if (before == null || before.definition().target().credential().isEmpty()) {
       return "";
     }
-    if (before.settings().type() != settings.type()
-        || !before.settings().urls().containsAll(settings.urls())) {
-      throw MusterException.invalidField(
-          "credential", "must be given again when the URL or type changes. Send \"\" for none");
-    }
+    before.settings().credentialScope(settings).check("credential");
     return before.definition().target().credential();
   }
 

@@ -21,4 +21,17 @@ public record ConfigSettings(
   public ConfigSettings {
     prefixes = List.copyOf(prefixes);
   }
+
+  /** Returns whether these prefixes select every key that the other ones do. */
+  boolean covers(ConfigSettings other) {
+    return other.prefixes.isEmpty()
+        ? coversPrefix("")
+        : other.prefixes.stream().allMatch(this::coversPrefix);
+  }
+
+  /** Consul's prefixes are part of a URL's path, in which a server may resolve {@code ..}. */
+  private boolean coversPrefix(String prefix) {
+    return !prefix.contains("..")
+        && (prefixes.isEmpty() || prefixes.stream().anyMatch(prefix::startsWith));
+  }
 }
