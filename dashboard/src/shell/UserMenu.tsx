@@ -3,6 +3,7 @@ import UserIcon from "@patternfly/react-icons/dist/esm/icons/user-icon";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { signOut, useMe, useSignedIn } from "../api/me";
+import { DRAFTS } from "../configs/item/drafts";
 import { AuthorField } from "../ui/AuthorField";
 import { AUTHOR, useStored } from "../ui/stored";
 
@@ -17,7 +18,13 @@ export function UserMenu() {
   const signedIn = useSignedIn();
   const [changing, setChanging] = useState(false);
   const client = useQueryClient();
-  const signingOut = useMutation({ mutationFn: signOut, onSuccess: () => client.resetQueries() });
+  const signingOut = useMutation({
+    mutationFn: signOut,
+    onSuccess: () => {
+      DRAFTS.clear(sessionStorage);
+      return client.resetQueries();
+    },
+  });
   useEffect(() => {
     // Clears the anonymous author name, or changes would be recorded as "<name> via <user>".
     if (signedIn) AUTHOR.set("");

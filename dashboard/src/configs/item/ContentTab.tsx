@@ -12,7 +12,7 @@ import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
 import { hasContent, keyOf, urlOf, useContent, type Release } from "./api";
 import type { ItemId } from "../../api/items";
-import { useDraft } from "./drafts";
+import { DRAFTS, useDraft } from "./drafts";
 import { ItemEditor } from "./ItemEditor";
 import { UneditableContent } from "./UneditableContent";
 import { RollBackDialog } from "./RollBackDialog";
@@ -26,7 +26,12 @@ export function ContentTab({ id, releases }: { id: ItemId; releases: readonly Re
   useEffect(() => {
     if (exists && isNew !== "") setNew("");
   }, [exists, isNew, setNew]);
-  const draft = useDraft(keyOf(id));
+  const key = keyOf(id);
+  const draft = useDraft(key);
+  const becameSecret = newest?.secret === true && draft?.mayStore === true;
+  useEffect(() => {
+    if (becameSecret) DRAFTS.update(key, { mayStore: false });
+  }, [becameSecret, key]);
   const isCreating = useCanPublish(id) && isNew === "true";
   if (!exists && !isCreating && draft === undefined) {
     return <MissingItem id={id} releases={releases} />;
@@ -40,13 +45,19 @@ export function ContentTab({ id, releases }: { id: ItemId; releases: readonly Re
 
 function PublishedContent({ id, newest }: { id: ItemId; newest: Release | undefined }) {
   const content = useContent(id, newest);
+  // Placeholder data is the content of an earlier release, which may be a secret.
+  const isPlain = hasContent(newest) && newest.secret !== true && !content.isPlaceholderData;
   return (
     <Loaded query={content}>
       {(published) =>
         published.text === undefined ? (
           <UneditableContent id={id} content={published} />
         ) : (
-          <ItemEditor id={id} newest={newest} published={{ ...published, text: published.text }} />
+          <ItemEditor
+            id={id}
+            newest={newest}
+            published={{ ...published, text: published.text, isPlain }}
+          />
         )
       }
     </Loaded>

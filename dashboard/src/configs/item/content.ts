@@ -11,6 +11,8 @@ export interface Content {
   readonly text?: string;
   /** The line ending of the stored content. */
   readonly lineBreak: "\n" | "\r\n";
+  /** Set if the item is known not to be a secret. */
+  readonly isPlain?: boolean;
 }
 
 /** The content of an item that does not exist. */

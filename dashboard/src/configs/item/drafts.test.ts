@@ -9,6 +9,7 @@ const PUBLISHED: Content = {
   size: 5,
   text: "a: 1\n",
   lineBreak: "\n",
+  isPlain: true,
 };
 
 function warnsOnUnload(): boolean {
@@ -49,4 +50,34 @@ test("drafts survive a reload", () => {
   const last = new Drafts();
   last.restore(sessionStorage);
   expect(last.get("shop/a.yaml")).toBeUndefined();
+});
+
+test.each([
+  ["a secret", { ...PUBLISHED, isPlain: false }],
+  ["a new item, which may become a secret,", NO_CONTENT],
+])("the draft of %s is never stored", (_, base) => {
+  const drafts = new Drafts();
+  drafts.write("shop/db.yaml", base, "password: hunter2", YAML);
+  // A merge with a plain release keeps the secret text.
+  drafts.write("shop/db.yaml", PUBLISHED, "password: hunter2", YAML);
+  drafts.save(sessionStorage);
+  expect(sessionStorage.length).toBe(0);
+  drafts.drop("shop/db.yaml");
+});
+
+test("a secret that an older version has stored is removed", () => {
+  sessionStorage.setItem("muster.drafts", JSON.stringify([["shop/db.yaml", { text: "hunter2" }]]));
+  const drafts = new Drafts();
+  drafts.restore(sessionStorage);
+  expect(sessionStorage.length).toBe(0);
+  drafts.drop("shop/db.yaml");
+});
+
+test("clearing removes the drafts from memory and storage", () => {
+  const drafts = new Drafts();
+  drafts.write("shop/a.yaml", PUBLISHED, "a: 2\n", YAML);
+  drafts.save(sessionStorage);
+  drafts.clear(sessionStorage);
+  expect(drafts.get("shop/a.yaml")).toBeUndefined();
+  expect(sessionStorage.length).toBe(0);
 });

@@ -12,6 +12,8 @@ export interface Draft {
   /** The published content when editing began, or at the last merge. */
   readonly base: Content;
   readonly message: string;
+  /** False for a secret, and for a new item, which may be published as one. */
+  readonly mayStore: boolean;
   /** Changes with every edit. */
   readonly version: number;
   /** The validation errors with which the server rejected this text. */
@@ -34,7 +36,8 @@ const STORAGE_KEY = "muster.drafts";
 
 /**
  * Holds unpublished drafts. They survive navigation and reloads, but not closing the tab, so the
- * browser warns before unloading.
+ * browser warns before unloading. A draft that may hold a secret stays in memory, so a reload
+ * discards it.
  */
 export class Drafts {
   private readonly drafts = new Map<string, Draft>();
@@ -53,11 +56,12 @@ export class Drafts {
       return;
     }
     const message = before?.message ?? "";
-    this.put(key, { text, contentType, base, message, version: ++this.versions });
+    const mayStore = before ? before.mayStore : base.isPlain === true;
+    this.put(key, { text, contentType, base, message, mayStore, version: ++this.versions });
   }
 
-  /** Updates the message or validation errors of an existing draft. */
-  update(key: string, fields: Partial<Pick<Draft, "message" | "refused">>): void {
+  /** Updates an existing draft, except for its content. */
+  update(key: string, fields: Partial<Pick<Draft, "message" | "refused" | "mayStore">>): void {
     const before = this.drafts.get(key);
     if (before !== undefined) this.put(key, { ...before, ...fields });
   }
@@ -67,20 +71,29 @@ export class Drafts {
     this.notifyListeners();
   }
 
+  /** Discards all drafts, including the saved ones. */
+  clear(storage: Storage): void {
+    this.drafts.clear();
+    this.save(storage);
+    this.notifyListeners();
+  }
+
   readonly subscribe = (listener: () => void): (() => void) => {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   };
 
-  /** Saves all drafts for the next page load in this tab. */
+  /** Saves the drafts of plain items for the next page load in this tab. */
   save(storage: Storage): void {
     storage.removeItem(STORAGE_KEY);
-    if (this.drafts.size > 0) storage.setItem(STORAGE_KEY, JSON.stringify([...this.drafts]));
+    const plain = [...this.drafts].filter(([, draft]) => draft.mayStore);
+    if (plain.length > 0) storage.setItem(STORAGE_KEY, JSON.stringify(plain));
   }
 
-  /** Loads the drafts that the previous page load saved. */
+  /** Moves the drafts that the previous page load saved into memory. */
   restore(storage: Storage): void {
     const saved = JSON.parse(storage.getItem(STORAGE_KEY) ?? "[]") as [string, Draft][];
+    storage.removeItem(STORAGE_KEY);
     for (const [key, draft] of saved) this.put(key, { ...draft, version: ++this.versions });
   }
 
