@@ -3,13 +3,15 @@ import { useApplications } from "./effective/api";
 import { Loaded } from "../ui/Loaded";
 import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
+import { useRouteName } from "../ui/useRouteName";
 import "./applications.css";
 import { InstancesTab } from "./InstancesTab";
 import { PropertiesTab } from "./PropertiesTab";
 
 /** One application: its properties across profiles and namespaces, and its instances. */
 export function ApplicationPage() {
-  const { namespace = "", "*": name = "" } = useParams();
+  const { namespace = "" } = useParams();
+  const name = useRouteName("ns/:namespace/applications");
   const query = useApplications(namespace);
   return (
     <Screen

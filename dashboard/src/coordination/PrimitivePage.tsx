@@ -1,5 +1,6 @@
 import type { ComponentType } from "react";
 import { useParams } from "react-router";
+import { useRouteName } from "../ui/useRouteName";
 import { ErrorPage } from "../shell/ErrorPage";
 import { BarrierPage } from "./BarrierPage";
 import { CounterPage } from "./CounterPage";
@@ -23,7 +24,8 @@ const PAGES: Readonly<Record<PrimitiveKind, ComponentType<PrimitiveId>>> = {
 
 /** Renders the page for the kind of primitive in the URL. */
 export function PrimitivePage() {
-  const { namespace = "", kind, name = "" } = useParams();
+  const { namespace = "", kind } = useParams();
+  const name = useRouteName("ns/:namespace/coordination/:kind");
   if (!isKind(kind)) return <ErrorPage />;
   const Page = PAGES[kind];
   return <Page key={`${namespace} ${kind} ${name}`} namespace={namespace} name={name} />;

@@ -1,6 +1,7 @@
 import { useParams } from "react-router";
 import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
+import { useRouteName } from "../ui/useRouteName";
 import { useCanOnService, useSettings } from "./api";
 import { useInstances, type ServiceName } from "../api/instances";
 import { Instances } from "./Instances";
@@ -12,7 +13,8 @@ import "./services.css";
 
 /** The page of one service: its instances, weights, subscribers and settings. */
 export function ServicePage() {
-  const { namespace = "", service = "" } = useParams();
+  const { namespace = "" } = useParams();
+  const service = useRouteName("ns/:namespace/services");
   return <ServiceTabs key={`${namespace}/${service}`} name={{ namespace, service }} />;
 }
 

@@ -4,6 +4,7 @@ import { useLocation } from "react-router";
 import { Loaded } from "../ui/Loaded";
 import { Screen } from "../ui/Screen";
 import { treeAddress } from "../ui/treeScreens";
+import { useRouteName } from "../ui/useRouteName";
 import { useFolders, useNode } from "./api";
 import { nameOf, parentOf } from "./folders";
 import { GoTo } from "./GoTo";
@@ -12,19 +13,10 @@ import { NodeView } from "./NodeView";
 import { TreeView } from "./TreeView";
 import "./tree.css";
 
-/**
- * Extracts the node path from the URL. The router's parameters cannot be used, because they decode
- * a slash inside a name into a separator.
- */
-function pathOf(pathname: string): string {
-  const names = pathname.split("/").slice(2).filter(Boolean);
-  return `/${names.map(decodeURIComponent).join("/")}`;
-}
-
 /** Browses the replicated tree, showing the selected node's data and metadata beside it. */
 export function TreePage() {
-  const { pathname, state } = useLocation() as { pathname: string; state: unknown };
-  const path = pathOf(pathname);
+  const { state } = useLocation() as { state: unknown };
+  const path = `/${useRouteName("tree")}`;
   const [tree, folders] = useFolders();
   const node = useNode(path);
   // TreeView passes "still" when the user selects a node with the arrow keys.

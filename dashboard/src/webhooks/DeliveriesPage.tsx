@@ -6,6 +6,7 @@ import { EmptyHelp } from "../ui/EmptyHelp";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
 import { Screen } from "../ui/Screen";
 import { RelativeTime } from "../ui/time";
+import { useRouteName } from "../ui/useRouteName";
 import {
   testWebhook,
   useDeliveries,
@@ -18,7 +19,8 @@ import { WebhookStatus } from "./WebhookStatus";
 
 /** Shows a webhook's pending and recent deliveries, and sends test events. */
 export function DeliveriesPage() {
-  const { namespace = "", name = "" } = useParams();
+  const { namespace = "" } = useParams();
+  const name = useRouteName("ns/:namespace/webhooks");
   const webhook = useWebhooks(namespace).data?.find((each) => each.name === name);
   const deliveries = useDeliveries(namespace, name);
   const client = useQueryClient();

@@ -8,6 +8,7 @@ import { notify } from "../../ui/notices";
 import { formatNumber } from "../../ui/numbers";
 import { Screen } from "../../ui/Screen";
 import { useUrlState } from "../../ui/useUrlState";
+import { useRouteName } from "../../ui/useRouteName";
 import { hasContent, keyOf, useReleases, type Release } from "./api";
 import type { ItemId } from "../../api/items";
 import { ContentTab } from "./ContentTab";
@@ -26,7 +27,8 @@ import { ReleaseByline } from "./ReleaseDescription";
 
 /** The page of one configuration item. */
 export function ItemPage() {
-  const { namespace = "", "*": name = "" } = useParams();
+  const { namespace = "" } = useParams();
+  const name = useRouteName("ns/:namespace/configs");
   const id = { namespace, name };
   return <Item key={keyOf(id)} id={id} />;
 }
