@@ -54,6 +54,15 @@ public record Layers(
     return revisions;
   }
 
+  /**
+   * Returns a text that changes with the layers, their order, the profiles or the ignored items.
+   */
+  public String fingerprint() {
+    List<String> ordered =
+        layers.stream().map(at -> at.item() + "#" + at.section() + "=" + at.revision()).toList();
+    return ordered + "\n" + profiles + "\n" + ignored;
+  }
+
   public Layers filterIgnored(Predicate<String> isVisible) {
     return new Layers(
         layers,

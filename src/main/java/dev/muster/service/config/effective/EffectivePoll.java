@@ -154,7 +154,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     if (tracked && knownRevisions.contains(layers.revision())) {
       subscribe(layers);
     }
-    String inputs = layers.revisions() + "\n" + layers.ignored();
+    String inputs = layers.fingerprint();
     CacheKey key =
         new CacheKey(
             query.cacheKey() + '\n' + layers.revision() + inputs,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import java.net.http.HttpResponse;
@@ -88,6 +89,17 @@ class EffectivePollsTest extends EffectiveConfigTestBase {
       assertEquals(200, afterDelete.statusCode());
       assertFalse(afterDelete.body().contains("\"value\":\"9\""), afterDelete.body());
     }
+  }
+
+  @Test
+  void reorderingRepositoriesWakesPoll() throws Exception {
+    put("@a/application.yaml", "k: a");
+    put("@b/application.yaml", "k: b");
+    put(RepositoryLayout.ITEM, "@a/\n@b/\n");
+    var poll = poll("x", "?as=properties", get("x", "?as=properties").extract().header("ETag"));
+    awaitWaitingCalls(1);
+    put(RepositoryLayout.ITEM, "@b/\n@a/\n");
+    assertEquals("k=b\n", awaitResponse(poll).body());
   }
 
   @Test
