@@ -40,6 +40,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -54,6 +55,11 @@ public class Namespaces {
 
   /** The highest instance quota that a namespace can be given. */
   public static final long INSTANCE_QUOTA_MAX = 2_000_000;
+
+  /** Ends a deletion whose namespace is refilled as fast as it is emptied. */
+  private static final int DELETE_BATCHES_MAX = 1_000;
+
+  private static final int DELETE_BATCH_SUBTREES_MAX = 256;
 
   private static final String DESCRIPTION = "description";
   private static final String APP_NAMED_LAYERS = "app-named-layers";
@@ -229,16 +235,35 @@ public class Namespaces {
    * for one revision, {@code HistoryReaper} removes them afterwards. Until then they are hidden,
    * and the name cannot be reused.
    *
-   * @param force whether to delete the contents too, up to {@link Limits#SUBTREE_DELETE_NODES_MAX}
-   *     nodes. Otherwise the namespace must be empty and have no restorable items
+   * <p>If the rest is still too large, change requests, coordination objects and services are
+   * deleted first, in batches. The items always go in one revision, so that no client reads a part
+   * of them. If they exceed {@link Limits#SUBTREE_DELETE_NODES_MAX}, nothing is deleted.
+   *
+   * @param force whether to delete the contents too. Otherwise the namespace must be empty and have
+   *     no restorable items
    */
   public CompletableFuture<WriteResult> delete(
       String name, boolean force, Precondition precondition) {
-    return ConfigWrites.run(store, state -> delete(state, name, force, precondition));
+    return delete(name, force, precondition, DELETE_BATCHES_MAX);
   }
 
-  private static PlannedWrite delete(
-      State state, String name, boolean force, Precondition precondition) {
+  private CompletableFuture<WriteResult> delete(
+      String name, boolean force, Precondition precondition, int batchesLeft) {
+    return ConfigWrites.run(
+            store, state -> planDeletion(state, name, force, precondition, batchesLeft > 0))
+        .thenCompose(
+            result ->
+                result instanceof WriteResult.Published
+                    ? delete(name, force, precondition, batchesLeft - 1)
+                    : CompletableFuture.completedFuture(result));
+  }
+
+  /**
+   * Plans the deletion, or a batch that must precede it, whose result is {@link
+   * WriteResult.Published}.
+   */
+  private static PlannedWrite planDeletion(
+      State state, String name, boolean force, Precondition precondition, boolean mayBatch) {
     Path path = path(name);
     Node existing = state.tree().find(path);
     if (existing == null) {
@@ -304,6 +329,15 @@ public class Namespaces {
                 Stream.of(configs(name), services(name), coordination(name), Releases.path(name)))
             .mapToLong(branch -> countNodes(state, branch))
             .sum();
+    long excess = nodes - countNodes(state, Releases.path(name)) - Limits.SUBTREE_DELETE_NODES_MAX;
+    List<Change> batch = mayBatch && excess > 0 ? nextBatch(state, name, excess) : List.of();
+    if (!batch.isEmpty()) {
+      if (!force) { // The namespace must still be empty.
+        guards.add(new Guard.Unchanged(configs(name), state.revision()));
+        guards.add(new Guard.Unchanged(services(name), state.revision()));
+      }
+      return new PlannedWrite(guards, batch, done -> new WriteResult.Published(done.revision()));
+    }
     if (1 + nodes <= Limits.SUBTREE_DELETE_NODES_MAX) {
       relatedBranches.add(Releases.path(name));
     }
@@ -316,6 +350,36 @@ public class Namespaces {
     }
     changes.add(new Change.Delete(path));
     return PlannedWrite.deletion(guards, changes);
+  }
+
+  /**
+   * Returns the next batch of deletions, or none if all batches could not remove {@code excess}
+   * nodes.
+   */
+  private static List<Change> nextBatch(State state, String name, long excess) {
+    List<Path> branches =
+        Stream.of(ChangeRequest.path(name), coordination(name), services(name))
+            .filter(branch -> countChildren(state, branch) > 0)
+            .toList();
+    long removable = branches.stream().mapToLong(branch -> countNodes(state, branch) - 1).sum();
+    return removable < excess ? List.of() : deleteChildren(state, branches.get(0));
+  }
+
+  /**
+   * Deletes as many children as fit in a transaction, or a part of the first if it is too large.
+   */
+  private static List<Change> deleteChildren(State state, Path parent) {
+    List<Change> changes = new ArrayList<>();
+    long nodes = 0;
+    for (var child : Objects.requireNonNull(state.tree().find(parent)).children().entrySet()) {
+      Path path = parent.trustedChild(child.getKey());
+      nodes += child.getValue().subtreeNodes();
+      if (nodes > Limits.SUBTREE_DELETE_NODES_MAX || changes.size() == DELETE_BATCH_SUBTREES_MAX) {
+        return changes.isEmpty() ? deleteChildren(state, path) : changes;
+      }
+      changes.add(new Change.DeleteSubtree(path));
+    }
+    return changes;
   }
 
   private static RuntimeException notEmpty(long count, String detail) {
