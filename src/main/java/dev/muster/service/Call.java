@@ -19,6 +19,7 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -188,6 +189,13 @@ public final class Call {
 
   public void require(@Nullable Verb verb, Address resource) {
     policy.require(caller.identity(), new Permission(verb, checkedAs.apply(resource)));
+  }
+
+  /**
+   * Returns a check that throws unless the caller may publish the namespace's item of that name.
+   */
+  public Consumer<String> publishAuthorizer(String namespace) {
+    return item -> require(Verb.PUBLISH, Addresses.item(namespace, item));
   }
 
   /** Checks credentials and permissions again. Either may be revoked while a call waits. */

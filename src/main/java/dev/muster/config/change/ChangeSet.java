@@ -8,6 +8,7 @@ import dev.muster.store.core.State;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     result would confirm a guess
  * @param reviewStatus the approval that the changes have
  * @param request the number of the change request that is published, or 0
+ * @param abortAuthorizer receives each item of a halted rollout that the changes would abort, and
+ *     throws if the caller may not abort it
  */
 public record ChangeSet(
     String namespace,
@@ -28,7 +31,8 @@ public record ChangeSet(
     Publication publication,
     Predicate<String> mayReveal,
     ReviewStatus reviewStatus,
-    long request) {
+    long request,
+    Consumer<String> abortAuthorizer) {
 
   public ChangeSet {
     changes =
@@ -38,23 +42,31 @@ public record ChangeSet(
   }
 
   public ChangeSet(String namespace, List<ItemChange> changes, Publication publication) {
-    this(namespace, changes, publication, item -> false, ReviewStatus.NONE, 0);
+    this(namespace, changes, publication, item -> false, ReviewStatus.NONE, 0, item -> {});
   }
 
   public ChangeSet withReveal(Predicate<String> other) {
-    return new ChangeSet(namespace, changes, publication, other, reviewStatus, request);
+    return new ChangeSet(
+        namespace, changes, publication, other, reviewStatus, request, abortAuthorizer);
   }
 
   public ChangeSet withReviewStatus(ReviewStatus other) {
-    return new ChangeSet(namespace, changes, publication, mayReveal, other, request);
+    return new ChangeSet(
+        namespace, changes, publication, mayReveal, other, request, abortAuthorizer);
   }
 
   public ChangeSet withRequest(long number) {
-    return new ChangeSet(namespace, changes, publication, mayReveal, reviewStatus, number);
+    return new ChangeSet(
+        namespace, changes, publication, mayReveal, reviewStatus, number, abortAuthorizer);
+  }
+
+  public ChangeSet withAbortAuthorizer(Consumer<String> other) {
+    return new ChangeSet(namespace, changes, publication, mayReveal, reviewStatus, request, other);
   }
 
   public ChangeSet withChanges(List<ItemChange> other) {
-    return new ChangeSet(namespace, other, publication, mayReveal, reviewStatus, request);
+    return new ChangeSet(
+        namespace, other, publication, mayReveal, reviewStatus, request, abortAuthorizer);
   }
 
   /** Returns the plan of the one rollout that delivers all changes, or null if there is none. */

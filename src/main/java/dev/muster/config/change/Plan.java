@@ -7,6 +7,8 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Change;
@@ -17,7 +19,10 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link ChangeSet} does to one state, and what prevents it. Immutable. */
@@ -124,7 +129,7 @@ public final class Plan {
     return problems;
   }
 
-  /** Returns the rollouts in progress that block an item, followed by the {@link #problems}. */
+  /** Returns the rollouts that block an item, followed by the {@link #problems}. */
   public List<Blocker> itemBlockers() {
     List<Blocker> blockers = new ArrayList<>();
     for (ItemChange change : changeSet.changes()) {
@@ -134,7 +139,27 @@ public final class Plan {
         blockers.add(Blocker.of(change.item(), rollout));
       }
     }
+    blockers.addAll(abortBlockers());
     blockers.addAll(problems);
+    return blockers;
+  }
+
+  /**
+   * Returns a blocker for each halted rollout that a step would end, but the caller may not abort.
+   */
+  private List<Blocker> abortBlockers() {
+    List<Blocker> blockers = new ArrayList<>();
+    Set<Long> requests = new HashSet<>();
+    for (Step step : steps) {
+      Rollout part =
+          step.action == Action.UNCHANGED ? null : Rollouts.find(state, namespace(), step.item());
+      if (part != null && part.isWholeChange() && part.isHalted() && requests.add(part.request())) {
+        var rollout = Objects.requireNonNull(ChangeRollout.find(state, namespace(), step.item()));
+        blockers.addAll(
+            Blocker.from(
+                step.item(), () -> rollout.itemNames().forEach(changeSet.abortAuthorizer())));
+      }
+    }
     return blockers;
   }
 

@@ -14,6 +14,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.SecretException;
+import dev.muster.outbox.Notification;
 import dev.muster.outbox.Webhook;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -64,6 +65,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
     private final List<Guard> guards = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
     private final List<Blocker> blockers = new ArrayList<>();
+    private final List<Notification> events = new ArrayList<>();
     private final Set<Path> deleted = new HashSet<>();
 
     private final Map<String, Releases.Action> releases = new TreeMap<>();
@@ -117,14 +119,14 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       if (needsQuota) {
         blockers.addAll(Blocker.from(null, () -> checkQuota()));
       }
-      boolean notifies = !releases.isEmpty() && !Webhook.list(state, namespace).isEmpty();
+      if (!releases.isEmpty() && !Webhook.list(state, namespace).isEmpty()) {
+        events.add(ConfigEvents.published(namespace, releases, changeSet.publication()));
+      }
       return new PlanTransaction(
           new PlannedWrite(
               guards,
               changes,
-              notifies
-                  ? List.of(ConfigEvents.published(namespace, releases, changeSet.publication()))
-                  : List.of(),
+              events,
               stores ? WhenFull.EVICT : WhenFull.REJECT,
               done -> new WriteResult.Published(done.revision()),
               changeSet.reviewStatus()),
@@ -183,9 +185,11 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
               // targeted.
               : change.replacesRollout() && change.canary() != null;
       ChangeRollout rollout = isHandled ? null : ChangeRollout.find(state, namespace, part.item());
-      if (rollout != null) {
-        changes.addAll(
-            change.promotesRollout() ? rollout.delete() : RolloutWriter.discard(state, rollout));
+      if (rollout != null && change.promotesRollout()) {
+        changes.addAll(rollout.delete());
+      } else if (rollout != null) {
+        changes.addAll(RolloutWriter.discard(state, rollout));
+        events.add(ConfigEvents.aborted(namespace, rollout.itemNames(), changeSet.publication()));
       }
     }
 
@@ -260,7 +264,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       } else {
         changes.add(release(step, action, data, version.attributes(), version.origin()));
         changes.add(
-            version.validation() == Validation.NONE
+            version.validation() == Validation.NONE && content.equals(version.content())
                 ? new Change.SetAttributes(path, version.attributes())
                 : new Change.Put(path, data, version.attributes()));
       }

@@ -97,7 +97,8 @@ public class RolloutWriter {
                     : new Precondition.Modified(baseRevision))
             .withCanary(plan)
             .replacingRollout();
-    ChangeSet changeSet = new ChangeSet(namespace, List.of(change), publication);
+    ChangeSet changeSet =
+        new ChangeSet(namespace, List.of(change), publication).withAbortAuthorizer(authorizer);
     return ConfigWrites.runOnWorker(
         store,
         ConfigWrites.ATTEMPTS_MAX,

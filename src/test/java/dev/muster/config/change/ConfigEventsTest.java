@@ -161,4 +161,19 @@ class ConfigEventsTest {
         {"item":"web/a","percent":10,"reason":"1 client(s) failed to apply the new content."}""",
         fixture.outbox("a").next().data().utf8());
   }
+
+  @Test
+  void aWriteThatEndsAHaltedRolloutReportsTheAbort() {
+    publish("old");
+    RolloutPlan halted =
+        RolloutPlan.of(RolloutSteps.parse("10:1m,100"), Selector.all(), 0)
+            .withStatus(RolloutStatus.HALTED, "");
+    var canary = new Content("text/plain", Bytes.EMPTY);
+    new RolloutWriter(store)
+        .put("shop", "web/a", canary, halted, 0, ANN, new Precondition.None())
+        .join();
+    fixture.putWebhook("a", "rollout.aborted");
+    publish("fixed");
+    assertEquals(List.of("Aborted the rollout of web/a (by ann): more"), summaries());
+  }
 }

@@ -99,7 +99,11 @@ final class KvTransaction {
     Set<String> unchanged = write();
     return writes.isEmpty()
         ? new WriteDecision.Return<>(resultsAt(state.revision(), unchanged))
-        : writes.build(planner, call.publication(), done -> resultsAt(done.revision(), unchanged));
+        : writes.build(
+            planner,
+            call.publication(),
+            call.publishAuthorizer(namespace),
+            done -> resultsAt(done.revision(), unchanged));
   }
 
   private @Nullable String checkSession(KvOperation operation) {

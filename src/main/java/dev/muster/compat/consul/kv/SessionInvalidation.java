@@ -5,6 +5,7 @@ import dev.muster.audit.AuditedOperation;
 import dev.muster.config.change.Planner;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
@@ -117,7 +118,7 @@ final class SessionInvalidation {
     }
     Planner planner = new Planner(new Secrets(MasterKeys.NONE)); // Deletions need no key.
     Publication publication = new Publication("", "Consul session " + id + " ended");
-    return writes.build(planner, publication, Reply.Done::revision);
+    return writes.build(planner, publication, item -> {}, Reply.Done::revision);
   }
 
   private static AuditedOperation auditEvent(
@@ -134,7 +135,10 @@ final class SessionInvalidation {
   /** Returns false if deletion is blocked. The key is then unlocked, as its session is gone. */
   private static boolean mayDelete(State state, StoredKey key) {
     String namespace = key.id().namespace();
+    // The end of a session has no caller who could be allowed to abort the rollout of other items.
+    ChangeRollout rollout = ChangeRollout.find(state, namespace, key.id().name());
     return ChangeRule.rejection(state, namespace) == null
+        && (rollout == null || rollout.items().size() == 1)
         && Rollouts.findBlocker(state, namespace, key.id().name()) == null;
   }
 }

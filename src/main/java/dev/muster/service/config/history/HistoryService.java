@@ -146,7 +146,9 @@ public class HistoryService {
     return call.perform(Action.CONFIG_RESTORE, key.address())
         .run(
             () -> {
-              ItemWriter fenced = call.fenced(writer, writer::withStore);
+              ItemWriter fenced =
+                  call.fenced(writer, writer::withStore)
+                      .withAbortAuthorizer(call.publishAuthorizer(key.namespace()));
               var write =
                   (SecretAccess.tryReveal(call, key) ? fenced.withRevealPermission() : fenced)
                       .rollback(

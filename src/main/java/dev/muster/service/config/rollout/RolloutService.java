@@ -1,6 +1,5 @@
 package dev.muster.service.config.rollout;
 
-import dev.muster.access.permission.Verb;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.controller.CanaryProgress;
@@ -226,7 +225,7 @@ public class RolloutService {
   /** Returns a writer with the call's fences, which needs its permission for all of the items. */
   private RolloutWriter writer(Call call, ItemKey key) {
     return call.fenced(rollouts, rollouts::withStore)
-        .withAuthorizer(item -> call.require(Verb.PUBLISH, Addresses.item(key.namespace(), item)));
+        .withAuthorizer(call.publishAuthorizer(key.namespace()));
   }
 
   private Uni<Versioned<ItemWritten>> write(

@@ -77,6 +77,7 @@ public class ChangeService {
             .withDefaultsFrom(new Publication("", origin.isEmpty() ? "" : "from " + origin));
     ChangeSet changeSet =
         new ChangeSet(namespace, changes, publication)
+            .withAbortAuthorizer(call.publishAuthorizer(namespace))
             .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     var route =
         new ChangePipeline.Route(options.review(), options.canary(), ReviewIdentity.of(call), 0);

@@ -134,4 +134,41 @@ class RequestPublicationTest extends ReviewFixture {
         .then()
         .body("records[0].action", equalTo("change-request.force-publish"));
   }
+
+  @Test
+  void endingAHaltedRolloutNeedsPermissionOnAllOfItsItems() {
+    setReviewPolicy("{\"approvals\": 0}").statusCode(200);
+    String item = namespace + "/configs/web/limits.yaml";
+    as(ann).body("max: 5").put(item).then().statusCode(200);
+    String whole =
+        """
+        {"changes": [
+          {"item": "web/limits.yaml", "content": "max: 9", "rollout": {"steps": "5:1h,100"}},
+          {"item": "pay/fee.yaml", "content": "fee: 1", "rollout": {"steps": "5:1h,100"}}]}
+        """;
+    postAction(admin, createRequest(admin, whole), "publish").statusCode(200);
+    String other = namespace + "/rollouts/pay/fee.yaml";
+    as(admin).post(other + "?state=halted").then().statusCode(200);
+
+    String consul = namespace.replace(Http.API + "/namespaces", "/ns") + "/v1/kv/web/limits.yaml";
+    String rollback = namespace + "/rollback/web/limits.yaml?release=1";
+    as(ann).body("max: 3").put(item).then().statusCode(403);
+    as(ann).delete(item).then().statusCode(403);
+    as(ann).post(rollback).then().statusCode(403);
+    as(ann).post(rollback + "&review=auto").then().statusCode(403);
+    as(ann)
+        .body("max: 3")
+        .put(namespace + "/rollouts/web/limits.yaml?percent=5")
+        .then()
+        .statusCode(403);
+    as(ann).body("max: 3").put(consul).then().statusCode(403);
+    String request = createRequest(ann, CHANGES);
+    postAction(ann, request, "publish").statusCode(403);
+    postAction(ann, request, "publish&at=" + Instant.now().plusSeconds(3_600))
+        .body("code", equalTo("rollout-under-way"));
+    as(admin).get(other).then().statusCode(200);
+
+    postAction(admin, request, "publish").statusCode(200);
+    as(admin).get(other).then().statusCode(404);
+  }
 }
