@@ -112,6 +112,11 @@ public record Fingerprints(SortedMap<String, String> hashes) {
         && (first.startsWith(second) || second.startsWith(first));
   }
 
+  /** Returns whether the commit has an item, and not as a secret. */
+  boolean isPlain(String name) {
+    return !hashes.getOrDefault(name, SECRET).startsWith(SECRET);
+  }
+
   /** Returns whether an item's content, or its absence, is as in the commit. */
   boolean matches(String name, @Nullable Node item) {
     String expected = hashes.get(name);

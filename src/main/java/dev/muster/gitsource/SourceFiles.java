@@ -163,6 +163,21 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
         bundle.build(""), settings.excludedItems().or(item -> isAtOrBelow(item, unreadable)));
   }
 
+  /** Returns the item that each symbolic link leads to, by the link's item. */
+  Map<String, String> linkTargets() {
+    Map<String, String> targets = new TreeMap<>();
+    for (var checkout : checkouts.entrySet()) {
+      String prefix = settings.prefix() + RepositoryLayout.prefix(checkout.getKey());
+      for (var link : checkout.getValue().links().entrySet()) {
+        String target = link.getValue().target();
+        if (target != null) {
+          targets.put(prefix + link.getKey(), prefix + target);
+        }
+      }
+    }
+    return targets;
+  }
+
   /** Reads a checkout with empty files in place of the skipped ones, which metadata may name. */
   private static Bundle read(Checkout checkout) {
     Map<String, byte[]> files = new LinkedHashMap<>(checkout.files());

@@ -50,6 +50,7 @@ public final class SourceScheduler implements LeaderTask {
 
   private Map<String, Schedule> schedules = new HashMap<>();
   private LeaderTerm term = new LeaderTerm(0);
+  private LabelSecrets labelSecrets;
 
   public SourceScheduler(ReplicatedStore store, Secrets secrets, Supplier<GitClient> git) {
     this(store, secrets, git, store.clock()::millis, Threads.perTask("muster-git-sync"));
@@ -66,11 +67,13 @@ public final class SourceScheduler implements LeaderTask {
     this.git = git;
     this.clockMillis = clockMillis;
     this.threads = threads;
+    this.labelSecrets = new LabelSecrets(store, term, secrets, threads);
   }
 
   @Override
   public void begin(LeaderTerm newTerm) {
     term = newTerm;
+    labelSecrets = new LabelSecrets(store, term, secrets, threads);
     schedules.clear();
   }
 
@@ -83,6 +86,7 @@ public final class SourceScheduler implements LeaderTask {
   public void tick(long termMillis) {
     State state = store.local();
     Map<String, Schedule> kept = new HashMap<>();
+    Map<String, String> labelOwners = new HashMap<>();
     for (Source source : Source.list(state)) {
       Schedule schedule = schedules.get(source.namespace());
       // New settings do not wait for a sync with the old ones, whose writes are rejected.
@@ -91,8 +95,12 @@ public final class SourceScheduler implements LeaderTask {
       }
       kept.put(source.namespace(), schedule);
       schedule.tick(state, source, termMillis);
+      if (!schedule.owner.isEmpty()) {
+        labelOwners.put(source.namespace(), schedule.owner);
+      }
     }
     schedules = kept;
+    labelSecrets.tick(state, labelOwners, termMillis);
   }
 
   /** When one version of a source's settings was last synced. */

@@ -4,6 +4,7 @@ import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.change.SecretCopies;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
@@ -93,6 +94,7 @@ final class SourceSync {
       if (proposed != null) {
         RequestCommits.add(store, fetch, namespace, proposed);
       }
+      LinkSecrets.triggerIfNeeded(store, namespace);
     } catch (IOException | RuntimeException thrown) {
       if (thrown instanceof RuntimeException unchecked && GuardedStore.isInterruption(unchecked)) {
         throw unchecked;
@@ -118,6 +120,7 @@ final class SourceSync {
       new LabelNamespaces(store, before.source()).update(fetch);
       SourceFiles files = fetch.files(latest, isRoutine);
       if (files != null) {
+        LinkSecrets.encrypt(new SecretCopies(store, secrets), progress(store.local()), files);
         apply(files);
       }
     }

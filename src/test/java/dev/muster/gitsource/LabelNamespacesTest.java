@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LabelNamespacesTest extends SourceFixture {
   private static final Map<String, ?> ALL = Map.of("labels", List.of("*"));
@@ -106,6 +108,26 @@ class LabelNamespacesTest extends SourceFixture {
     assertTrue(
         Content.of(Configs.find(store.local(), LabelNamespaces.name(NS, "old"), "cart.yml"))
             .isEncrypted());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"on: feature", "on: ["})
+  void aLaterSecretIsEncryptedAtOnceEvenInABrokenLabel(String tip) {
+    commitTo("feature", "on: feature");
+    followWith(ALL);
+    tick();
+    commitTo("feature", tip);
+    sync();
+
+    makeSecret("cart.yml");
+    tick();
+    String name = LabelNamespaces.name(NS, "feature");
+    Content copy = Content.of(Configs.find(store.local(), name, "cart.yml"));
+    assertTrue(copy.isEncrypted());
+    assertEquals(
+        "on: feature", secrets.decrypt(store.local(), name, "cart.yml", copy.data()).utf8());
+    sync();
+    assertIdle();
   }
 
   @Test

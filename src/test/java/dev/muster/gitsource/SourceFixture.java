@@ -11,6 +11,8 @@ import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
@@ -203,6 +205,13 @@ abstract class SourceFixture {
     done(
         new ItemWriter(store)
             .put(NS, item, "text/plain", Bytes.utf8(content), Publication.ANONYMOUS, NONE));
+  }
+
+  void makeSecret(String item) {
+    var content = new Content("text/plain", Bytes.utf8(content(item)));
+    var secret = new MetadataChange(null, null, null, true);
+    done(
+        new ItemWriter(store, secrets).put(NS, item, content, secret, Publication.ANONYMOUS, NONE));
   }
 
   void setRule(int approvals, ChangeRule.Freeze... freezes) {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.change.ItemWriter;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -78,5 +80,19 @@ class SourceSecrecyTest extends SourceFixture {
         FailureReport.of(progress().source(), crash, progress().current(), 0).cause();
     assertFalse(logged.toString().contains("hunter2"));
     assertNull(logged.getCause());
+  }
+
+  @Test
+  void aLinkBecomesSecretWithItsTargetWithoutACommit() {
+    repository.link("link.txt", "key.txt");
+    follow("key.txt", "hunter2", "equal.txt", "hunter2");
+    makeSecret("key.txt");
+    poll();
+    tick();
+    assertTrue(Content.of(Configs.find(store.local(), NS, "link.txt")).isEncrypted());
+    assertEquals("hunter2", content("equal.txt"));
+    tick(); // The link is a new secret too, which triggers one more sync.
+    assertEquals(Phase.SYNCED, progress().phase());
+    assertIdle();
   }
 }

@@ -352,6 +352,11 @@ public final class FollowPlan {
     problems.putIfAbsent(problem.item(), problem.reason());
   }
 
+  /** Adds a problem to the status, in place of any that its item has. */
+  void reportInstead(KeyProblem problem) {
+    problems.put(problem.item(), problem.reason());
+  }
+
   /** Returns the changes to the marks, which must be written before the steps. */
   List<Change> markChanges() {
     return markChanges;

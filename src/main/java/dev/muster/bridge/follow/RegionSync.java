@@ -1,5 +1,6 @@
 package dev.muster.bridge.follow;
 
+import dev.muster.bridge.engine.SyncContext;
 import dev.muster.bridge.follow.FollowStatus.FollowState;
 import dev.muster.bridge.follow.RegionProgress.Stopped;
 import dev.muster.config.WriteResult;
@@ -7,6 +8,7 @@ import dev.muster.config.change.Blocker;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.change.SecretCopies;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
@@ -80,13 +82,47 @@ final class RegionSync {
       throw new RemoteException(
           "The regions follow each other's configuration. Cut over in the one where it is edited.");
     }
-    List<KeyProblem> schemaProblems =
-        new FollowedSchemas(store, target, keys).sync(snapshot, forcedRevision != 0);
+    List<KeyProblem> problems = new ArrayList<>(encryptCopies(snapshot));
+    problems.addAll(new FollowedSchemas(store, target, keys).sync(snapshot, forcedRevision != 0));
     FollowStatus status = null;
     while (status == null) {
-      status = new Pass(keys, listing, snapshot, schemaProblems, forcedRevision, readMillis).run();
+      status = new Pass(keys, listing, snapshot, problems, forcedRevision, readMillis).run();
     }
     return status;
+  }
+
+  /**
+   * Encrypts the plain copies of the region's secrets, whether or not their new values can be
+   * followed. Returns the copies that stay plain.
+   */
+  private List<KeyProblem> encryptCopies(ConfigSnapshot snapshot) {
+    State state = store.local();
+    Set<String> followed = FollowRecord.find(state, target.recordId()).marks().keySet();
+    var isEdited =
+        FollowPlan.edits(new ChangePipeline(new ChangeRequests(store, secrets)), state, target);
+    List<KeyProblem> problems = new ArrayList<>();
+    for (var item : snapshot.items()) {
+      String name = item.name();
+      if (item.secret()
+          && followed.contains(name)
+          && SecretCopies.isReadable(state, namespace, name)) {
+        // With the bridge as the author, an edit in this region would no longer count as one.
+        String author = isEdited.test(name) ? "" : target.author();
+        try {
+          new SecretCopies(store, secrets).encrypt(state, namespace, name, author);
+        } catch (RuntimeException failure) {
+          if (GuardedStore.isInterruption(failure)) {
+            throw failure;
+          }
+          String reason =
+              SyncContext.describe(
+                  GuardedStore.unwrap(failure) instanceof RuntimeException cause ? cause : failure);
+          problems.add(
+              new KeyProblem(name, "Its copy is still readable without 'reveal'. " + reason));
+        }
+      }
+    }
+    return problems;
   }
 
   /** Lets the lag shrink even if the region changes again during every review or canary. */
@@ -140,7 +176,7 @@ final class RegionSync {
         RemoteKeys keys,
         RemoteKeys.Listing listing,
         ConfigSnapshot snapshot,
-        List<KeyProblem> schemaProblems,
+        List<KeyProblem> problems,
         long forcedRevision,
         long readMillis) {
       ChangeRequest request = ChangeRequest.find(state, namespace, before.request());
@@ -162,7 +198,7 @@ final class RegionSync {
       this.steps =
           plan.steps().stream().filter(step -> !held.items().contains(step.item())).toList();
       this.inseparable = held.findInseparable(whole, plan.problemItems(), before);
-      schemaProblems.forEach(plan::report);
+      problems.forEach(plan::reportInstead);
       for (String item : held.items()) {
         plan.report(
             new KeyProblem(

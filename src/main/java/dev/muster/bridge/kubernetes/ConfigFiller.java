@@ -4,9 +4,12 @@ import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.engine.RemoteRegistry.RejectedCopyException;
 import dev.muster.bridge.engine.SyncContext;
+import dev.muster.config.ConfigLimits;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.history.Releases;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.edit.PropertyForm;
@@ -106,7 +109,7 @@ final class ConfigFiller {
     List<Problem> problems = new ArrayList<>();
     for (ConfigObject object : objects) {
       try {
-        Layers layers = fill(context, bridge, state, object);
+        Layers layers = fillOrEmpty(context, bridge, state, object);
         filled++;
         if (!layers.withheld().isEmpty()) {
           problems.add(
@@ -134,8 +137,43 @@ final class ConfigFiller {
         : String.valueOf(rejected.getMessage());
   }
 
+  /**
+   * Fills an object. If its configuration is broken, the object keeps its content, unless it is a
+   * ConfigMap that may have the values of an item that has since become a secret.
+   */
+  private Layers fillOrEmpty(SyncContext context, Bridge bridge, State state, ConfigObject object) {
+    List<String> secrets = new ArrayList<>();
+    boolean mayReveal = object.kind() == ConfigObject.Kind.SECRET;
+    Viewer viewer =
+        item -> {
+          secrets.add(item);
+          return mayReveal;
+        };
+    try {
+      return fill(context, bridge, state, object, viewer);
+    } catch (MusterException broken) {
+      byte[] empty = {};
+      if (!mayReveal
+          && !object.bridge().isEmpty()
+          && !object.checksum().equals(Sha256.hex(empty))
+          && secrets.stream().anyMatch(item -> wasPlain(state, bridge.namespace(), item))
+          && context.isCurrent(bridge)) {
+        Heap.FETCHES.run(() -> apply(object, object.patch(object.bridge(), empty)));
+      }
+      throw broken;
+    }
+  }
+
+  private static boolean wasPlain(State state, String namespace, String item) {
+    return Releases.page(state, namespace, item, Long.MAX_VALUE, ConfigLimits.RETAINED_RELEASES_MAX)
+        .entries()
+        .stream()
+        .anyMatch(at -> at.action() != Releases.Action.DELETED && !at.metadata().isSecret());
+  }
+
   /** Writes an object unless it is up to date, and returns the layers that it has. */
-  private Layers fill(SyncContext context, Bridge bridge, State state, ConfigObject object) {
+  private Layers fill(
+      SyncContext context, Bridge bridge, State state, ConfigObject object, Viewer viewer) {
     String writer = bridge.namespace() + "/" + bridge.name();
     if (!object.bridge().isEmpty() && !object.bridge().equals(writer)) {
       throw new RejectedCopyException(
@@ -143,11 +181,7 @@ final class ConfigFiller {
               .formatted(object.bridge(), ConfigObject.BRIDGE));
     }
     PropertyForm form = object.form();
-    Layers layers =
-        configs.layers(
-            state,
-            object.client(bridge.namespace()),
-            item -> object.kind() == ConfigObject.Kind.SECRET);
+    Layers layers = configs.layers(state, object.client(bridge.namespace()), viewer);
     if (layers.layers().isEmpty() && layers.withheld().isEmpty()) {
       throw new RejectedCopyException(
           "No item applies to the application " + object.application() + ".");

@@ -287,6 +287,18 @@ public final class Releases {
     return release != null && ItemMetadata.isSecret(release.attributes());
   }
 
+  /**
+   * Returns the items for which {@link #wasSecret} holds, and whose history has changed after a
+   * revision.
+   */
+  public static List<String> secretsSince(State state, String namespace, long revision) {
+    return ListPage.childrenAfter(state.tree().find(path(namespace)), "")
+        .filter(history -> history.getValue().stat().subtreeRevision() > revision)
+        .map(history -> Segments.decode(history.getKey()))
+        .filter(item -> wasSecret(state, namespace, item))
+        .toList();
+  }
+
   static Action action(Node release) {
     return Action.of(release.attributes().getOrDefault(ACTION, Action.PUBLISHED.text()));
   }
