@@ -1,14 +1,15 @@
 package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.backup.BackupFiles;
 import dev.muster.backup.ClusterRestore;
 import dev.muster.cluster.Nemesis.Fault;
+import dev.muster.release.ReleasedData;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,26 +80,25 @@ class ClockIT {
     }
   }
 
+  /**
+   * In version 0.2, one write with a fast clock left the stored time ahead and stalled the timers.
+   * Later versions cannot produce such data, so it was recorded: {@link #createHistory}, a write
+   * with the clock 40 days ahead, and then, with the right clock, {@link #startLongTimers} and
+   * {@link #startTimers} with the name "stuck".
+   */
   @Test
-  @Tag("upgrade")
+  @Tag("extended")
   void recoversTheReleasesDirectoryAndBackupWhoseTimeIsAhead() throws Exception {
-    String release = System.getProperty("muster.release.jar");
-    assertNotNull(release, "muster.release.jar is not set. Run: .ci/extended upgrade");
-    try (MusterCluster cluster = cluster(1, "release")) {
-      MusterProcess node = cluster.nodes().get(0).build(Path.of(release)).start().awaitReady();
-      Path backup = data.resolve("ahead.backup");
-      createHistory(node);
-      moveTimeAhead(node);
-      startLongTimers(node);
-      startTimers(node, "stuck");
-      download(node, backup);
-      node.stop();
-
-      node.build(MusterProcess.jar());
+    try (MusterCluster cluster = cluster(1, "release");
+        FileSystem zip =
+            FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve("95b6642d/clock-ahead.zip"))) {
+      MusterProcess node = cluster.nodes().get(0);
+      ReleasedData.copy(zip.getPath("data"), node.data());
       assertRecovers(node);
+
       node.emptyData();
+      Path backup = Files.copy(zip.getPath("ahead.backup"), data.resolve("ahead.backup"));
       ClusterRestore.restore(BackupFiles.read(backup), node.data());
-      releases = 5;
       assertRecovers(node);
     }
   }
@@ -132,25 +132,14 @@ class ClockIT {
     }
   }
 
-  /** Lets the release stamp one write with a fast clock, between two passes of its reaper. */
-  private void moveTimeAhead(MusterProcess node) throws IOException {
-    clocks.get(node).set(DAYS_40);
-    awaitClock(node, DAYS_40);
-    client.put(node.uri(), TREE + "ahead", "").expect(201);
-    clocks.get(node).set(Duration.ZERO);
-    awaitClock(node, Duration.ZERO);
-  }
-
-  private static void download(MusterProcess node, Path file) throws IOException {
-    try (InputStream backup = node.uri().resolve("/api/v1/cluster/backup").toURL().openStream()) {
-      Files.copy(backup, file);
-    }
-  }
-
+  /** Starts the node at the date of the recording, so that the stored time is always ahead. */
   private void assertRecovers(MusterProcess node) throws IOException {
+    Duration dateError = Duration.between(Instant.now(), Instant.parse("2024-12-28T12:48:38Z"));
+    clocks.get(node).set(dateError);
+    releases = 5;
     node.start().awaitReady();
     awaitTimers(node, "stuck");
-    assertTimersRun(node, Duration.ZERO);
+    assertTimersRun(node, dateError);
     assertNothingEndedEarly(node);
     node.stop();
   }

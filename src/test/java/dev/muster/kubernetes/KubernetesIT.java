@@ -42,7 +42,6 @@ class KubernetesIT {
   private static final MusterClient CLIENT = new MusterClient(MusterProcess.READY_WITHIN);
   private static final String SECRET = "0123456789".repeat(4);
   private static final String ADMIN = "muster_admin_" + SECRET;
-  private static final String RELEASE = "95b6642d79b4a8872fa04b58fe529d173ecad745";
   private static final String ME = "/api/v1/access/me";
 
   @TempDir static Path home;
@@ -146,15 +145,15 @@ class KubernetesIT {
   /** With {@code --reuse-values}, Helm ignores the new chart's defaults. */
   @Test
   void upgradesFromTheReleasedChart() throws Exception {
+    String release = Files.readString(Path.of(".ci", "released-commit")).strip();
     Path archive = home.resolve("released.tar");
     new Program("git", home)
-        .run("-c safe.directory=* archive -o %s %s k8s".formatted(archive, RELEASE));
+        .run("-c safe.directory=* archive -o %s %s k8s".formatted(archive, release));
     new Program("tar", home).run("-xf %s -C %s".formatted(archive, home));
     String values =
         " -n shop -f src/test/resources/kubernetes/values.yaml --set " + HelmChartTest.FULL;
     helm.run("install old " + home.resolve(CHART) + values);
     ObjectNode expected = podSpec("shop", "muster-old");
-    expected.withObject("/containers/0").put("terminationMessagePolicy", "FallbackToLogsOnError");
 
     String upgrade = "upgrade old " + CHART;
     helm.run(upgrade + " -n shop --reuse-values");

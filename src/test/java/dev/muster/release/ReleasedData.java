@@ -12,6 +12,8 @@ import dev.muster.gitsource.git.GitHttpServer;
 import dev.muster.gitsource.git.TestRepository;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -24,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,18 +41,22 @@ import org.apache.zookeeper.data.Stat;
  * commit is the argument. Each is a zip of a data directory, a token, and the responses that the
  * server gave from that directory.
  */
-final class ReleasedData {
-  static final Path FIXTURES = Path.of("src", "test", "resources", "release");
+public final class ReleasedData {
+  public static final Path FIXTURES = Path.of("src", "test", "resources", "release");
   static final ObjectMapper JSON = new ObjectMapper();
   private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
-  private static final List<String> RELEASES = List.of("d21ef91", "b0231d67", "95b6642d");
+  private static final List<String> RELEASES =
+      List.of("d21ef91", "b0231d67", "95b6642d", "10a878dc");
   private static final String ZNODE = "/protected";
+
+  /** A loopback address that no stored webhook, source or bridge uses. */
+  private static final String RELAY_HOST = "127.0.0.99";
 
   /** Matches the values that change with the time, or once the node cannot connect anywhere. */
   private static final Pattern UNSTABLE =
       Pattern.compile(
           ".*/millisLeft"
-              + "|.*/source /(state|error/.*)"
+              + "|.*/source /(servedLabels/\\d+/)?(state|error/.*)"
               + "|.*/bridges/\\w+ /status/.*"
               + "|.*/webhooks /.*/(pending|error)"
               + "|.*/queued/deliveries /.*/(status|attempts|attempted|httpStatus|error)");
@@ -62,6 +69,13 @@ final class ReleasedData {
       // Only this start may open connections. They go to the node itself and to the Git server.
       allowConnections(node, "127.0.0.1").start().awaitReady();
       String token = writeWithGitServer(node, release);
+      ZooKeeper zooKeeper = connect(node);
+      try {
+        zooKeeper.create(
+            ZNODE, new byte[] {0, -1}, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+      } finally {
+        zooKeeper.close();
+      }
       node.stop();
       allowConnections(node, "");
       save(node, token, release, "log.zip");
@@ -75,11 +89,13 @@ final class ReleasedData {
   }
 
   /**
-   * Returns a node that opens no connections, because other processes may now use the stored ports.
+   * Returns a node that connects only to relays, because other processes may now use the stored
+   * ports.
    */
   static MusterProcess node(Path data) {
     var node = new MusterProcess("n1", data, Path.of("target", "cluster-logs", "ReleasedDataIT"));
     return allowConnections(node, "")
+        .set("muster.outbound.allow", RELAY_HOST)
         .set("muster.secrets.keys", TestMasterKeys.text("test"))
         .set("muster.audit.keep-for", "3650d");
   }
@@ -106,19 +122,71 @@ final class ReleasedData {
             large);
     Vertx vertx = Vertx.vertx();
     try (var git = new GitHttpServer(vertx, root, new HttpServerOptions())) {
-      return write(node, release, git.requiring("fixture", "fixture").url("config"));
+      git.requiring("fixture", "fixture");
+      return write(
+          node,
+          requests(release, "PUT|POST|DELETE|WAIT|COMMIT"),
+          root,
+          git.url(""),
+          node.uri().toString());
     } finally {
       vertx.close();
     }
   }
 
+  /** Runs the release's THEN lines, which change the stored data and check the results. */
+  static void use(MusterProcess node, String release, Path gitRoot) throws Exception {
+    List<String> lines =
+        requests(release, "THEN").stream().map(line -> line.split(" ", 2)[1]).toList();
+    Vertx vertx = Vertx.vertx();
+    try (var git = new GitHttpServer(vertx, gitRoot, new HttpServerOptions())) {
+      write(node, lines, gitRoot, relay(vertx, git.port()) + "/", relay(vertx, node.httpPort()));
+    } finally {
+      vertx.close();
+    }
+  }
+
+  /** Returns a URL on {@link #RELAY_HOST} that leads to a local port. */
+  private static String relay(Vertx vertx, int port) {
+    NetClient client = vertx.createNetClient();
+    NetServer server =
+        vertx
+            .createNetServer()
+            .connectHandler(
+                from -> {
+                  from.pause();
+                  client
+                      .connect(port, "127.0.0.1")
+                      .onSuccess(
+                          to -> {
+                            from.pipeTo(to);
+                            to.pipeTo(from);
+                          });
+                });
+    server.listen(0, RELAY_HOST).toCompletionStage().toCompletableFuture().join();
+    return "http://" + RELAY_HOST + ":" + server.actualPort();
+  }
+
+  private static void commit(Path gitRoot, String line) {
+    String[] fields = line.split(" ", -1);
+    var repository = new TestRepository(gitRoot, fields[1]);
+    repository.git("checkout", "-B", fields[2]);
+    repository.commit("Change items", Arrays.copyOfRange(fields, 3, fields.length));
+  }
+
   /** Sends the writes and returns the token that they create. */
-  private static String write(MusterProcess node, String release, String gitUrl) throws Exception {
+  private static String write(
+      MusterProcess node, List<String> lines, Path gitRoot, String gitUrl, String nodeUrl)
+      throws Exception {
     JsonNode session = JSON.createObjectNode();
     String token = "";
     String consulSession = "";
     long revision = 0;
-    for (String line : requests(release, "PUT|POST|DELETE|WAIT")) {
+    for (String line : lines) {
+      if (line.startsWith("COMMIT")) {
+        commit(gitRoot, line);
+        continue;
+      }
       if (line.startsWith("WAIT")) {
         awaitText(node, line);
         continue;
@@ -127,7 +195,8 @@ final class ReleasedData {
           expandRepetitions(line)
               .replace("$session", session.path("id").asText())
               .replace("$token", token)
-              .replace("$git", gitUrl)
+              .replace("$git/", gitUrl)
+              .replace("$node", nodeUrl)
               .replace("$newline", "\n")
               .replace("$consul", consulSession)
               .replace("$revision", Long.toString(revision))
@@ -155,13 +224,6 @@ final class ReleasedData {
         consulSession = response.json().required("ID").asText();
       }
     }
-    ZooKeeper zooKeeper = connect(node);
-    try {
-      zooKeeper.create(
-          ZNODE, new byte[] {0, -1}, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-    } finally {
-      zooKeeper.close();
-    }
     return token;
   }
 
@@ -185,10 +247,14 @@ final class ReleasedData {
   /** Waits until the response to a GET of the line's path contains the line's text. */
   private static void awaitText(MusterProcess node, String line) {
     String[] fields = line.split(" ", 3);
+    var response = new AtomicReference<String>();
     Await.until(
         MusterProcess.READY_WITHIN,
-        () -> line,
-        () -> CLIENT.get(node.uri(), target(fields[1])).text().contains(fields[2]));
+        () -> line + ", but got " + response.get(),
+        () -> {
+          response.set(CLIENT.get(node.uri(), target(fields[1])).text());
+          return response.get().contains(fields[2]);
+        });
   }
 
   /** Returns every value in the responses to the reads, keyed by request and JSON pointer. */
@@ -284,7 +350,7 @@ final class ReleasedData {
     }
   }
 
-  static void copy(Path from, Path to) throws IOException {
+  public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Files.copy(file, to.resolve(from.relativize(file).toString()));

@@ -37,7 +37,9 @@ class ReleasedDataIT {
     "b0231d67, log.zip, true",
     "b0231d67, snapshot.zip, false",
     "95b6642d, log.zip, true",
-    "95b6642d, snapshot.zip, false"
+    "95b6642d, snapshot.zip, false",
+    "10a878dc, log.zip, true",
+    "10a878dc, snapshot.zip, false"
   })
   void servesWhatTheReleaseServed(
       String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)
@@ -57,7 +59,7 @@ class ReleasedDataIT {
       assertAll(
           expected.properties().stream()
               // This message is computed, not stored, and its wording may change.
-              .filter(value -> !value.getKey().endsWith(" /why"))
+              .filter(value -> !value.getKey().endsWith("/why"))
               // The upgrade enables further features.
               .filter(value -> !value.getKey().equals("/cluster/settings /features length"))
               .filter(value -> replaysWholeLog || !value.getKey().startsWith(RETAINED_COPY))
@@ -82,6 +84,7 @@ class ReleasedDataIT {
       assertEquals("schema-violation", client.put(node.uri(), item, "pool: many").code());
       assertEquals(
           4, client.put(node.uri(), item, "pool: 32").expect(200).json().path("release").asInt());
+      ReleasedData.use(node, release, directory);
     }
   }
 }
