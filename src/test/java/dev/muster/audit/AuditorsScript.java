@@ -1,14 +1,12 @@
 package dev.muster.audit;
 
-import dev.muster.cluster.Prerequisites;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.IOException;
+import dev.muster.cluster.Prerequisites;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 
 /** The verification script from {@code docs/operations/access.md}. */
 public final class AuditorsScript {
@@ -23,10 +21,10 @@ public final class AuditorsScript {
             folder.resolve("check.py"), page.substring(start, page.indexOf("```", start)));
     Path exported = Files.write(folder.resolve("audit.jsonl"), lines);
     Prerequisites.requireProgram("python3");
-Process python =
-          new ProcessBuilder("python3", script.toString(), exported.toString())
-              .redirectErrorStream(true)
-              .start();
+    Process python =
+        new ProcessBuilder("python3", script.toString(), exported.toString())
+            .redirectErrorStream(true)
+            .start();
     String output = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, python.waitFor(), output);
     return output;

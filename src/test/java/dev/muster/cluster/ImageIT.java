@@ -2,7 +2,6 @@ package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.muster.kubernetes.Dockerfile;
 import dev.muster.kubernetes.Dockerfile.Copy;

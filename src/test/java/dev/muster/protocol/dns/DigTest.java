@@ -1,13 +1,12 @@
 package dev.muster.protocol.dns;
 
-import dev.muster.cluster.Prerequisites;
 import static dev.muster.protocol.dns.DnsFixture.at;
 import static dev.muster.protocol.dns.DnsFixture.get;
 import static dev.muster.protocol.dns.DnsFixture.withMetadata;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.muster.cluster.Prerequisites;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +65,7 @@ class DigTest {
                 "+tries=1"));
     command.addAll(List.of(arguments));
     Prerequisites.requireProgram("dig");
-Process dig = new ProcessBuilder(command).redirectErrorStream(true).start();
+    Process dig = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(dig.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertTrue(dig.waitFor(30, TimeUnit.SECONDS), "dig exits");
     assertEquals(0, dig.exitValue(), output);

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** Checks that the Consul CLI, Stork and Prometheus discover services through a follower. */
 class DiscoveryToolsIT {
@@ -79,7 +78,9 @@ class DiscoveryToolsIT {
 
   @Test
   void prometheusDiscoversTargets() throws Exception {
-    Prerequisites.require(System.getenv("PROMETHEUS") != null, "PROMETHEUS set to a binary with Consul discovery, which Debian's lacks");
+    Prerequisites.require(
+        System.getenv("PROMETHEUS") != null,
+        "PROMETHEUS set to a binary with Consul discovery, which Debian's lacks");
     register("scraped", muster.getPort(), Map.of());
     Path directory = Servers.newDirectory("prometheus");
     Files.writeString(
