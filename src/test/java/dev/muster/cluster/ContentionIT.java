@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Each fault is injected once, in an order set by {@code -Dmuster.seed}. With {@code -Psoak},
  * random faults follow for {@code -Dmuster.soak.minutes} (10).
  */
-@Tag("release")
+@Tag("extended")
 class ContentionIT {
   private static final int CONTENDERS = Soak.times(20, 50);
   private static final int GRANTS_BEFORE_FAULTS = Soak.times(10, 100);

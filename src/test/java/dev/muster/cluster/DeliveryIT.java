@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that watchers receive changes in order; see {@link Delivery}. {@code -Psoak} runs the full
  * size.
  */
-@Tag("release")
+@Tag("extended")
 class DeliveryIT {
   private final Path logs = Path.of("target", "cluster-logs", "DeliveryIT-" + System.nanoTime());
 

@@ -27,12 +27,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs ten thousand heartbeating instances against three server processes. Live instances must stay
- * listed and passing through leader failures, and silent ones must be removed in time.
+ * Runs a thousand heartbeating instances (ten thousand with {@code -Psoak}) against three server
+ * processes. Live instances must stay listed and passing through leader failures, and silent ones
+ * must be removed in time.
  */
-@Tag("release")
+@Tag("extended")
 class DiscoveryIT {
-  private static final Fleet.Size MASS_EXPIRY = new Fleet.Size(2, 20, 500, 0, 10, 0);
+  private static final Fleet.Size MASS_EXPIRY = new Fleet.Size(2, Soak.times(4, 20), 500, 0, 10, 0);
 
   /**
    * How far the pause exceeds the TTL, so that every lease looks expired by the paused leader's
@@ -72,9 +73,10 @@ class DiscoveryIT {
   }
 
   @Test
-  @Tag("soak")
   void keepsLiveInstancesAndRemovesSilentOnes() throws Exception {
-    Fleet.Size size = new Fleet.Size(2, 10, 500, 15, 45, 5);
+    Fleet.Size size =
+        new Fleet.Size(
+            2, Soak.times(2, 10), Soak.times(250, 500), Soak.times(5, 15), Soak.times(27, 45), 5);
     MusterCluster cluster = start();
     Fleet fleet = fleet(size, cluster).prepare("").start();
     watch(fleet, cluster);
@@ -93,7 +95,7 @@ class DiscoveryIT {
 
     // Silence only a fifth of each service, to stay below its protection threshold.
     Set<FleetInstance> silent = new HashSet<>(fleet.silence(instance -> instance.number % 5 == 0));
-    assertEquals(2_000, silent.size());
+    assertEquals(size.total() / 5, silent.size());
     long since = System.nanoTime();
     awaitRemoved(silent, size.ttl().plus(size.grace()));
     System.out.printf(
