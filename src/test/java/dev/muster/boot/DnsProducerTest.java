@@ -4,13 +4,11 @@ import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.cluster.Ports;
+import dev.muster.protocol.rest.DnsAndChecks;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
@@ -23,23 +21,8 @@ import org.xbill.DNS.Type;
 
 /** Tests a node that has DNS enabled. */
 @QuarkusTest
-@TestProfile(DnsProducerTest.DnsEnabled.class)
+@TestProfile(DnsAndChecks.class)
 class DnsProducerTest {
-  public static class DnsEnabled implements QuarkusTestProfile {
-    @Override
-    public Map<String, String> getConfigOverrides() {
-      return Map.of(
-          "muster.dns.enabled",
-          "true",
-          "muster.dns.port",
-          Integer.toString(Ports.free()),
-          "muster.dns.domain",
-          "cluster.example.",
-          "muster.dns.ttl",
-          "2s");
-    }
-  }
-
   @ConfigProperty(name = "muster.dns.port")
   int port;
 

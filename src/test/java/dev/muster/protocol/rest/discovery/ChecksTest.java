@@ -9,57 +9,25 @@ import static org.hamcrest.Matchers.oneOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.cluster.Await;
-import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.probe.ProbeResult;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.instance.Health;
+import dev.muster.protocol.rest.DnsAndChecks;
+import dev.muster.protocol.rest.DnsAndChecks.StubProber;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
-import jakarta.enterprise.inject.Alternative;
 import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs active checks end to end, with a stub prober that opens no connection. */
 @QuarkusTest
-@TestProfile(ChecksTest.StubbedProbes.class)
+@TestProfile(DnsAndChecks.class)
 class ChecksTest {
   private static final String NAMESPACE = "/api/v1/namespaces/checked";
   private static final String INSTANCE = NAMESPACE + "/services/cart/instances/cart-1";
-
-  /** Allows checks of one address, and replaces the prober. */
-  public static class StubbedProbes implements QuarkusTestProfile {
-    @Override
-    public Map<String, String> getConfigOverrides() {
-      return Map.of("muster.checks.allow", "127.0.0.1/32");
-    }
-
-    @Override
-    public Set<Class<?>> getEnabledAlternatives() {
-      return Set.of(StubProber.class);
-    }
-  }
-
-  /** Records the targets, and returns the result that the test has set. */
-  @Alternative
-  @Singleton
-  static class StubProber implements Prober {
-    final Set<Target> targets = ConcurrentHashMap.newKeySet();
-    volatile ProbeResult result = ProbeResult.critical("HTTP 503");
-
-    @Override
-    public CompletableFuture<ProbeResult> probe(Target target, CheckSpec spec) {
-      targets.add(target);
-      return CompletableFuture.completedFuture(result);
-    }
-  }
 
   @Inject StubProber prober;
 
