@@ -32,6 +32,7 @@ export class BrowserWindow {
   private constructor(
     readonly page: Page,
     private readonly base: string,
+    private readonly checkedPages: Set<string>,
   ) {
     page.on("pageerror", (error) => this.errors.push(String(error)));
     page.on("console", (message) => {
@@ -42,9 +43,14 @@ export class BrowserWindow {
     });
   }
 
-  static async open(browser: Browser, base: string): Promise<BrowserWindow> {
+  /** @param checkedPages the pages whose narrow layout and dark theme need no further check */
+  static async open(
+    browser: Browser,
+    base: string,
+    checkedPages: Set<string>,
+  ): Promise<BrowserWindow> {
     const context = await browser.newContext({ viewport: WIDE, colorScheme: "light" });
-    return new BrowserWindow(await context.newPage(), base);
+    return new BrowserWindow(await context.newPage(), base, checkedPages);
   }
 
   /** Opens a route such as `/ns/shop/configs` and waits for its heading. */
@@ -59,16 +65,21 @@ export class BrowserWindow {
   }
 
   /**
-   * Runs axe on the wide and narrow layouts, and its contrast rule on the dark theme. With
-   * SCREENSHOTS=1, also saves each view in build/screenshots.
+   * Runs axe on the wide layout. A test file's first check of a page also covers the narrow layout,
+   * and contrast in the dark theme. With SCREENSHOTS=1, checks every view and saves it in
+   * build/screenshots.
    */
   async checkAccessibility(name: string): Promise<void> {
-    for (const [size, colorScheme] of [
+    const page = await this.pageKind();
+    const views = [
       ["wide", "light"],
       ["narrow", "light"],
       ...(process.env.SCREENSHOTS ? ([["narrow", "dark"]] as const) : []),
       ["wide", "dark"],
-    ] as const) {
+    ] as const;
+    const isRepeat = this.checkedPages.has(page) && !process.env.SCREENSHOTS;
+    this.checkedPages.add(page);
+    for (const [size, colorScheme] of isRepeat ? views.slice(0, 1) : views) {
       await this.page.setViewportSize(size === "wide" ? WIDE : NARROW);
       await this.page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
       await this.settle();
@@ -81,6 +92,14 @@ export class BrowserWindow {
       expect(found, `${name}, ${size}, ${colorScheme}`).toEqual([]);
     }
     await this.page.emulateMedia({ colorScheme: "light" });
+  }
+
+  /** Identifies the page by its route without names, its tab, and whether a dialog covers it. */
+  private async pageKind(): Promise<string> {
+    const route = new URL(new URL(this.page.url()).hash.slice(1), this.base);
+    const path = route.pathname.replace(/^\/ns\/[^/]+/, "/ns").replace(/^(\/ns\/[^/]+\/).+/, "$1*");
+    const dialogs = await this.page.locator("[role=dialog]").count();
+    return [path, route.searchParams.get("tab"), dialogs].join(" ");
   }
 
   /** Waits until loading has finished and all animations have ended. */

@@ -15,6 +15,7 @@ export class TestEnvironment {
   private address = "";
   private closePreview: () => Promise<void> = () => Promise.resolve();
   private windows: BrowserWindow[] = [];
+  private readonly checkedPages = new Set<string>();
 
   private constructor(
     private readonly size: 1 | 3,
@@ -48,7 +49,7 @@ export class TestEnvironment {
   /** Opens a browser window with empty storage. It is closed after the test. */
   async openWindow(): Promise<BrowserWindow> {
     if (this.browser === undefined) throw new Error("the browser has not started");
-    const browser = await BrowserWindow.open(this.browser, this.address);
+    const browser = await BrowserWindow.open(this.browser, this.address, this.checkedPages);
     this.windows.push(browser);
     return browser;
   }

@@ -1,6 +1,7 @@
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { confirmDialog } from "./editing";
 import { TestEnvironment } from "./environment";
 
 // Lets the server's health checks reach this file's loopback backend.
@@ -315,7 +316,8 @@ test("deregistering an instance requires typing its ID", async () => {
   await browser.go("/ns/shop/services/cart?instance=cart-3");
   await page.getByRole("button", { name: "Deregister" }).click();
   await page.getByLabel("Type cart-3 to confirm").fill("cart-3");
-  await page.getByRole("dialog").getByRole("button", { name: "Deregister" }).click();
+  // An open dialog hides the page's links, so wait for it to close.
+  await confirmDialog(page, "Deregister");
   await expect.poll(() => page.getByRole("link", { name: "cart-3" }).count()).toBe(0);
   await expect(
     env.muster.call("GET", "namespaces/shop/services/cart/instances/cart-3"),
