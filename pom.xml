@@ -52,7 +52,7 @@
     <!-- The tag of tests that start the server in their own JVM. -->
     <tests.of-application>io.quarkus.test.junit.QuarkusTest</tests.of-application>
     <tests.of-application.phase>test</tests.of-application.phase>
-    <argLine>${tests.jvm} -Xms1g -XX:ReservedCodeCacheSize=240m</argLine>
+    <argLine>${tests.jvm} -Xms2g -XX:ReservedCodeCacheSize=240m</argLine>
   </properties>
 
   <dependencyManagement>
@@ -445,12 +445,12 @@
         <configuration>
           <groups>${tests.included}</groups>
           <excludedGroups>${tests.excluded}</excludedGroups>
-          <forkCount>2</forkCount>
+          <forkCount>3</forkCount>
           <runOrder>alphabetical</runOrder>
           <forkedProcessTimeoutInSeconds>${tests.timeout-seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
             <muster.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</muster.jar>
-            <muster.jvm>-Xmx256m ${tests.jvm}</muster.jvm>
+            <muster.jvm>-Xmx256m -XX:InitialHeapSize=256m ${tests.jvm}</muster.jvm>
             <muster.soak>${tests.soak}</muster.soak>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
           </systemPropertyVariables>

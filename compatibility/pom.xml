@@ -64,7 +64,7 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <muster.jar>${muster.jar}</muster.jar>
-            <muster.jvm>-Xmx256m ${tests.jvm}</muster.jvm>
+            <muster.jvm>-Xmx256m -XX:InitialHeapSize=256m ${tests.jvm}</muster.jvm>
           </systemPropertyVariables>
         </configuration>
       </plugin>

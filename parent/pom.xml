@@ -30,8 +30,8 @@
     <junit.version>6.0.3</junit.version>
     <surefire-plugin.version>3.5.4</surefire-plugin.version>
 
-    <!-- Test JVMs exit before the optimizing compiler pays off. -->
-    <tests.base-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</tests.base-jvm>
+    <!-- Test JVMs exit before the optimizing compiler pays off. Huge pages, which only Linux has, save page faults. -->
+    <tests.base-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.base-jvm>
     <!-- For tests of the server: skipping bytecode verification shortens every start. PackageIT and MemoryIT do not skip it. -->
     <tests.jvm>${tests.base-jvm} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
     <argLine>${tests.base-jvm}</argLine>

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,7 @@ class UnknownVariablesTest {
   }
 
   @Test
+  @Tag("extended")
   void knowsEveryMapping() {
     Set<Class<?>> mappings =
         new ClassFileImporter()

@@ -9,7 +9,8 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** Configures Awaitility for all tests. */
 public final class Await {
-  private static final Duration PROCESS_POLL_INTERVAL = Duration.ofMillis(20);
+  private static final Duration PROCESS_POLL_INTERVAL = Duration.ofMillis(50);
+  private static final long RETRY_PAUSE_MILLIS = 20;
 
   private Await() {}
 
@@ -56,7 +57,7 @@ public final class Await {
   /** Sleeps briefly, so that a client of a workload does not retry in a busy loop. */
   static void pause() {
     try {
-      Thread.sleep(PROCESS_POLL_INTERVAL.toMillis());
+      Thread.sleep(RETRY_PAUSE_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -20,68 +20,78 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a single node with default settings, including recovery from SIGKILL. */
 class SingleNodeIT {
-  private static final String ITEM = "/api/v1/namespaces/shop/configs/checkout/application.yaml";
-  private static final String INSTANCES = "/api/v1/namespaces/shop/services/payment/instances";
+  private static final AtomicInteger NAMESPACES = new AtomicInteger();
 
+  private final String namespace = "/api/v1/namespaces/shop-" + NAMESPACES.incrementAndGet();
+  private final String item = item("checkout/application.yaml");
+  private final String instances = namespace + "/services/payment/instances";
   private final MusterClient client = new MusterClient(Duration.ofSeconds(20));
 
-  @TempDir Path data;
-  private MusterProcess node;
+  @TempDir static Path data;
+  private static MusterProcess node;
   private URI uri;
 
-  @BeforeEach
-  void start(TestInfo test) throws IOException {
-    Path logs =
-        Path.of(
-            "target", "cluster-logs", "SingleNodeIT", test.getTestMethod().orElseThrow().getName());
-    node = new MusterProcess("n1", data.resolve("n1"), logs);
-    node.start().awaitReady();
-    uri = node.uri();
-    client.putJson(uri, "/api/v1/namespaces/shop", Map.of()).expect(201);
+  @BeforeAll
+  static void configure() {
+    node =
+        new MusterProcess(
+            "n1", data.resolve("n1"), Path.of("target", "cluster-logs", "SingleNodeIT"));
   }
 
-  @AfterEach
-  void stop() {
+  /** The tests share the node, and each gets an empty namespace. */
+  @BeforeEach
+  void start() throws IOException {
+    if (!node.isAlive()) {
+      node.start().awaitReady();
+    }
+    uri = node.uri();
+    client.putJson(uri, namespace, Map.of()).expect(201);
+  }
+
+  @AfterAll
+  static void stop() {
     node.close();
   }
 
   @Test
   void keepsAcknowledgedDataAfterKill() throws Exception {
     Response published =
-        client.put(uri, ITEM, "a: 1", "Content-Type", "application/yaml").expect(201);
-    Response poll = pollWhile(published.etag(), () -> client.put(uri, ITEM, "a: 2").expect(200));
+        client.put(uri, item, "a: 1", "Content-Type", "application/yaml").expect(201);
+    Response poll = pollWhile(published.etag(), () -> client.put(uri, item, "a: 2").expect(200));
     assertEquals("a: 2", poll.expect(200).text());
-    client.putJson(uri, INSTANCES + "/p1", instance()).expect(201);
+    client.putJson(uri, instances + "/p1", instance()).expect(201);
     assertEquals(Set.of("p1"), passing());
 
     node.kill();
     node.start().awaitReady();
 
-    Response again = client.get(uri, ITEM).expect(200);
+    Response again = client.get(uri, item).expect(200);
     assertEquals("a: 2", again.text());
     assertEquals(poll.etag(), again.etag());
     assertTrue(again.revision() >= poll.revision());
     assertEquals(Set.of("p1"), passing());
-    Response next = client.put(uri, ITEM, "a: 3", "If-Match", again.etag()).expect(200);
+    Response next = client.put(uri, item, "a: 3", "If-Match", again.etag()).expect(200);
     assertTrue(next.modifiedRevision() > again.modifiedRevision());
   }
 
   @Test
+  @Tag("extended")
   void everyAcknowledgedWriteSurvivesAKillInTheMiddleOfWriting() throws Exception {
     for (int round = 0; round < 3; round++) {
       int acknowledged = writeUntilKilled("k" + round);
@@ -142,20 +152,21 @@ class SingleNodeIT {
   }
 
   @Test
+  @Tag("extended")
   void completesPollsAndStreamsOnShutdown() throws Exception {
-    String etag = client.put(uri, ITEM, "a: 1").expect(201).etag();
+    String etag = client.put(uri, item, "a: 1").expect(201).etag();
     CompletableFuture<Response> poll =
         CompletableFuture.supplyAsync(
             () -> {
               try {
-                return client.get(uri, ITEM, "If-None-Match", etag, "Prefer", "wait=15");
+                return client.get(uri, item, "If-None-Match", etag, "Prefer", "wait=15");
               } catch (IOException e) {
                 throw new java.io.UncheckedIOException(e);
               }
             });
     try (Socket stream = new Socket(InetAddress.getLoopbackAddress(), node.httpPort())) {
       stream.setSoTimeout(20_000);
-      String request = "GET " + ITEM + " HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n";
+      String request = "GET " + item + " HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n";
       stream.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       Await.until(
           Duration.ofSeconds(60),
@@ -164,7 +175,7 @@ class SingleNodeIT {
               List.of("true", "true")
                   .equals(
                       client
-                          .get(uri, ITEM.replace("/configs/", "/listeners/"))
+                          .get(uri, item.replace("/configs/", "/listeners/"))
                           .json()
                           .findValuesAsText("connected")));
       node.stop();
@@ -176,12 +187,13 @@ class SingleNodeIT {
   }
 
   @Test
+  @Tag("extended")
   void flushesDeliveryStatusOnShutdown() throws Exception {
-    client.put(uri, ITEM, "a: 1").expect(201);
-    client.get(uri, ITEM, "Muster-Client", "cart").expect(200);
+    client.put(uri, item, "a: 1").expect(201);
+    client.get(uri, item, "Muster-Client", "cart").expect(200);
     node.stop();
     node.start().awaitReady();
-    Response reports = client.get(uri, ITEM.replace("/configs/", "/reports/")).expect(200);
+    Response reports = client.get(uri, item.replace("/configs/", "/reports/")).expect(200);
     assertEquals("cart", reports.json().at("/reports/0/client").asText());
   }
 
@@ -212,9 +224,10 @@ class SingleNodeIT {
   @Test
   @Tag("extended")
   void startsWithUnresolvableHostName() throws IOException {
-    node.kill();
     Path hosts = Files.createFile(data.resolve("hosts"));
-    node.jvm("-Djdk.net.hosts.file=" + hosts).start().awaitReady();
+    try (MusterProcess other = new MusterProcess("n1", data.resolve("nameless"), data)) {
+      other.jvm("-Djdk.net.hosts.file=" + hosts).start().awaitReady();
+    }
   }
 
   @Test
@@ -228,10 +241,13 @@ class SingleNodeIT {
           second -> second.set("muster.nacos.port", "" + taken.getLocalPort()));
       node.start().awaitReady();
       assertTrue(node.output().contains("Cannot listen for Nacos clients"), node::output);
+    } finally {
+      node.kill(); // The next test needs a node with all ports.
     }
   }
 
   @Test
+  @Tag("extended")
   void mistypedClusterVariableStopsAnEmptyNode() {
     try (MusterProcess empty =
         new MusterProcess("n1", data.resolve("empty"), data.resolve("typo"))) {
@@ -291,7 +307,7 @@ class SingleNodeIT {
         CompletableFuture.supplyAsync(
             () -> {
               try {
-                return client.get(uri, ITEM, "If-None-Match", etag, "Prefer", "wait=15");
+                return client.get(uri, item, "If-None-Match", etag, "Prefer", "wait=15");
               } catch (IOException e) {
                 throw new java.io.UncheckedIOException(e);
               }
@@ -303,7 +319,7 @@ class SingleNodeIT {
   private Set<String> passing() throws IOException {
     Set<String> ids = new TreeSet<>();
     client
-        .get(uri, INSTANCES + "?health=passing")
+        .get(uri, instances + "?health=passing")
         .expect(200)
         .json()
         .path("instances")
@@ -311,8 +327,8 @@ class SingleNodeIT {
     return ids;
   }
 
-  private static String item(String key) {
-    return "/api/v1/namespaces/shop/configs/" + key;
+  private String item(String key) {
+    return namespace + "/configs/" + key;
   }
 
   private static Map<String, ?> instance() {

@@ -13,11 +13,13 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a Spring label gets the values of its own Git branch, or a 404. */
+@Tag("extended")
 class SpringLabelsIT {
   private static final MusterClient HTTP = new MusterClient(Duration.ofSeconds(20));
   private static final String API = "/api/v1/namespaces/";

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that this version serves the data directories that earlier releases wrote. See {@link
  * ReleasedData}.
  */
+@Tag("extended")
 class ReleasedDataIT {
   /**
    * An instance that a bridge has imported. The snapshot also records when the bridge lost its

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,6 +109,7 @@ class KeyCopyTest {
   }
 
   @Test
+  @Tag("extended")
   void limitsTheParsingOfLargeFiles() {
     String keys =
         IntStream.range(0, 99).mapToObj(i -> "a." + i + "=1;").collect(Collectors.joining());

@@ -37,6 +37,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,6 +211,7 @@ class GitClientTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ed25519", "ecdsa", "rsa"})
+  @Tag("extended")
   void fetchesOverSshAndVerifiesBothKeys(String type) throws IOException {
     SshKey user = SshKey.generate(root, type);
     SshKey host = SshKey.generate(root, type);

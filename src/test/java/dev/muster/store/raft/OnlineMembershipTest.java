@@ -38,12 +38,14 @@ import org.jgroups.protocols.DISCARD;
 import org.jgroups.protocols.TP;
 import org.jgroups.stack.ProtocolStack;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests membership changes on real logs and sockets, under write load and with leader crashes. */
 @Timeout(300)
+@Tag("extended")
 class OnlineMembershipTest {
   @TempDir Path directory;
   private final Map<String, RaftStore> nodes = new ConcurrentSkipListMap<>();

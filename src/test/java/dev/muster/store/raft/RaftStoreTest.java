@@ -43,12 +43,14 @@ import org.jgroups.protocols.raft.GuardedRaft;
 import org.jgroups.stack.Protocol;
 import org.jgroups.stack.ProtocolStack;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the whole store in one process, with real logs and sockets. */
 @Timeout(300)
+@Tag("extended")
 class RaftStoreTest {
   @TempDir java.nio.file.Path directory;
 

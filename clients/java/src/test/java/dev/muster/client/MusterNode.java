@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class MusterNode {
   // Below the ephemeral range, so that no outgoing connection takes the port while the node is
-  // down.
-  private static final int PORT_FIRST = 15_000;
-  private static final int PORT_LAST = 32_000;
+  // down, and below the ports of the server's tests, which can run at the same time.
+  private static final int PORT_FIRST = 11_000;
+  private static final int PORT_LAST = 15_000;
   private static final int PORT_TRIES_MAX = 1_000;
 
   /** The two test JVMs use even and odd ports respectively. */
@@ -111,12 +111,16 @@ public final class MusterNode {
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=256m",
+                // The JVM ignores a startup cache that is missing or does not fit.
+                "-XX:SharedArchiveFile=" + jar().getParent().resolveSibling("cache/server.jsa"),
                 "-Dmuster.node.name=n1",
                 "-Dmuster.secrets.keys=test:" + Base64.getEncoder().encodeToString(new byte[32]),
                 "-Dmuster.data.dir=" + directory.resolve("data"),
                 "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port,
                 "-Dmuster.nacos.enabled=false",
+                "-Dmuster.zookeeper.port=0",
                 "-jar",
                 jar().toString())
             .directory(directory.toFile())

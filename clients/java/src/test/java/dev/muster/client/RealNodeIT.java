@@ -20,23 +20,27 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the README's examples against a real node that is killed and restarted. */
 class RealNodeIT {
-  @TempDir private Path directory;
-  private MusterNode node;
+  private static final AtomicInteger NAMESPACES = new AtomicInteger();
+  private static MusterNode node;
 
-  @BeforeEach
-  void start() throws Exception {
-    node = new MusterNode(directory.resolve("node")).start();
+  private final String namespace = "shop-" + NAMESPACES.incrementAndGet();
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    node = new MusterNode(data).start();
   }
 
-  @AfterEach
-  void stop() throws Exception {
+  @AfterAll
+  static void stop() throws Exception {
     node.close();
   }
 
@@ -44,7 +48,7 @@ class RealNodeIT {
     MusterBuilder builder =
         Muster.builder()
             .server(node.uri())
-            .namespace("shop")
+            .namespace(namespace)
             .cacheDirectory(directory.resolve("cache"))
             .operationTimeout(Duration.ofSeconds(30));
     for (URI server : more) {
@@ -265,7 +269,7 @@ class RealNodeIT {
 
       // The client detects the operator's deregistration with its next heartbeat.
       int before = sizes.size();
-      new Operator(node.uri()).deregister("shop", "cart", "cart-1");
+      new Operator(node.uri()).deregister(namespace, "cart", "cart-1");
       Await.until("gone", () -> sizes.stream().skip(before).anyMatch(size -> size == 0));
       Await.until("back", () -> consumer.instances("cart").instances().equals(List.of(cart)));
 
@@ -294,7 +298,8 @@ class RealNodeIT {
       Muster provider = client();
       provider.register("cart", cart);
       new Operator(node.uri())
-          .put("shop", "cart", "cart-1", "{\"address\":\"10.0.0.1\",\"port\":8080,\"weight\":5}");
+          .put(
+              namespace, "cart", "cart-1", "{\"address\":\"10.0.0.1\",\"port\":8080,\"weight\":5}");
       assertEquals(List.of(cart.withWeight(5)), consumer.instances("cart").instances());
       provider.close(); // Before a heartbeat could reveal the change.
       assertTrue(consumer.instances("cart").instances().isEmpty());

@@ -14,8 +14,6 @@ record CompareCommand(int exit, JsonNode report) {
     var builder =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
                 "-jar",
                 MusterProcess.jar().toString(),
                 "compare",
@@ -24,6 +22,7 @@ record CompareCommand(int exit, JsonNode report) {
                 "--with=" + old,
                 "--url=" + muster)
             .redirectErrorStream(true);
+    builder.command().addAll(1, JavaProgram.QUICK_START);
     builder.command().addAll(List.of(options));
     builder.environment().keySet().removeIf(name -> name.startsWith("MUSTER_"));
     Process process = builder.start();

@@ -8,6 +8,15 @@ import java.util.List;
 
 /** Runs a main class from this class path as a separate process. */
 final class JavaProgram implements AutoCloseable {
+  /** JVM options that suit a short-lived process. */
+  static final List<String> QUICK_START =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UseSerialGC",
+          "-XX:MetaspaceSize=256m",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote");
+
   private final Process process;
 
   /** Starts the process without waiting. Its output is appended to {@code target/NAME.log}. */
@@ -15,8 +24,7 @@ final class JavaProgram implements AutoCloseable {
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-XX:TieredStopAtLevel=1"); // Starts faster, which suits a short-lived process.
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:MetaspaceSize=256m"));
+    command.addAll(QUICK_START);
     command.addAll(options);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(List.of(arguments));

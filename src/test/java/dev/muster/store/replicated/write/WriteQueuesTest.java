@@ -8,6 +8,7 @@ import dev.muster.store.core.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -78,8 +79,10 @@ class WriteQueuesTest {
     CompletableFuture<String> first = new CompletableFuture<>();
     work("first", first);
     CompletableFuture<String> last = CompletableFuture.completedFuture("");
+    // Already wrapped, so that no stack trace is captured per write.
+    var failure = new CompletionException(new IllegalStateException());
     for (int i = 0; i < 200_000; i++) {
-      last = queues.run(PATH, () -> CompletableFuture.failedFuture(new IllegalStateException()));
+      last = queues.run(PATH, () -> CompletableFuture.failedFuture(failure));
     }
     first.complete("1");
     assertTrue(last.isCompletedExceptionally());

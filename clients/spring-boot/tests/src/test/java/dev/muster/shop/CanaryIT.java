@@ -94,6 +94,7 @@ class CanaryIT extends Fixture {
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=256m",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Shop.class.getName()));
