@@ -2,20 +2,29 @@
 # The stage "a-b" is the function stage_a_b. A failed stage fails the script, but the other stages still run.
 
 # These JVMs exit before the optimizing compiler pays off.
-export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${MAVEN_OPTS:-}"
+export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms2g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${MAVEN_OPTS:-}"
 
 logs=target/stages
 mkdir -p $logs
 summary=$(mktemp)
-trap 'rm -f "$summary"' EXIT
+# Tests that lack a program add a line to this file. With CI=true they fail instead.
+SKIPPED_TESTS=$(mktemp)
+export SKIPPED_TESTS
+trap 'rm -f "$summary" "$SKIPPED_TESTS"' EXIT
 trap 'trap - INT; kill_descendants $$; exit 130' INT TERM
 
 # Background jobs of a script ignore Ctrl-C.
 kill_descendants() {
+  # shellcheck disable=SC2046 # a list of process ids
+  kill $(descendants "$1") 2>/dev/null || true
+}
+
+# Lists parents first, so that a killed stage is not reported as a failure.
+descendants() {
   local child
   for child in $(pgrep -P "$1"); do
-    kill_descendants "$child"
-    kill "$child" 2>/dev/null || true
+    echo "$child"
+    descendants "$child"
   done
 }
 
@@ -25,6 +34,7 @@ fail() {
   exit 1
 }
 
+# shellcheck disable=SC2120 # the arguments are optional
 failsafe() {
   rm -f target/failsafe-reports/failsafe-summary.xml
   ./mvnw -B -ntp failsafe:integration-test failsafe:verify "$@"
@@ -51,12 +61,19 @@ run() {
   done
 }
 
-# Runs stages in the background, on the CPU time that tests leave idle.
-run_when_idle() {
-  (
-    sh -c 'renice -n 19 -p $PPID' >/dev/null
-    run "$@"
-  ) &
+# Runs stages at the same time. The first failure stops the others and ends the script.
+run_or_stop() {
+  local name
+  for name; do
+    run "$name" &
+  done
+  while passing && [ -n "$(jobs -rp)" ]; do
+    wait -n || true
+  done
+  passing || {
+    kill_descendants $$
+    finish
+  }
 }
 
 duration() {
@@ -70,6 +87,7 @@ passing() {
 finish() {
   wait
   printf '\n%s\n%-29s %s\n' "$(cat "$summary")" total "$(duration $SECONDS)"
+  sort -u "$SKIPPED_TESTS" | sed 's/^/SKIPPED: /'
   passing || exit 1
   exit 0
 }

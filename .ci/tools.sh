@@ -15,18 +15,19 @@ command -v ssh-keygen >/dev/null || missing+=(openssh-client)
 command -v gcc >/dev/null || missing+=(gcc libc6-dev)
 # Simulated pods run in network namespaces.
 command -v dnsmasq >/dev/null || missing+=(dnsmasq-base)
+command -v ip >/dev/null || missing+=(iproute2)
 command -v iptables >/dev/null || missing+=(iptables)
 if [ ${#missing[@]} -gt 0 ] && command -v apt-get >/dev/null && [ "$(id -u)" = 0 ]; then
   (apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}") >&2
 fi
 # Debian has no Consul, Gitea or OpenTofu, and its Prometheus lacks Consul discovery. The chart is tested in a real API server.
 tools=$PWD/target/conda
-if [ ! -x "$tools/bin/rclone" ] && command -v micromamba >/dev/null; then
+if [ ! -x "$tools/bin/actionlint" ] && command -v micromamba >/dev/null; then
   micromamba create -y -q -p "$tools" -c conda-forge consul=1.7.3 gitea=1.25.5 opentofu prometheus \
-    kubernetes-helm=4.2.0 kubernetes-client=1.34.3 kubernetes-server=1.34.3 etcd=3.4.16 rclone >&2
+    kubernetes-helm=4.2.0 kubernetes-client=1.34.3 kubernetes-server=1.34.3 etcd=3.4.16 rclone actionlint >&2
 fi
 PATH=$PATH:$tools/bin
-for program in consul gitea tofu helm kubectl kube-apiserver kube-controller-manager etcd rclone; do
+for program in consul gitea tofu helm kubectl kube-apiserver kube-controller-manager etcd rclone actionlint; do
   command -v $program >/dev/null || {
     echo "The tests need $program or micromamba on the PATH." >&2
     exit 1
