@@ -1,0 +1,102 @@
+package dev.muster.config.application;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.ConfigServerRules;
+import dev.muster.config.secret.TextCipher;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.hash.Sha256;
+import dev.muster.store.namespace.Segments;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A way in which an application has been seen to read its configuration. Each distinct one is a
+ * node at {@code /muster/reads/{namespace}/{application}/{hash}}, however many processes share it.
+ * The data has one line per field: a list of URL-encoded names, separated by spaces.
+ */
+public sealed interface ObservedRead {
+  Path ALL = Path.of("/muster/reads");
+
+  /** The application reads an item as it is, as Nacos, Apollo and Consul clients do. */
+  record Item(String name) implements ObservedRead {
+    @Override
+    public Bytes encode() {
+      return lines(List.of(List.of("item"), List.of(name)));
+    }
+  }
+
+  /**
+   * The application reads an effective configuration. Labels are dropped, because they can differ
+   * for each process and the items name the ones that matter.
+   */
+  record Effective(ClientSpec client) implements ObservedRead {
+    @Override
+    public Bytes encode() {
+      ConfigServerRules rules = client.configServer();
+      return lines(
+          List.of(
+              List.of(rules == null ? "muster" : "spring"),
+              List.of(client.app()),
+              client.profiles(),
+              client.items(),
+              client.extensions(),
+              client.sharedApps(),
+              rules == null ? List.of() : rules.searchPaths()));
+    }
+  }
+
+  Bytes encode();
+
+  static Path path(String namespace) {
+    return ALL.child(namespace);
+  }
+
+  /** Returns the path at which this read is recorded for an application. */
+  default Path path(String namespace, String application) {
+    String hash = Sha256.hex(encode().array()).substring(0, 32);
+    return path(namespace).child(Segments.encode(application)).child(hash);
+  }
+
+  static ObservedRead decode(String namespace, Node node) {
+    List<List<String>> fields = node.data().utf8().lines().map(ObservedRead::names).toList();
+    String kind = fields.get(0).get(0);
+    String name = fields.get(1).get(0);
+    return kind.equals("item")
+        ? new Item(name)
+        : new Effective(
+            new ClientSpec(
+                namespace,
+                name,
+                fields.get(2),
+                Collections.emptySortedMap(),
+                fields.get(3),
+                fields.get(4),
+                fields.get(5),
+                kind.equals("spring")
+                    ? new ConfigServerRules(fields.get(6), TextCipher.NONE)
+                    : null));
+  }
+
+  private static Bytes lines(List<List<String>> fields) {
+    return Bytes.utf8(
+        fields.stream()
+            .map(names -> names.stream().map(name -> URLEncoder.encode(name, UTF_8)).toList())
+            .map(names -> String.join(" ", names) + "\n")
+            .collect(Collectors.joining()));
+  }
+
+  private static List<String> names(String line) {
+    return Stream.of(line.split(" ", -1))
+        .filter(name -> !name.isEmpty())
+        .map(name -> URLDecoder.decode(name, UTF_8))
+        .toList();
+  }
+}
