@@ -1,14 +1,15 @@
 package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
+import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.Submission;
-import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Publication;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -55,6 +57,7 @@ final class CommitPlan {
   private final Set<String> secrets;
   private final Fingerprints fingerprints;
   private final boolean lacksFingerprintKey;
+  private final List<String> layerWarnings = new ArrayList<>();
 
   /**
    * Plans a commit without writing anything.
@@ -202,8 +205,8 @@ final class CommitPlan {
     }
   }
 
-  /** Throws a {@link SyncException} if a configuration that loads now would fail. */
-  void checkApplications(EffectiveConfigs configs) {
+  /** Throws a {@link SyncException} if a configuration that loads now would fail, or might. */
+  void checkApplications() {
     List<Preview.Edit> edits = new ArrayList<>();
     Set<String> readSecrets = new HashSet<>();
     for (Plan.Step step : submission.plan().pinnedChanges().steps()) {
@@ -222,10 +225,26 @@ final class CommitPlan {
 
     if (!edits.isEmpty()) {
       Set<String> edited = edits.stream().map(Preview.Edit::item).collect(Collectors.toSet());
+      ChangeAnalysis analysis = ChangeAnalysis.of(state, namespace, edits);
       CommitProblem.requireNone(
-          configs.changePreview(state, namespace, edits).regressions().stream()
+          analysis.regressions().stream()
               .map(regression -> CommitProblem.of(regression, edited, readSecrets))
               .toList());
+      if (!analysis.isComplete()) {
+        throw new SyncException(
+            "Nothing was published. "
+                + ChangeAnalysis.INCOMPLETE
+                + " Split the commit, or the namespace.",
+            List.of(),
+            false);
+      }
+      edited.stream()
+          .filter(bundle.items()::containsKey)
+          .sorted()
+          .map(LayerName::misspelling)
+          .filter(Objects::nonNull)
+          .forEach(layerWarnings::add);
+      layerWarnings.addAll(analysis.encodingWarnings());
     }
   }
 
@@ -244,7 +263,7 @@ final class CommitPlan {
             ? Stream.empty()
             : Stream.of(StoppedFiles.describe(stopped.items()));
     return Stream.concat(
-            withheld,
+            Stream.concat(withheld, layerWarnings.stream()),
             bundle.warnings().stream()
                 .filter(
                     warning ->

@@ -1,8 +1,8 @@
 package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
+import dev.muster.config.application.ChangeAnalysis.Failure;
 import dev.muster.config.change.Blocker;
-import dev.muster.config.effective.ChangePreview.Regression;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceStatus.FileProblem;
@@ -44,7 +44,7 @@ record CommitProblem(String item, String cause, String detail) {
    *
    * @param secrets the secrets whose content was read
    */
-  static CommitProblem of(Regression regression, Set<String> edited, Set<String> secrets) {
+  static CommitProblem of(Failure regression, Set<String> edited, Set<String> secrets) {
     MusterException error = regression.error();
     var layers = new TreeSet<>(regression.items());
     layers.retainAll(edited);
@@ -54,7 +54,7 @@ record CommitProblem(String item, String cause, String detail) {
         "The effective configuration of '%s'%s would fail: "
             .formatted(
                 regression.client().app(),
-                profiles.isEmpty() ? "" : " with profile " + profiles.get(0));
+                profiles.isEmpty() ? "" : " with profile " + String.join(",", profiles));
     String cause =
         switch (error.code()) {
           case UNREADABLE_LAYER -> SYNTAX;

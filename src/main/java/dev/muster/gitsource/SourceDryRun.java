@@ -4,7 +4,6 @@ import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
-import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.TransferException.FileError;
 import dev.muster.error.ErrorCode;
@@ -66,7 +65,7 @@ public class SourceDryRun {
       var pipeline = new ChangePipeline(new ChangeRequests(store, secrets));
       var plan = new CommitPlan(pipeline, state, source, files, 0, "");
       plan.checkFiles();
-      plan.checkApplications(new EffectiveConfigs(secrets));
+      plan.checkApplications();
       return describe(commit, plan);
     } catch (IOException | RuntimeException thrown) {
       var failure = FailureReport.of(source, GuardedStore.unwrap(thrown), commit, 0).failure();

@@ -8,7 +8,6 @@ import dev.muster.config.change.SecretCopies;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
-import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollout;
@@ -174,7 +173,7 @@ final class SourceSync {
             open == null ? 0 : open.number(),
             progress.source().fingerprintKey(state, new Credentials(secrets)));
     plan.checkFiles();
-    plan.checkApplications(new EffectiveConfigs(secrets));
+    plan.checkApplications();
     if (plan.lacksFingerprintKey()) {
       var key = progress.source().newFingerprintKey(state, new Credentials(secrets));
       RejectedException.requireDone(store.submit(key).join());

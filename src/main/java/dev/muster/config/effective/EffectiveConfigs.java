@@ -6,16 +6,15 @@ import dev.muster.config.effective.layer.ConfigSize;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
+import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.search.EncryptedValues;
 import dev.muster.config.effective.search.LayerSearch;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import jakarta.inject.Singleton;
-import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public class EffectiveConfigs {
-  private final ParsedItemCache parsed = new ParsedItemCache();
+  private final ParsedItemCache parsed = ParsedItemCache.SHARED;
   private final Secrets secrets;
 
   public EffectiveConfigs(Secrets secrets) {
@@ -99,26 +98,10 @@ public class EffectiveConfigs {
         decryptingReader(state, client.namespace(), parsed, parsed::peekOrParse));
   }
 
-  /** Lists the applications of a namespace. Parses its layers, so call it on a worker. */
-  public Applications applications(State state, String namespace) {
-    return Applications.find(state, namespace, "", parsed::get);
-  }
-
-  /** Returns a check that finds the configurations that the written or deleted items break. */
-  public PublishCheck publishCheck(
-      State state, String namespace, Set<String> written, Predicate<String> mayReveal) {
-    return new PublishCheck(
-        state,
-        namespace,
-        written,
-        mayReveal,
-        parsed.inlineReader(),
-        decryptingReader(state, namespace, parsed, parsed::get));
-  }
-
-  /** Returns a single-use comparison of a namespace before and after edits. Run it on a worker. */
-  public ChangePreview changePreview(State state, String namespace, List<Preview.Edit> edits) {
-    return new ChangePreview(state, namespace, edits, parsed);
+  /** Decrypts a secret and parses it by a client's rules. */
+  public ParsedItem readSecret(State state, ClientSpec client, String item, Node node) {
+    ParsedItemCache parser = parsed.forClient(client);
+    return decryptingReader(state, client.namespace(), parser, parser::get).read(item, node);
   }
 
   /** Returns a single-use search over all items of a namespace. Run it on a worker. */

@@ -11,15 +11,14 @@ import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
-import dev.muster.config.namespace.Namespaces;
 import dev.muster.format.Property;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,8 +147,12 @@ public final class KeySearch {
     return new Page(more ? keys.subList(0, limit) : keys, more, truncated);
   }
 
-  /** Finds a key's definitions and everything that depends on it. */
-  public Uses uses(String key) {
+  /**
+   * Finds a key's definitions and everything that depends on it.
+   *
+   * @param readers returns the configurations of the applications that read any of some items
+   */
+  public Uses uses(String key, Function<Set<String>, List<ClientSpec>> readers) {
     List<Place> definitions = new ArrayList<>();
     List<User> references = new ArrayList<>();
     forEachItem(
@@ -169,7 +173,10 @@ public final class KeySearch {
                     references.add(new User(defined, item.name, property.line(), property.value()));
                   }
                 }));
-    List<AffectedApplication> affected = findAffected(key);
+    Set<String> items = new HashSet<>();
+    definitions.forEach(place -> items.add(place.item));
+    references.forEach(user -> items.add(user.item));
+    List<AffectedApplication> affected = findAffected(key, readers.apply(items));
     return new Uses(definitions, references, affected, truncated);
   }
 
@@ -186,25 +193,17 @@ public final class KeySearch {
     return (long) property.key().length() + property.value().length();
   }
 
-  /** Computes each application without a profile and with each of its profiles. */
-  private List<AffectedApplication> findAffected(String key) {
+  private List<AffectedApplication> findAffected(String key, List<ClientSpec> clients) {
     List<AffectedApplication> affected = new ArrayList<>();
-    Node settings = NamespaceNodes.find(state, namespace);
-    boolean optedIn = settings != null && Namespaces.hasAppNamedLayers(settings);
     int computed = 0;
-    for (Applications.Application app : configs.applications(state, namespace).all()) {
-      if (!optedIn && app.items().stream().noneMatch(item -> item.contains("/"))) {
-        continue;
+    for (ClientSpec client : clients) {
+      if (++computed > EffectiveLimits.KEYS_CONFIGURATIONS_MAX || isExhausted()) {
+        truncated = true;
+        break;
       }
-      for (ClientSpec client : app.clients(namespace).toList()) {
-        if (++computed > EffectiveLimits.KEYS_CONFIGURATIONS_MAX || isExhausted()) {
-          truncated = true;
-          return affected;
-        }
-        AffectedApplication result = affectedOrNull(client, key);
-        if (result != null && tryReserve(affected, length(result, key))) {
-          affected.add(result);
-        }
+      AffectedApplication result = affectedOrNull(client, key);
+      if (result != null && tryReserve(affected, length(result, key))) {
+        affected.add(result);
       }
     }
     return affected;
@@ -224,7 +223,7 @@ public final class KeySearch {
 
   private @Nullable AffectedApplication affectedOrNull(ClientSpec client, String key) {
     String app = client.app();
-    String profile = client.profiles().isEmpty() ? null : client.profiles().get(0);
+    String profile = client.profiles().isEmpty() ? null : String.join(",", client.profiles());
     EffectiveConfig effective;
     try {
       effective = merge(configs.layers(state, client));

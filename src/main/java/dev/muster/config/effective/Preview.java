@@ -94,6 +94,11 @@ public final class Preview {
                 Namespaces.withAppNamedLayers(node.attributes(), enabled))));
   }
 
+  /** Returns a copy of a state in which no preview is rejected for the amount of its data. */
+  public static State withoutDataBudget(State state) {
+    return apply(state, List.of(new Change.SetDataBudget(Long.MAX_VALUE))).state();
+  }
+
   /** Applies any changes to a copy of a state. */
   public static PreviewResult apply(State state, List<Change> changes) {
     Command command = new Command.Transact(List.of(), changes);

@@ -3,8 +3,9 @@ package dev.muster.service.config;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
+import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.HarmlessWrites;
 import dev.muster.config.effective.EffectiveConfigs;
-import dev.muster.config.effective.PublishCheck;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -20,7 +21,6 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,6 @@ public class PublishWarnings {
   private final EffectiveConfigs configs;
   private final ReplicatedStore store;
   private final TextCipher cipher;
-  private final Semaphore checkPermits = new Semaphore(Heap.PUBLISH_CHECKS, true);
 
   PublishWarnings(EffectiveConfigs configs, ReplicatedStore store, TextCipher cipher) {
     this.configs = configs;
@@ -105,27 +103,31 @@ public class PublishWarnings {
       Call call, ItemKey key, List<String> notes, Function<@Nullable List<String>, T> result) {
     State state = store.local();
     Set<String> items = Set.of(key.name());
-    PublishCheck check = check(call, state, key.namespace(), items);
-    boolean needed = check.isNeeded();
+    boolean needed = !HarmlessWrites.isHarmless(state, key.namespace(), key.name());
     Map<String, Content> contents = contents(state, key.namespace(), items);
     long bytes = contents.values().stream().mapToLong(content -> content.data().length()).sum();
     // The current thread also wakes long polls, so it must not parse a large item.
     return Workers.run(
         needed || ParseExecutor.isLarge(bytes),
         () -> {
-          List<String> warnings =
-              concat(
-                  notes, concat(needed ? describe(call, check) : List.of(), ofContents(contents)));
+          List<String> broken =
+              needed
+                  ? AnalysisPermits.run(
+                      () -> describe(call, ChangeAnalysis.ofWritten(state, key.namespace(), items)))
+                  : List.of();
+          List<String> warnings = concat(notes, concat(broken, ofContents(contents)));
           return result.apply(warnings.isEmpty() ? null : warnings);
         });
   }
 
-  /** Returns the warnings for a state in which the items have changed. Call it on a worker. */
-  public List<String> find(Call call, State state, String namespace, Set<String> items) {
-    PublishCheck check = check(call, state, namespace, items);
+  /**
+   * Returns the warnings about an analyzed change and the contents of its items. Call it on a
+   * worker.
+   */
+  public List<String> find(
+      Call call, ChangeAnalysis analysis, String namespace, Set<String> items) {
     return concat(
-        check.isNeeded() ? describe(call, check) : List.of(),
-        ofContents(contents(state, namespace, items)));
+        describe(call, analysis), ofContents(contents(analysis.after(), namespace, items)));
   }
 
   /** Parses contents, keyed by item name, and returns the warnings that each causes alone. */
@@ -181,31 +183,28 @@ public class PublishWarnings {
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 
-  private PublishCheck check(Call call, State state, String namespace, Set<String> items) {
-    return configs.publishCheck(
-        state,
-        namespace,
-        items,
-        item -> call.isAllowed(Verb.REVEAL, Addresses.item(namespace, item)));
+  private List<String> describe(Call call, ChangeAnalysis analysis) {
+    ChangeAnalysis.SecretReader secrets =
+        (client, item, node) ->
+            call.isAllowed(Verb.REVEAL, Addresses.item(client.namespace(), item))
+                ? configs.readSecret(analysis.after(), client, item, node)
+                : null;
+    List<String> failures =
+        analysis.failures(secrets).stream().map(at -> describe(call, at)).distinct().toList();
+    return concat(
+        analysis.isComplete() ? failures : concat(failures, List.of(ChangeAnalysis.INCOMPLETE)),
+        analysis.encodingWarnings());
   }
 
-  private List<String> describe(Call call, PublishCheck check) {
-    checkPermits.acquireUninterruptibly();
-    try {
-      return check.failures().stream().map(failure -> describe(call, failure)).distinct().toList();
-    } finally {
-      checkPermits.release();
-    }
-  }
-
-  private static String describe(Call call, PublishCheck.Failure failure) {
+  private static String describe(Call call, ChangeAnalysis.Failure failure) {
     var client = failure.client();
     if (!failure.items().stream()
         .allMatch(item -> call.isAllowed(Verb.READ, Addresses.item(client.namespace(), item)))) {
       return "An effective configuration that uses this change fails. Details need read permission on all its layers.";
     }
-    String profile = client.profiles().isEmpty() ? "" : " with profile " + client.profiles().get(0);
+    String profile =
+        client.profiles().isEmpty() ? "" : " with profile " + String.join(",", client.profiles());
     return "The effective configuration of '%s'%s fails: %s"
-        .formatted(client.app(), profile, failure.detail());
+        .formatted(client.app(), profile, failure.error().detail());
   }
 }

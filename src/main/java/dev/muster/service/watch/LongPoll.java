@@ -30,6 +30,11 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
 
   private long version;
 
+  /** Whether changes that cannot affect the value have happened since the last evaluation. */
+  private boolean hasSkipped;
+
+  private boolean isExpired;
+
   record Request<T>(
       Call call,
       ReadOptions options,
@@ -169,6 +174,29 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
 
   @Override
   protected void changed(WatchPoint point, Changes changes) {
+    if (point.equals(request.point)
+        && changes instanceof Changes.Batch batch
+        && !request.query.mayBeAffectedBy(batch)) {
+      hasSkipped = true;
+      watch(point, batch.upTo());
+    } else {
+      evaluateAgain();
+    }
+  }
+
+  /** A skipped change may have raised the version, which the caller needs for its next poll. */
+  @Override
+  protected void expire() {
+    isExpired = true;
+    if (hasSkipped) {
+      evaluateAgain();
+    } else {
+      super.expire();
+    }
+  }
+
+  private void evaluateAgain() {
+    hasSkipped = false;
     unwatchAll();
     State state = latest();
     Observation<T> inline = request.observeInline(state);
@@ -193,7 +221,11 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     } else {
       advanceTo(outcome);
       request.subscription.markCurrent(version);
-      await();
+      if (isExpired) {
+        finish(timedOut());
+      } else {
+        await();
+      }
     }
   }
 

@@ -177,7 +177,12 @@ public abstract class Wait<T> {
   }
 
   private void timeOut() {
-    runUnlessEnded(() -> finish(timedOut()));
+    runUnlessEnded(this::expire);
+  }
+
+  /** Ends the wait at its timeout or at a shutdown. */
+  protected void expire() {
+    finish(timedOut());
   }
 
   private void onLoop(Runnable step) {

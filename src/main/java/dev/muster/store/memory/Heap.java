@@ -16,6 +16,7 @@ public final class Heap {
 
   public static final long WATCH_HISTORY_BYTES = BYTES / 16;
   public static final long PARSED_CACHE_BYTES = BYTES / 16;
+  public static final long APPLICATION_INDEX_BYTES = BYTES / 16;
   public static final long DELIVERY_CACHE_BYTES = BYTES / 32;
   public static final long RESPONSE_CACHE_BYTES = BYTES / 64;
   public static final long INSTANCE_CACHE_BYTES = BYTES / 32;

@@ -19,7 +19,7 @@ class KeySearchTest {
   }
 
   private KeySearch.Uses uses(String key) {
-    return shop.configs.keySearch(shop.state(), ShopNamespace.NAMESPACE).uses(key);
+    return shop.uses(key);
   }
 
   private static String line(AffectedApplication affected) {

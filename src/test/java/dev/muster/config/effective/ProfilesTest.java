@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.effective.Applications.Application;
+import dev.muster.config.application.Application;
+import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.merge.EffectiveConfig;
@@ -78,7 +79,7 @@ class ProfilesTest {
     shop.put("order.yml", "").put("order-api.yml", "").put("order-api-prod.yml", "");
     assertEquals(
         List.of(List.of("order.yml"), List.of("order-api-prod.yml", "order-api.yml")),
-        shop.configs.applications(shop.state(), ShopNamespace.NAMESPACE).all().stream()
+        ApplicationIndex.of(shop.state(), ShopNamespace.NAMESPACE).applications().stream()
             .map(Application::items)
             .toList());
   }
@@ -128,8 +129,7 @@ class ProfilesTest {
   void keySearchCoversEveryDocument() {
     shop.enableAppNamedLayers()
         .put("cart.yml", "pool: 1\n---\nspring.config.activate.on-profile: prod\npool: 30");
-    KeySearch.Uses uses =
-        shop.configs.keySearch(shop.state(), ShopNamespace.NAMESPACE).uses("pool");
+    KeySearch.Uses uses = shop.uses("pool");
     assertEquals(List.of(1, 4), uses.definitions().stream().map(KeySearch.Place::line).toList());
     assertEquals(
         List.of("1", "30"),
@@ -150,18 +150,20 @@ class ProfilesTest {
     shop.put("team/web/application.properties", "%qa.k=1\nspring.profiles.group.all[0]=qa");
     assertEquals(
         List.of(
-            new Application(
+            List.of(
                 "auth-service",
                 List.of("dev", "eu"),
                 List.of("auth-service-dev.yml", "auth-service-eu.yml")),
-            new Application(
+            List.of(
                 "cart-service",
                 List.of("blue", "eu"),
                 List.of("cart-service-blue.yml", "cart-service.yml")),
-            new Application(
+            List.of(
                 "team/web",
                 List.of("all", "eu", "qa"),
                 List.of("team/web/application.properties"))),
-        shop.configs.applications(shop.state(), ShopNamespace.NAMESPACE).all());
+        ApplicationIndex.of(shop.state(), ShopNamespace.NAMESPACE).applications().stream()
+            .map(app -> List.of(app.name(), app.profiles(), app.items()))
+            .toList());
   }
 }

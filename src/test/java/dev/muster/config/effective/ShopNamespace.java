@@ -2,6 +2,8 @@ package dev.muster.config.effective;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.application.ObservedRead;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.Layers;
@@ -43,12 +45,16 @@ public final class ShopNamespace implements AutoCloseable {
 
   /** Turns appNamedLayers on, as it is in a new namespace. */
   public ShopNamespace enableAppNamedLayers() {
+    return withAppNamedLayers(true);
+  }
+
+  public ShopNamespace withAppNamedLayers(boolean enabled) {
     submit(
         new Change.Ensure(NamespaceNodes.ALL, NodeLifetime.persistent()),
         new Change.Put(
             NamespaceNodes.path(NAMESPACE),
             Bytes.EMPTY,
-            Namespaces.withAppNamedLayers(TreePMap.empty(), true)));
+            Namespaces.withAppNamedLayers(TreePMap.empty(), enabled)));
     return this;
   }
 
@@ -99,6 +105,36 @@ public final class ShopNamespace implements AutoCloseable {
         new Change.Put(
             path, StoredInstance.encode(instance, null, List.of(), null), TreePMap.empty()));
     return this;
+  }
+
+  public ShopNamespace deregister(String service, String id) {
+    return deleteIfPresent(new InstanceKey(NAMESPACE, service, id).path());
+  }
+
+  public ShopNamespace forgetReads(String app) {
+    return deleteIfPresent(ObservedRead.path(NAMESPACE).child(app));
+  }
+
+  private ShopNamespace deleteIfPresent(Path path) {
+    if (state().tree().find(path) != null) {
+      submit(new Change.DeleteSubtree(path));
+    }
+    return this;
+  }
+
+  /** Records that an application reads in this way. */
+  public ShopNamespace observe(String app, ObservedRead read) {
+    Path path = read.path(NAMESPACE, app);
+    submit(
+        new Change.Ensure(path.parent(), NodeLifetime.persistent()),
+        new Change.Put(path, read.encode(), TreePMap.empty()));
+    return this;
+  }
+
+  public KeySearch.Uses uses(String key) {
+    return configs
+        .keySearch(state(), NAMESPACE)
+        .uses(key, ApplicationIndex.of(state(), NAMESPACE)::clientsReading);
   }
 
   public ShopNamespace delete(String item) {

@@ -1,13 +1,10 @@
 package dev.muster.config.change.request;
 
-import dev.muster.config.ListPage;
+import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
-import dev.muster.config.effective.ChangePreview;
 import dev.muster.config.effective.Preview;
-import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.rollout.AffectedApplications;
-import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,16 +15,12 @@ import java.util.stream.Collectors;
 public final class PlanReaders {
   private PlanReaders() {}
 
-  /** Parses the namespace's layers before and after the plan, so call it on a worker. */
+  /** May parse layers, so call it on a worker. */
   public static AffectedApplications of(Plan plan) {
-    Set<String> registered = new TreeSet<>();
-    ListPage.childrenAfter(plan.state().tree().find(NamespaceNodes.services(plan.namespace())), "")
-        .filter(service -> !NamespaceNodes.instances(service.getValue()).isEmpty())
-        .forEach(service -> registered.add(service.getKey()));
     List<Preview.Edit> edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
-    Map<String, Set<String>> readers =
-        new ChangePreview(plan.state(), plan.namespace(), edits, new ParsedItemCache())
-            .readers(registered);
+    ChangeAnalysis analysis = ChangeAnalysis.of(plan.state(), plan.namespace(), edits);
+    Map<String, Set<String>> readers = analysis.readers();
+    Set<String> registered = new TreeSet<>(analysis.registered());
     registered.retainAll(
         readers.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
     return new AffectedApplications(readers, registered);

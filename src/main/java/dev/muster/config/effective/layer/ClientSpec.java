@@ -68,6 +68,11 @@ public record ClientSpec(
         namespace, app, profiles, Collections.emptySortedMap(), List.of(), EXTENSIONS);
   }
 
+  public ClientSpec withProfiles(List<String> other) {
+    return new ClientSpec(
+        namespace, app, other, labels, items, extensions, sharedApps, configServer);
+  }
+
   public ClientSpec withLabels(SortedMap<String, String> other) {
     return new ClientSpec(
         namespace, app, profiles, other, items, extensions, sharedApps, configServer);

@@ -71,7 +71,7 @@ public final class EffectiveLimits {
   /** Low enough that references cannot expand a value by much. */
   public static final int INLINE_REFERENCES_MAX = 8;
 
-  public static final int PARSED_ENTRIES_MAX = 1_024;
+  public static final int PARSED_ENTRIES_MAX = 32_768;
 
   /** The estimated memory for cached parsed items, including their content. */
   public static final long PARSED_BYTES_MAX = 80L << 20;
@@ -86,9 +86,7 @@ public final class EffectiveLimits {
 
   public static final long KEYS_BYTES_MAX = 32L << 20;
 
-  /**
-   * Combinations of application and profile that are computed to find the affected applications.
-   */
+  /** Combinations of application and profile that one key search computes. */
   public static final int KEYS_CONFIGURATIONS_MAX = 500;
 
   /** Properties that one key search examines, in items and again in configurations. */
@@ -103,8 +101,14 @@ public final class EffectiveLimits {
   /** The total length of the values, keys and item names that one key search returns. */
   public static final long KEYS_RESULT_CHARS_MAX = 4L << 20;
 
-  /** Combinations of application, profile and labels that are compared for one plan. */
-  public static final int IMPACT_CONFIGURATIONS_MAX = 10_000;
+  /** Applications in the index of one namespace. */
+  public static final int APPLICATIONS_MAX = 20_000;
+
+  /**
+   * The work of analyzing one change, or of updating the index once. A unit is a merged property,
+   * so this allows about 250,000 combinations of application, profile and labels.
+   */
+  public static final long ANALYSIS_UNITS_MAX = 10_000_000;
 
   /** Entries in a plan's list of affected applications. */
   public static final int IMPACT_ENTRIES_MAX = 200;

@@ -32,6 +32,11 @@ public record Layer(
     return new Layer(item, 0, canaryRevision, "", REMOVED, false, true, -1, Map.of());
   }
 
+  public Layer withProperties(Map<String, Property> other) {
+    return new Layer(
+        item, section, revision, contentType, reason, isSecret, isCanary, prefixRank, other);
+  }
+
   public Layer withSecrets(Map<String, Property> decrypted) {
     return new Layer(
         item, section, revision, contentType, reason, true, isCanary, prefixRank, decrypted);

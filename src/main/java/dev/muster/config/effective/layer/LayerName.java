@@ -2,6 +2,7 @@ package dev.muster.config.effective.layer;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record LayerName(String folder, String base) {
   public static final String DEFAULTS = "application";
+
+  /** The extensions that Spring Cloud Config Server reads, lowest precedence first. */
+  public static final List<String> SPRING_EXTENSIONS = List.of("yaml", "yml", "xml", "properties");
+
+  /** Formats that hold an application's settings, but that Muster does not merge. */
+  private static final Set<String> UNMERGED_EXTENSIONS =
+      Set.of("cfg", "env", "ini", "json5", "jsonc");
 
   /** Parses an item name. Returns null if its extension is not that of a layer. */
   public static @Nullable LayerName parse(String item) {
@@ -28,16 +36,37 @@ public record LayerName(String folder, String base) {
   }
 
   /**
-   * Returns why an item is no layer although it would be one with another spelling of its
-   * extension, as for {@code app.YAML}. Returns null for any other item.
+   * Returns why an item is no layer although only its extension prevents that, as for {@code
+   * app.YAML} or {@code app.env}. Returns null for any other item.
    */
   public static @Nullable String misspelling(String item) {
     int dot = item.lastIndexOf('.');
+    String start = item.substring(0, dot + 1);
     String extension = item.substring(dot + 1).toLowerCase(Locale.ROOT);
-    String intended = item.substring(0, dot + 1) + (extension.equals("hocon") ? "conf" : extension);
+    if (UNMERGED_EXTENSIONS.contains(extension)) {
+      LayerName name = parse(start + "properties");
+      return name == null || !name.isInPlace()
+          ? null
+          : ("%s is not a layer of any application, so clients can only read it as a single item."
+                  + " To merge its values, convert it to %sproperties.")
+              .formatted(item, start);
+    }
+    String intended = start + (extension.equals("hocon") ? "conf" : extension);
     return intended.equals(item) || parse(intended) == null
         ? null
         : "%s is not a layer of any application. Rename it to %s.".formatted(item, intended);
+  }
+
+  /** Returns whether an item has an extension that Spring Cloud Config Server reads. */
+  public static boolean isSpring(String item) {
+    return SPRING_EXTENSIONS.contains(item.substring(item.lastIndexOf('.') + 1));
+  }
+
+  /**
+   * Returns whether an application finds this name without an include, an import or a search path.
+   */
+  public boolean isInPlace() {
+    return folder.isEmpty() || profileAfter(DEFAULTS) != null || profileAfter(folder) != null;
   }
 
   /** Returns the names of the applications' layers without a profile, lowest precedence first. */

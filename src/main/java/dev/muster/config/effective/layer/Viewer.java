@@ -12,6 +12,12 @@ public interface Viewer {
   default void checkRead(String item) {}
 
   /**
+   * Called for each name, such as {@code shared/db}, whose files the search looks for in all
+   * formats and with all active profiles. The name's folder may have wildcards.
+   */
+  default void lookedFor(String stem) {}
+
+  /**
    * Returns whether the caller gets the canary. The result must be the same for all of its items.
    */
   default boolean receives(Rollout rollout) {

@@ -50,8 +50,12 @@ public record Include(String item, boolean optional, int line) {
 
   /** Returns the optional sibling for a profile: {@code db-prod.yaml} for {@code db.yaml}. */
   public Include forProfile(String profile) {
+    return new Include(stem() + "-" + profile + item.substring(stem().length()), true, line);
+  }
+
+  /** Returns the item's name without its extension. */
+  public String stem() {
     int dot = item.lastIndexOf('.');
-    int end = dot > item.lastIndexOf('/') ? dot : item.length();
-    return new Include(item.substring(0, end) + "-" + profile + item.substring(end), true, line);
+    return dot > item.lastIndexOf('/') ? item.substring(0, dot) : item;
   }
 }

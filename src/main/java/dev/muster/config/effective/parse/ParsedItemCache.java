@@ -60,10 +60,13 @@ public final class ParsedItemCache {
   private static final long WEIGHT_MIN =
       EffectiveLimits.PARSED_BYTES_MAX / EffectiveLimits.PARSED_ENTRIES_MAX;
 
+  /** One cache for the process, because its limit is a share of the heap. */
+  public static final ParsedItemCache SHARED = new ParsedItemCache();
+
   private final Cache<Key, ParsedItem> cache;
   private final boolean forSpring;
 
-  public ParsedItemCache() {
+  ParsedItemCache() {
     this(
         Caffeine.newBuilder()
             .executor(Runnable::run)
@@ -89,7 +92,7 @@ public final class ParsedItemCache {
     return forSpring ? SpringItems.parse(item, content) : ParsedItem.of(item, content);
   }
 
-  @Nullable ParsedItem getIfCached(String item, Node node) {
+  public @Nullable ParsedItem getIfCached(String item, Node node) {
     return cache.getIfPresent(Key.of(item, node, forSpring));
   }
 

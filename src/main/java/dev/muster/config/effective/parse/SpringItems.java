@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Parses items as Spring Cloud Config Server parses files. */
-final class SpringItems {
+public final class SpringItems {
   /** Spring Boot's activation key before version 2.4. Later clients fail if they receive it. */
   private static final Pattern LEGACY_ACTIVATION = Pattern.compile("^spring\\.profiles(?=$|\\[)");
 
@@ -41,6 +41,22 @@ final class SpringItems {
     } catch (FormatException e) {
       return new ParsedItem(List.of(), e.problems().get(0), ConfigSize.of(bytes, List.of()));
     }
+  }
+
+  /** Returns whether Spring would read UTF-8 characters of an item as ISO-8859-1. */
+  public static boolean misdecodes(String item, Content content) {
+    if (content.isEncrypted()
+        || content.format(item) != Format.PROPERTIES
+        || TextEncoding.isDeclared(content.type(), content.data().array())) {
+      return false;
+    }
+    String text = content.text();
+    return text != null
+        && text.length() != content.data().length()
+        && text.lines()
+            .map(String::stripLeading)
+            .filter(line -> !line.startsWith("#") && !line.startsWith("!"))
+            .anyMatch(line -> line.chars().anyMatch(character -> character > Byte.MAX_VALUE));
   }
 
   /** Spring reads ISO-8859-1, and applications that store UTF-8 undo that themselves. */

@@ -19,6 +19,9 @@ import java.util.Set;
 public final class ActiveProfiles {
   public static final String PREFIX = "spring.profiles.";
 
+  /** The profile of a client that has no other. */
+  public static final String DEFAULT = "default";
+
   private final List<Layer> lowestFirst;
   private final List<Layer> highestFirst;
   private final Set<String> active = new LinkedHashSet<>();
@@ -52,7 +55,7 @@ public final class ActiveProfiles {
       names(PREFIX + "default").forEach(this::activate);
     }
     if (active.isEmpty()) {
-      activate("default");
+      activate(DEFAULT);
     }
     return List.copyOf(active);
   }

@@ -73,7 +73,7 @@ public final class Folders {
   }
 
   /** Returns the item or folder of this name, or the root for "". */
-  @Nullable Node find(String name) {
+  public @Nullable Node find(String name) {
     Node node = root;
     for (String segment : name.split("/", -1)) {
       node = node == null || segment.isEmpty() ? node : node.child(segment);
@@ -82,7 +82,7 @@ public final class Folders {
   }
 
   /** Splits a path and resolves its dots. Returns null if it leads out of the namespace. */
-  private static @Nullable List<String> segments(String path) {
+  static @Nullable List<String> segments(String path) {
     List<String> segments = new ArrayList<>();
     for (String segment : path.split("/", -1)) {
       if (segment.equals("..")) {

@@ -139,6 +139,8 @@ public final class LayerSearch {
             .flatMap(prefix -> inRepository.stream().map(name -> name.below(prefix)))
             .toList();
 
+    requested.forEach(item -> viewer.lookedFor(item.stem()));
+    names.forEach(name -> viewer.lookedFor(name.resolve(name.base())));
     requested.forEach(item -> include(item, "requested"));
     for (LayerName name : names) {
       addFiles(

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SpringSearch {
   private static final String IMPORT = "spring.config.import";
-  private static final List<String> EXTENSIONS = List.of("yaml", "yml", "xml", "properties");
+  private static final List<String> EXTENSIONS = LayerName.SPRING_EXTENSIONS;
 
   /** Locations such as {@code file:} or {@code vault://} are outside the repository. */
   private static final Pattern ABSOLUTE = Pattern.compile("/|[a-zA-Z][a-zA-Z0-9*]*:");
@@ -141,6 +141,8 @@ final class SpringSearch {
       var search =
           new SpringSearch(
               client, viewer, folders, loader, folders.search(repository, rules.searchPaths()));
+      // A folder that does not exist yet is not searched, but would be.
+      rules.searchPaths().forEach(path -> search.lookedFor(repository + path + "/"));
       search.expand(search.root, 0);
       search.profiles = ActiveProfiles.ofConfigServer(client.profiles(), search.layers());
       search.expand(search.root, 0);
@@ -214,13 +216,13 @@ final class SpringSearch {
       File file = lowestFirst.get(i);
       if (loaded.add(file.item())) {
         viewer.checkRead(file.item());
-        sources.addAll(documentCount(file, List.of()));
+        sources.addAll(documents(file, List.of()));
       }
     }
     return sources;
   }
 
-  private List<Source> documentCount(File file, List<ItemLine> including) {
+  private List<Source> documents(File file, List<ItemLine> including) {
     LoadedItem item = loader.load(file.item(), file.node(), including);
     List<Source> sources = new ArrayList<>();
     if (item != null) {
@@ -238,7 +240,7 @@ final class SpringSearch {
     if (node != null) {
       List<ItemLine> including =
           Stream.concat(source.including.stream(), Stream.of(origin)).toList();
-      source.included.addAll(0, documentCount(new File(include.item(), node, false), including));
+      source.included.addAll(0, documents(new File(include.item(), node, false), including));
     } else if (!include.optional()) {
       throw EffectiveException.missing(include.item(), origin);
     }
@@ -252,7 +254,7 @@ final class SpringSearch {
     for (String key : keys) {
       Property property = Objects.requireNonNull(properties.get(key));
       for (String group : ListProperty.split(resolvePlaceholders(property.value()))) {
-        files.addAll(resolve(locationCount(group, new ItemLine(item.item(), property.line()))));
+        files.addAll(resolve(locations(group, new ItemLine(item.item(), property.line()))));
       }
     }
     return files;
@@ -267,7 +269,7 @@ final class SpringSearch {
   }
 
   /** Returns the folder prefixes and item names that an import stands for. */
-  private List<String> locationCount(String group, ItemLine origin) {
+  private List<String> locations(String group, ItemLine origin) {
     List<String> found = new ArrayList<>();
     for (String written : group.split(";", -1)) {
       checkLimit("imports", ++locationCount, EffectiveLimits.SPRING_DOCUMENTS_MAX);
@@ -278,6 +280,7 @@ final class SpringSearch {
       String path = origin.item().substring(0, origin.item().lastIndexOf('/') + 1) + location;
       String file = path.substring(path.lastIndexOf('/') + 1);
       if (file.isEmpty() || EXTENSIONS.stream().anyMatch(ext -> file.endsWith("." + ext))) {
+        lookedFor(path);
         for (String prefix : folders.matching(path.substring(0, path.length() - file.length()))) {
           checkLimit("imported folders", ++importedFolders, EffectiveLimits.FOLDERS_MAX);
           found.add(prefix + file);
@@ -294,8 +297,18 @@ final class SpringSearch {
     return found;
   }
 
+  /** Tells the viewer the stems of a location, which is a folder's prefix or an item's name. */
+  private void lookedFor(String location) {
+    if (location.isEmpty() || location.endsWith("/")) {
+      baseNames.forEach(name -> viewer.lookedFor(location + name));
+    } else {
+      viewer.lookedFor(location.substring(0, location.lastIndexOf('.')));
+    }
+  }
+
   /** Returns the files at a group of locations, lowest first. */
   private List<File> resolve(List<String> group) {
+    group.forEach(this::lookedFor);
     List<File> files = new ArrayList<>();
     for (String profile : Stream.concat(Stream.of(""), profiles.stream()).toList()) {
       String suffix = profile.isEmpty() ? "" : "-" + profile;

@@ -8,6 +8,7 @@ import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
@@ -28,16 +29,20 @@ import dev.muster.service.config.effective.EffectiveService.Resolved;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Event;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.watch.Changes;
 import dev.muster.subscription.Subscription;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +65,12 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   /** The rollouts that the latest evaluation used, by item. */
   private final Map<String, Rollout> canaries = new HashMap<>();
+
+  /** The names that the running evaluation has looked for. */
+  private Set<String> stems = new HashSet<>();
+
+  /** What the latest evaluation depends on; null if any write may affect it. */
+  private @Nullable Footprint footprint;
 
   private State evaluated = State.EMPTY;
   private @Nullable Subscription subscription;
@@ -93,10 +104,25 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   @Override
   public void checkRead(String item) {
     call.require(Verb.READ, Addresses.item(namespace, item));
+    stems.add(item);
     Rollout rollout = acceptsCanaries ? Rollouts.find(evaluated, namespace, item) : null;
     if (rollout != null && receives(rollout)) {
       canaries.put(item, rollout);
     }
+  }
+
+  @Override
+  public void lookedFor(String stem) {
+    stems.add(stem);
+  }
+
+  @Override
+  public boolean mayBeAffectedBy(Changes.Batch changes) {
+    int rootDepth = NamespaceNodes.configs(namespace).depth();
+    List<Path> paths = changes.events().stream().map(Event::path).toList();
+    return footprint == null
+        || paths.stream().anyMatch(path -> path.depth() <= rootDepth)
+        || footprint.overlaps(Footprint.ofItems(paths.stream().map(Configs::name).toList()));
   }
 
   @Override
@@ -146,6 +172,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   }
 
   private Observation<Resolved<R>> observation(State state, Layers found) {
+    footprint = canaries.isEmpty() ? Footprint.ofSearch(stems) : null;
+    stems = new HashSet<>(0); // A waiting poll keeps only the footprint.
     // The version must also change when a canary is withdrawn, which changes no item.
     Layers layers =
         found

@@ -1,8 +1,9 @@
 package dev.muster.service.config.effective;
 
 import dev.muster.config.WriteResult;
+import dev.muster.config.application.Application;
+import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.change.ItemWriter;
-import dev.muster.config.effective.Applications;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -68,8 +69,7 @@ public class EffectiveService {
 
   public record Previewed(EffectiveConfig effective, Configuration details) {}
 
-  public record ApplicationList(
-      List<Applications.Application> applications, boolean truncated, long revision) {}
+  public record ApplicationList(List<Application> applications, boolean truncated, long revision) {}
 
   /**
    * Returns the effective configuration to serve to the caller. Needs read permission on each
@@ -138,8 +138,8 @@ public class EffectiveService {
           return Observation.of(
                   version,
                   () -> {
-                    Applications found = configs.applications(state, namespace);
-                    return new ApplicationList(found.all(), found.truncated(), version);
+                    ApplicationIndex index = ApplicationIndex.of(state, namespace);
+                    return new ApplicationList(index.applications(), index.isTruncated(), version);
                   })
               .slowIf(true);
         };

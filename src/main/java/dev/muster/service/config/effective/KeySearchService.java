@@ -1,5 +1,6 @@
 package dev.muster.service.config.effective;
 
+import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.KeySearch;
 import dev.muster.error.ErrorCode;
@@ -18,6 +19,7 @@ import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +54,7 @@ public class KeySearchService {
         call,
         namespace,
         options,
-        search -> {
+        (state, search) -> {
           KeySearch.Page page = search.page(prefix, cursor.after(), cursor.limit());
           String next =
               page.more() ? cursor.next(page.keys().get(page.keys().size() - 1).key()) : null;
@@ -66,8 +68,9 @@ public class KeySearchService {
         call,
         namespace,
         options,
-        search -> {
-          KeySearch.Uses uses = search.uses(key);
+        (state, search) -> {
+          KeySearch.Uses uses =
+              search.uses(key, ApplicationIndex.of(state, namespace)::clientsReading);
           return new Keys(
               namespace,
               key,
@@ -81,14 +84,16 @@ public class KeySearchService {
   }
 
   private Uni<Versioned<Keys>> search(
-      Call call, String namespace, ReadOptions options, Function<KeySearch, Keys> finder) {
+      Call call, String namespace, ReadOptions options, BiFunction<State, KeySearch, Keys> finder) {
     Function<State, Uni<? extends Versioned<Keys>>> search =
         state -> {
           NamespaceChecks.requireExists(state, namespace);
           return Workers.run(
               true,
               () ->
-                  Versioned.at(state.revision(), finder.apply(configs.keySearch(state, namespace)))
+                  Versioned.at(
+                          state.revision(),
+                          finder.apply(state, configs.keySearch(state, namespace)))
                       .largeIf(true));
         };
     return call.perform(Action.READ, Addresses.configs(NamespaceChecks.requireName(namespace)))

@@ -1,14 +1,15 @@
 package dev.muster.service.config.impact;
 
 import dev.muster.access.permission.Address;
-import dev.muster.config.effective.Applications.Application;
-import dev.muster.config.effective.ChangePreview;
-import dev.muster.config.effective.ChangePreview.Comparison;
-import dev.muster.config.effective.ChangePreview.Effect;
-import dev.muster.config.effective.ChangePreview.ValueChange;
+import dev.muster.config.application.Application;
+import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.application.ChangeAnalysis.Candidate;
+import dev.muster.config.application.ChangeAnalysis.Comparison;
+import dev.muster.config.application.ChangeAnalysis.Effect;
+import dev.muster.config.application.ChangeAnalysis.ValueChange;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
-import dev.muster.discovery.catalog.Failover;
+import dev.muster.config.effective.layer.LayerName;
 import dev.muster.service.Addresses;
 import dev.muster.service.config.impact.Impact.AffectedInstance;
 import dev.muster.service.config.impact.Impact.ApplicationChange;
@@ -17,7 +18,6 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  * Computes one {@link Impact}. It compares each application with each profile by itself: without
  * labels, with the labels of each variant, and with the labels of its instances.
  */
-final class ImpactSearch {
+public final class ImpactSearch {
   /** The name under which a client without a profile is listed. */
   private static final String NO_PROFILE = "default";
 
+  private final State state;
   private final String namespace;
-  private final ChangePreview preview;
+  private final ChangeAnalysis analysis;
   private final Predicate<Address> mayRead;
-  private final Map<String, Node> services = new HashMap<>();
   private final List<ApplicationChange> entries = new ArrayList<>();
   private long charsLeft = EffectiveLimits.IMPACT_CHARS_MAX;
   private boolean truncated;
@@ -55,71 +55,69 @@ final class ImpactSearch {
   /** The clients of one application that have the same outcome. */
   private record Clients(Set<String> profiles, Set<SortedMap<String, String>> labelSets) {}
 
-  ImpactSearch(State state, String namespace, ChangePreview preview, Predicate<Address> mayRead) {
+  public ImpactSearch(
+      State state, String namespace, ChangeAnalysis analysis, Predicate<Address> mayRead) {
+    this.state = state;
     this.namespace = namespace;
-    this.preview = preview;
+    this.analysis = analysis;
     this.mayRead = mayRead;
-    Node parent = state.tree().find(NamespaceNodes.services(namespace));
-    if (parent != null) {
-      services.putAll(parent.children());
-    }
-    services.values().removeIf(service -> Failover.OWN.instances(service).isEmpty());
-    services.keySet().removeIf(name -> !mayRead.test(Addresses.service(namespace, name)));
   }
 
-  Impact run() {
-    for (Application app : preview.applications(services.keySet())) {
-      Map<ClientSpec, Comparison> unlabelled = new LinkedHashMap<>();
-      Set<SortedMap<String, String>> conditions = new LinkedHashSet<>(List.of(new TreeMap<>()));
-      for (ClientSpec client : app.clients(namespace).toList()) {
-        Comparison comparison = preview.compare(client);
-        if (comparison == null) {
-          return new Impact(entries, true);
-        }
-        unlabelled.put(client, comparison);
-        conditions.addAll(comparison.conditions());
+  /** Returns the impact, as far as the caller may read it. */
+  public Impact run() {
+    for (Candidate candidate : analysis.candidates()) {
+      Application app = candidate.application();
+      Node service = readableService(app.name());
+      boolean isNamedByItems = !app.items().isEmpty() || app.name().equals(LayerName.DEFAULTS);
+      if (!isNamedByItems && !mayRead.test(Addresses.service(namespace, app.name()))) {
+        truncated = true;
+        continue;
       }
-      LabelledInstances instances = new LabelledInstances(services.get(app.name()), conditions);
-      for (var group : group(app, unlabelled, instances.labelSets()).entrySet()) {
+      Set<SortedMap<String, String>> conditions = new LinkedHashSet<>(List.of(new TreeMap<>()));
+      conditions.addAll(candidate.labelSets());
+      LabelledInstances instances = new LabelledInstances(service, conditions);
+      for (var group : group(candidate, instances.labelSets()).entrySet()) {
         if (entries.size() == EffectiveLimits.IMPACT_ENTRIES_MAX) {
           return new Impact(entries, true);
         }
         entries.add(entry(app.name(), group.getKey(), group.getValue(), instances));
       }
     }
-    return new Impact(entries, truncated || preview.isTruncated());
+    return new Impact(entries, truncated || !analysis.isComplete());
+  }
+
+  private @Nullable Node readableService(String name) {
+    return analysis.registered().contains(name) && mayRead.test(Addresses.service(namespace, name))
+        ? state.tree().find(NamespaceNodes.services(namespace).child(name))
+        : null;
   }
 
   /** Groups the combinations of profile and labels by their outcome. */
   private Map<Outcome, Clients> group(
-      Application app,
-      Map<ClientSpec, Comparison> unlabelled,
-      List<SortedMap<String, String>> labelSets) {
+      Candidate candidate, List<SortedMap<String, String>> labelSets) {
     Map<Outcome, Clients> groups = new LinkedHashMap<>();
-    unlabelled.forEach(
-        (client, withoutLabels) -> {
-          List<Outcome> outcomes = new ArrayList<>();
-          for (SortedMap<String, String> labels : labelSets) {
-            Comparison comparison =
-                labels.isEmpty() ? withoutLabels : preview.compare(client.withLabels(labels));
-            if (comparison == null || comparison.effect().equals(Effect.NONE)) {
-              continue;
-            }
-            if (!mayReadAll(app.items()) || !mayReadAll(comparison.items())) {
-              truncated = true;
-              continue;
-            }
-            Outcome own = new Outcome(labels, comparison.effect());
-            Outcome outcome = outcomes.stream().filter(o -> o.covers(own)).findFirst().orElse(own);
-            outcomes.add(outcome);
-            Clients clients =
-                groups.computeIfAbsent(
-                    outcome, first -> new Clients(new LinkedHashSet<>(), new HashSet<>()));
-            clients.profiles.add(
-                client.profiles().isEmpty() ? NO_PROFILE : client.profiles().get(0));
-            clients.labelSets.add(labels);
-          }
-        });
+    for (ClientSpec client : candidate.clients()) {
+      List<Outcome> outcomes = new ArrayList<>();
+      for (SortedMap<String, String> labels : labelSets) {
+        Comparison comparison = analysis.compare(client.withLabels(labels));
+        if (comparison == null || comparison.effect().equals(Effect.NONE)) {
+          continue;
+        }
+        if (!mayReadAll(candidate.application().items()) || !mayReadAll(comparison.items())) {
+          truncated = true;
+          continue;
+        }
+        Outcome own = new Outcome(labels, comparison.effect());
+        Outcome outcome = outcomes.stream().filter(o -> o.covers(own)).findFirst().orElse(own);
+        outcomes.add(outcome);
+        Clients clients =
+            groups.computeIfAbsent(
+                outcome, first -> new Clients(new LinkedHashSet<>(), new HashSet<>()));
+        clients.profiles.add(
+            client.profiles().isEmpty() ? NO_PROFILE : String.join(",", client.profiles()));
+        clients.labelSets.add(labels);
+      }
+    }
     return groups;
   }
 

@@ -1,9 +1,9 @@
 package dev.muster.service.config.transfer;
 
+import dev.muster.config.application.ApplicationNames;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.change.request.Submission;
-import dev.muster.config.effective.Applications;
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.item.Content;
 import dev.muster.store.core.Node;
@@ -33,7 +33,7 @@ final class PlanWarnings {
         .filter(
             step ->
                 step.action() == Plan.Action.CREATE
-                    && Applications.isMisplaced(layout.pathOf(step.item())))
+                    && ApplicationNames.isMisplaced(layout.pathOf(step.item())))
         .findFirst()
         .ifPresent(
             step ->

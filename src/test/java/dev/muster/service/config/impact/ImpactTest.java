@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.access.permission.Address;
+import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.effective.Preview.Edit;
 import dev.muster.config.effective.ShopNamespace;
 import dev.muster.config.effective.layer.EffectiveLimits;
@@ -40,8 +41,8 @@ class ImpactTest {
   }
 
   private Impact impact(Predicate<Address> mayRead, List<Edit> edits) {
-    var preview = shop.configs.changePreview(shop.state(), "shop", edits);
-    return new ImpactSearch(shop.state(), "shop", preview, mayRead).run();
+    var analysis = ChangeAnalysis.of(shop.state(), "shop", edits);
+    return new ImpactSearch(shop.state(), "shop", analysis, mayRead).run();
   }
 
   private List<String> lines(Edit... edits) {

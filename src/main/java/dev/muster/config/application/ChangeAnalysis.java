@@ -1,0 +1,349 @@
+package dev.muster.config.application;
+
+import dev.muster.config.application.Application.Loader;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.ConfigSize;
+import dev.muster.config.effective.layer.EffectiveException;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.Viewer;
+import dev.muster.config.effective.merge.PartialConfig;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.effective.parse.SpringItems;
+import dev.muster.config.effective.search.Footprint;
+import dev.muster.config.effective.search.LayerSearch;
+import dev.muster.config.item.Content;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.secret.SecretException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a change to some items means for the applications that read them. It examines only the
+ * applications that the {@link ApplicationIndex} names, each by its own rules. Single-use, and for
+ * a worker thread.
+ *
+ * <p>A secret counts as empty, so that no result depends on its content. A limit on work can end
+ * the analysis early, so a caller must consult {@link #isComplete} before it relies on a result.
+ */
+public final class ChangeAnalysis {
+  /** What a caller tells the user unless the analysis {@link #isComplete}. */
+  public static final String INCOMPLETE =
+      "Not all applications could be checked, because the analysis reached its limit.";
+
+  private static final Layers NO_LAYERS =
+      new Layers(List.of(), List.of(), List.of(), 0, ConfigSize.NONE);
+
+  /** A key's resolved values. {@code before} is null if it is added, {@code after} if removed. */
+  public record ValueChange(String key, @Nullable String before, @Nullable String after) {}
+
+  /**
+   * What changes for a client.
+   *
+   * @param secrets the edited secrets among its layers
+   * @param problem why its configuration cannot be computed after the change
+   */
+  public record Effect(List<ValueChange> keys, List<String> secrets, @Nullable String problem) {
+    public static final Effect NONE = new Effect(List.of(), List.of(), null);
+  }
+
+  /** The effect on one client, and the items whose content it may disclose. */
+  public record Comparison(Effect effect, Set<String> items) {}
+
+  /** A configuration that fails after the change, and the items that its error may quote. */
+  public record Failure(ClientSpec client, MusterException error, Set<String> items) {}
+
+  /**
+   * An application that the change may affect.
+   *
+   * @param clients its configurations, without labels
+   * @param labelSets the labels that select a variant or a document of its files
+   */
+  public record Candidate(
+      Application application,
+      List<ClientSpec> clients,
+      List<SortedMap<String, String>> labelSets) {}
+
+  /** Decrypts and parses a secret, or returns null if the caller may not reveal it. */
+  @FunctionalInterface
+  public interface SecretReader {
+    SecretReader NONE = (client, item, node) -> null;
+
+    @Nullable ParsedItem read(ClientSpec client, String item, Node node);
+  }
+
+  private final String namespace;
+  private final PreviewedChange change;
+  private final ApplicationIndex indexBefore;
+  private final List<IndexedApplication> candidates;
+  private final boolean seesAll;
+  private final WorkBudget budget = new WorkBudget();
+
+  /** Analyzes edits to distinct items that have not been written. */
+  public static ChangeAnalysis of(State state, String namespace, List<Preview.Edit> edits) {
+    return new ChangeAnalysis(namespace, PreviewedChange.of(state, namespace, edits));
+  }
+
+  /** Analyzes items that have been written, deleted or put into a canary. */
+  public static ChangeAnalysis ofWritten(State state, String namespace, Set<String> items) {
+    return new ChangeAnalysis(namespace, PreviewedChange.ofWritten(state, namespace, items));
+  }
+
+  private ChangeAnalysis(String namespace, PreviewedChange change) {
+    this.namespace = namespace;
+    this.change = change;
+    indexBefore = ApplicationIndex.of(change.before(), namespace);
+    ApplicationIndex indexAfter = indexBefore.updated(new IndexUpdate(change.after(), namespace));
+    seesAll =
+        change.isApplied() && !indexBefore.lacksApplications() && !indexAfter.lacksApplications();
+
+    Footprint write = Footprint.ofItems(change.items());
+    SortedMap<String, IndexedApplication> found = new TreeMap<>();
+    for (ApplicationIndex index : List.of(indexBefore, indexAfter)) {
+      index.entries().values().stream()
+          .filter(entry -> entry.mayBeAffectedBy(write))
+          .forEach(entry -> found.put(entry.name(), entry));
+    }
+    if (found.isEmpty()) {
+      // The index cannot see which items a secret includes.
+      indexAfter.entries().values().stream()
+          .filter(IndexedApplication::hasSecret)
+          .forEach(entry -> found.put(entry.name(), entry));
+    }
+    found.replaceAll(
+        (name, entry) ->
+            indexBefore
+                .entries()
+                .getOrDefault(name, entry)
+                .union(indexAfter.entries().getOrDefault(name, entry)));
+    candidates =
+        found.values().stream()
+            .sorted(Comparator.comparing(entry -> !isEdited(entry.application().items())))
+            .toList();
+  }
+
+  /** Returns the state after the change, in which the edited secrets are empty. */
+  public State after() {
+    return change.after();
+  }
+
+  /** Returns whether every edit, application and configuration so far has been examined. */
+  public boolean isComplete() {
+    return seesAll
+        && !budget.hasRefused()
+        && candidates.stream().allMatch(entry -> entry.footprint() != null);
+  }
+
+  /** Returns the applications that may be affected, those whose own items change first. */
+  public Iterable<Candidate> candidates() {
+    return () ->
+        candidates.stream()
+            .map(entry -> new Candidate(entry.application(), entry.clients(), entry.labelSets()))
+            .iterator();
+  }
+
+  /**
+   * Returns the applications that read each changed item, before or after the change. Items without
+   * a reader are absent. If the readers cannot be determined, every item is shared by all.
+   */
+  public Map<String, Set<String>> readers() {
+    Map<String, Set<String>> readers = new TreeMap<>();
+    for (IndexedApplication entry : seesAll ? candidates : indexBefore.entries().values()) {
+      boolean isKnown = seesAll && entry.footprint() != null;
+      for (String item : isKnown ? entry.application().files() : change.items()) {
+        if (change.items().contains(item)) {
+          readers.computeIfAbsent(item, first -> new TreeSet<>()).add(entry.name());
+        }
+      }
+    }
+    return readers;
+  }
+
+  /** Returns the names of the services that have instances. */
+  public Set<String> registered() {
+    return indexBefore.registered();
+  }
+
+  /** Warns of each changed item whose characters a Spring application will read as other ones. */
+  public List<String> encodingWarnings() {
+    SortedSet<String> items = new TreeSet<>();
+    for (IndexedApplication entry : candidates) {
+      if (entry.application().loader() == Loader.SPRING) {
+        entry.application().files().stream().filter(change.items()::contains).forEach(items::add);
+      }
+    }
+    items.removeIf(
+        item -> {
+          Content content = change.newContent(item);
+          return content == null || !SpringItems.misdecodes(item, content);
+        });
+    return items.stream()
+        .limit(EffectiveLimits.WARNINGS_MAX)
+        .map(
+            item ->
+                item
+                    + " has UTF-8 characters, but Spring reads properties files as ISO-8859-1. Write"
+                    + " them as \\uXXXX escapes, declare charset=utf-8, or use YAML.")
+        .toList();
+  }
+
+  /**
+   * Returns the first distinct failures of the configurations that use a changed item, whether or
+   * not the change is their cause.
+   */
+  public List<Failure> failures(SecretReader secrets) {
+    return failures(candidates, secrets, false);
+  }
+
+  /**
+   * Returns the first distinct failures of configurations that load before the change. New
+   * applications are left out, because any file such as a template looks like one.
+   */
+  public List<Failure> regressions() {
+    return failures(
+        candidates.stream().filter(entry -> indexBefore.find(entry.name()) != null).toList(),
+        SecretReader.NONE,
+        true);
+  }
+
+  private List<Failure> failures(
+      List<IndexedApplication> applications, SecretReader secrets, boolean onlyNew) {
+    Map<String, Failure> found = new LinkedHashMap<>();
+    // After an edit that could not be applied, its item would look missing.
+    for (IndexedApplication entry :
+        change.isApplied() ? applications : List.<IndexedApplication>of()) {
+      for (ClientSpec unlabelled : entry.clients()) {
+        for (ClientSpec client : IndexedApplication.labelled(unlabelled, entry.labelSets())) {
+          if (found.size() == EffectiveLimits.WARNINGS_MAX || !budget.trySearch()) {
+            return List.copyOf(found.values());
+          }
+          Failure failure = failure(client, secrets, onlyNew);
+          if (failure != null) {
+            found.putIfAbsent(failure.error().detail(), failure);
+          }
+        }
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  private @Nullable Failure failure(ClientSpec client, SecretReader secrets, boolean onlyNew) {
+    Set<String> items = new HashSet<>();
+    MusterException error = new Side(change.after(), client, secrets, items).check();
+    // A label that one of the client's repositories no longer has is meant to get a 404.
+    if (error == null || (onlyNew && error.code() == ErrorCode.NOT_FOUND)) {
+      return null;
+    }
+    boolean failedBefore =
+        change.before() == change.after()
+            || new Side(change.before(), client, secrets, items).check() != null;
+    return isEdited(items) && !(onlyNew && failedBefore) ? new Failure(client, error, items) : null;
+  }
+
+  /**
+   * Compares a client's configuration, or returns null if no budget is left. A configuration that
+   * failed before counts as empty, so a fix lists all of its keys.
+   */
+  public @Nullable Comparison compare(ClientSpec client) {
+    if (!budget.trySearch()) {
+      return null;
+    }
+    Set<String> items = new HashSet<>();
+    Side old = new Side(change.before(), client, SecretReader.NONE, items);
+    Side changed = new Side(change.after(), client, SecretReader.NONE, items);
+    if (!isEdited(items)) {
+      return new Comparison(Effect.NONE, items);
+    }
+    List<String> secrets = change.secrets().stream().filter(items::contains).toList();
+    MusterException problem = changed.check();
+    if (problem != null) {
+      return new Comparison(new Effect(List.of(), secrets, problem.detail()), items);
+    }
+    PartialConfig before = old.check() == null ? old.config : new PartialConfig(NO_LAYERS);
+    SortedSet<String> compared = before.keysThatMayDiffer(changed.config);
+    List<ValueChange> keys =
+        compared.stream()
+            .map(key -> new ValueChange(key, before.value(key), changed.config.value(key)))
+            .filter(key -> !Objects.equals(key.before, key.after))
+            .toList();
+    budget.merged(before.processed().plus(changed.config.processed()));
+    return new Comparison(new Effect(keys, secrets, null), items);
+  }
+
+  private boolean isEdited(Collection<String> items) {
+    return items.stream().anyMatch(change.items()::contains);
+  }
+
+  /** A client's configuration in one state. */
+  private final class Side implements Viewer {
+    private final Set<String> items;
+    private PartialConfig config = new PartialConfig(NO_LAYERS);
+    private @Nullable MusterException problem;
+
+    /** Searches the layers, and adds the names that the search reads or misses to the items. */
+    Side(State state, ClientSpec client, SecretReader secrets, Set<String> items) {
+      this.items = items;
+      ParsedItemCache.Reader reader =
+          (item, node) -> {
+            if (change.secrets().contains(item)) {
+              return WorkBudget.EMPTY;
+            }
+            ParsedItem secret =
+                Content.of(node).isEncrypted() ? secrets.read(client, item, node) : null;
+            return secret == null ? budget.read(client, item, node) : budget.parsed(secret);
+          };
+      try {
+        config = new PartialConfig(LayerSearch.find(state, client, this, reader));
+      } catch (EffectiveException | SecretException e) {
+        problem = e;
+      }
+    }
+
+    /** Resolves the references, and returns why the configuration fails, or null. */
+    @Nullable MusterException check() {
+      try {
+        config.check();
+      } catch (EffectiveException e) {
+        problem = e;
+        if (e.code() == ErrorCode.EFFECTIVE_TOO_LARGE) {
+          // Resolving may have run up to its limit before it failed.
+          budget.merged(new ConfigSize(0, 0, EffectiveLimits.RESOLVED_CHARS_MAX, 0));
+        }
+      }
+      budget.merged(config.processed());
+      return problem;
+    }
+
+    @Override
+    public boolean mayReveal(String item) {
+      return true; // The reader decides.
+    }
+
+    @Override
+    public void checkRead(String item) {
+      items.add(item);
+    }
+
+    @Override
+    public boolean receives(Rollout rollout) {
+      return change.canaries().stream().anyMatch(rollout::sharesPlanWith);
+    }
+  }
+}

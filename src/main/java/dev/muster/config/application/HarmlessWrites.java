@@ -1,0 +1,60 @@
+package dev.muster.config.application;
+
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.effective.parse.Section;
+import dev.muster.config.effective.parse.SpringItems;
+import dev.muster.config.effective.search.ActiveProfiles;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.format.Format;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+
+/**
+ * Recognizes the writes that obviously break nothing, so that most need no {@link ChangeAnalysis}.
+ */
+public final class HarmlessWrites {
+  private HarmlessWrites() {}
+
+  /**
+   * Returns whether a written item is no layer, or a small layer of literal values. Fast enough for
+   * an event loop.
+   */
+  public static boolean isHarmless(State state, String namespace, String item) {
+    Node node = Configs.find(state, namespace, item);
+    if (node == null) {
+      return item.contains(".") && Format.ofName(item).filter(Format::isStructured).isEmpty();
+    }
+    Content content = Content.of(node);
+    if (!content.format(item).isStructured() && LayerName.parse(item) == null) {
+      return true;
+    }
+    if (Rollouts.find(state, namespace, item) != null) {
+      return false;
+    }
+    try {
+      ParsedItem parsed = ParsedItemCache.SHARED.inlineReader().read(item, node);
+      return parsed.error() == null
+          && parsed.size().references() == 0
+          && !parsed.size().isLarge()
+          && parsed.sections().stream().allMatch(HarmlessWrites::isHarmless)
+          && !SpringItems.misdecodes(item, content);
+    } catch (ParsedItemCache.NeedsWorkerException e) {
+      return false;
+    }
+  }
+
+  private static boolean isHarmless(Section section) {
+    return section.includes().isEmpty()
+        && section.properties().keySet().stream()
+            .noneMatch(
+                key ->
+                    key.length() > EffectiveLimits.KEY_CHARS_MAX
+                        || key.startsWith(ActiveProfiles.PREFIX)
+                        || key.startsWith("spring.config.import"));
+  }
+}

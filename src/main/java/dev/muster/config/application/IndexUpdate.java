@@ -1,0 +1,257 @@
+package dev.muster.config.application;
+
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.effective.layer.RepositoryLayout;
+import dev.muster.config.effective.search.Folders;
+import dev.muster.config.effective.search.Footprint;
+import dev.muster.config.item.Configs;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/** Brings the data of an {@link ApplicationIndex} from an earlier state to a later one. */
+final class IndexUpdate {
+  /**
+   * The index's data. It refers to no node of the tree, so it keeps no replaced content in memory.
+   *
+   * @param itemsRevision the last revision that changed an item
+   * @param readsRevision the last revision that changed an {@link ObservedRead}
+   * @param ownItems the result of {@code names}
+   * @param scanned every name that could be an application
+   * @param applications those that are: {@code scanned} without the {@link #libraries}
+   */
+  record Result(
+      long itemsRevision,
+      long readsRevision,
+      Set<String> registered,
+      ApplicationNames names,
+      Map<String, List<String>> ownItems,
+      PSortedMap<String, IndexedApplication> scanned,
+      SortedMap<String, IndexedApplication> applications,
+      boolean lacksApplications) {}
+
+  private final State state;
+  private final String namespace;
+  private final long itemsRevision;
+  private final long readsRevision;
+  private final Set<String> registered = new HashSet<>();
+  private final WorkBudget budget = new WorkBudget();
+
+  /** The items that were created, changed or deleted since the earlier state. */
+  private final List<String> changed = new ArrayList<>();
+
+  IndexUpdate(State state, String namespace) {
+    this.state = state;
+    this.namespace = namespace;
+    itemsRevision = subtreeRevision(state.tree().find(NamespaceNodes.configs(namespace)));
+    readsRevision = subtreeRevision(state.tree().find(ObservedRead.path(namespace)));
+    children(NamespaceNodes.services(namespace))
+        .forEach(
+            (name, service) -> {
+              if (service.children().ceilingKey(NamespaceNodes.FIRST_INSTANCE_ID) != null) {
+                registered.add(name);
+              }
+            });
+  }
+
+  /** Revisions reveal only later changes to the items, so the earlier data must not be newer. */
+  boolean canStartFrom(Result earlier) {
+    return earlier.itemsRevision <= itemsRevision;
+  }
+
+  /** Returns the new data, or the same object if nothing has changed. Call it once. */
+  Result from(@Nullable Result earlier) {
+    if (earlier != null
+        && earlier.itemsRevision == itemsRevision
+        && earlier.readsRevision == readsRevision
+        && earlier.registered.equals(registered)) {
+      return earlier;
+    }
+    RepositoryLayout layout = RepositoryLayout.of(state, namespace);
+    Result base = earlier != null && earlier.names.layout().equals(layout) ? earlier : null;
+    findChanges(base);
+    Footprint write = Footprint.ofItems(base == null ? List.of() : changed);
+    Map<String, Node> reads = new HashMap<>();
+    children(ObservedRead.path(namespace))
+        .forEach(
+            (segment, node) -> {
+              if (!node.children().isEmpty()) {
+                reads.put(Segments.decode(segment), node);
+              }
+            });
+    PSortedMap<String, IndexedApplication> scanned = base == null ? TreePMap.empty() : base.scanned;
+
+    // The defaults come first, because their profiles help to tell the other files apart.
+    scanned = rescan(scanned, LayerName.DEFAULTS, List.of(), reads, write, layout);
+    Set<String> recorded = new HashSet<>(registered);
+    recorded.addAll(reads.keySet());
+    var names =
+        new ApplicationNames(
+            layout,
+            namingFiles(base, layout),
+            recorded,
+            Objects.requireNonNull(scanned.get(LayerName.DEFAULTS)).application().profiles());
+    boolean hasSameNames = base != null && base.names.equals(names);
+    Map<String, List<String>> ownItems =
+        base != null && hasSameNames ? base.ownItems : names.ownItems();
+
+    SortedSet<String> all = new TreeSet<>(recorded);
+    all.addAll(ownItems.keySet());
+    all.remove(LayerName.DEFAULTS);
+    boolean lacksApplications = all.size() > EffectiveLimits.APPLICATIONS_MAX;
+    while (all.size() > EffectiveLimits.APPLICATIONS_MAX) {
+      all.remove(all.last());
+    }
+    for (String name : scanned.keySet()) {
+      scanned =
+          all.contains(name) || name.equals(LayerName.DEFAULTS) ? scanned : scanned.minus(name);
+    }
+    for (String name : all) {
+      scanned = rescan(scanned, name, ownItems.getOrDefault(name, List.of()), reads, write, layout);
+    }
+    return new Result(
+        itemsRevision,
+        readsRevision,
+        base != null && base.registered.equals(registered) ? base.registered : registered,
+        base != null && hasSameNames ? base.names : names,
+        ownItems,
+        scanned,
+        scanned.minusAll(libraries(scanned.values(), recorded)),
+        lacksApplications);
+  }
+
+  /** Scans an application, unless nothing that its entry depends on has changed. */
+  private PSortedMap<String, IndexedApplication> rescan(
+      PSortedMap<String, IndexedApplication> scanned,
+      String name,
+      List<String> ownItems,
+      Map<String, Node> reads,
+      Footprint write,
+      RepositoryLayout layout) {
+    IndexedApplication old = scanned.get(name);
+    if (old != null
+        && !old.mayBeAffectedBy(write)
+        && old.application().items().equals(ownItems)
+        && old.readsRevision() == subtreeRevision(reads.get(name))) {
+      return scanned;
+    }
+    IndexedApplication entry =
+        new ApplicationScan(state, namespace, layout, name, budget).run(ownItems, reads.get(name));
+    return entry.equals(old) ? scanned : scanned.plus(name, entry);
+  }
+
+  private void findChanges(@Nullable Result base) {
+    if (base != null && base.itemsRevision == itemsRevision) {
+      return;
+    }
+    Node root = state.tree().find(NamespaceNodes.configs(namespace));
+    boolean mayHaveDeletions =
+        root == null || findWrites(root, "", base == null ? 0 : base.itemsRevision);
+    if (base != null && mayHaveDeletions) {
+      // A deleted item leaves no trace in the tree, and matters only if the index knows it.
+      Set<String> known = new HashSet<>(base.names.files().keySet());
+      for (IndexedApplication entry : base.scanned.values()) {
+        known.addAll(entry.application().files());
+        known.addAll(entry.unread());
+      }
+      Folders folders = new Folders(state, namespace);
+      known.stream()
+          .filter(item -> Configs.asItem(folders.find(item)) == null)
+          .forEach(changed::add);
+    }
+  }
+
+  /** Adds the nodes that were written after a revision. Returns whether any came or went. */
+  private boolean findWrites(Node folder, String prefix, long after) {
+    boolean hasOtherChildren = folder.stat().childrenRevision() > after;
+    for (Map.Entry<String, Node> child : folder.children().entrySet()) {
+      Node node = child.getValue();
+      if (node.stat().subtreeRevision() > after) {
+        String name = prefix + child.getKey();
+        if (node.stat().modifiedRevision() > after) {
+          changed.add(name);
+        }
+        hasOtherChildren |= findWrites(node, name + "/", after);
+      }
+    }
+    return hasOtherChildren;
+  }
+
+  /** Returns {@link ApplicationNames#files}, which is the same object if it has not changed. */
+  private Map<String, Boolean> namingFiles(@Nullable Result base, RepositoryLayout layout) {
+    Map<String, Boolean> before = base == null ? Map.of() : base.names.files();
+    Map<String, Boolean> files = new TreeMap<>(before);
+    ClientSpec rules = ClientSpec.of(namespace, LayerName.DEFAULTS, List.of());
+    Folders folders = new Folders(state, namespace);
+    for (String item : changed) {
+      Node node = Configs.asItem(folders.find(item));
+      if (node == null) {
+        files.remove(item);
+      } else if (ApplicationNames.mayNameApplication(layout.pathOf(item))) {
+        files.put(item, item.endsWith(".json") && budget.read(rules, item, node).error() != null);
+      }
+    }
+    return files.equals(before) ? before : files;
+  }
+
+  /**
+   * Returns the names that only stand for files which other applications include, import or
+   * request, such as {@code db} for {@code db.yaml}. Applications that include each other both
+   * stay.
+   */
+  private static List<String> libraries(Collection<IndexedApplication> all, Set<String> recorded) {
+    Map<String, Application> owners = new HashMap<>();
+    for (IndexedApplication entry : all) {
+      if (!recorded.contains(entry.name())) {
+        entry.application().items().forEach(item -> owners.put(item, entry.application()));
+      }
+    }
+    Set<String> borrowed = new HashSet<>();
+    for (IndexedApplication entry : all) {
+      Application reader = entry.application();
+      for (String file : reader.files()) {
+        Application owner = owners.get(file);
+        if (owner != null
+            && owner != reader
+            && !file.startsWith(reader.name() + "-")
+            && Collections.disjoint(owner.files(), reader.items())) {
+          borrowed.add(file);
+        }
+      }
+    }
+    return borrowed.stream()
+        .map(file -> Objects.requireNonNull(owners.get(file)))
+        .filter(owner -> borrowed.containsAll(owner.items()))
+        .map(Application::name)
+        .toList();
+  }
+
+  private Map<String, Node> children(Path path) {
+    Node node = state.tree().find(path);
+    return node == null ? Map.of() : node.children();
+  }
+
+  private static long subtreeRevision(@Nullable Node node) {
+    return node == null ? 0 : node.stat().subtreeRevision();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.muster.config.application;
+
+import dev.muster.config.application.Application.Loader;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.search.Footprint;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of the {@link ApplicationIndex}.
+ *
+ * @param requests the configurations that its processes read, or else the one that it presumably
+ *     reads
+ * @param labelSets the labels that select a variant or a document of its files
+ * @param unread the existing items that it does not read, but whose names or keys its scan used
+ * @param readsRevision the revision of its {@link ObservedRead}s, or 0 if it has none
+ * @param hasSecret whether a file is a secret, whose includes the index cannot see
+ * @param footprint null if a limit ended the scan, so that the application may read any item
+ */
+record IndexedApplication(
+    Application application,
+    List<ClientSpec> requests,
+    List<SortedMap<String, String>> labelSets,
+    List<String> unread,
+    long readsRevision,
+    boolean hasSecret,
+    @Nullable Footprint footprint) {
+  String name() {
+    return application.name();
+  }
+
+  boolean mayBeAffectedBy(Footprint write) {
+    return footprint == null || footprint.overlaps(write);
+  }
+
+  boolean reads(String item) {
+    return footprint == null || Collections.binarySearch(application.files(), item) >= 0;
+  }
+
+  /** Returns the application with the profiles, labels and items that it has after a change too. */
+  IndexedApplication union(IndexedApplication later) {
+    Application other = later.application;
+    // A file that no longer parses hides the keys that revealed the loader.
+    IndexedApplication rules = other.loader() == Loader.UNKNOWN ? this : later;
+    return new IndexedApplication(
+        new Application(
+            name(),
+            union(application.profiles(), other.profiles()),
+            union(application.items(), other.items()),
+            union(application.files(), other.files()),
+            rules.application.loader()),
+        rules.requests,
+        Stream.concat(labelSets.stream(), later.labelSets.stream()).distinct().toList(),
+        unread,
+        readsRevision,
+        hasSecret || later.hasSecret,
+        later.footprint == null ? null : footprint);
+  }
+
+  private static List<String> union(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().sorted().toList();
+  }
+
+  /** Returns each request without a profile, with each single profile, and as it was made. */
+  List<ClientSpec> clients() {
+    return clients(requests, application.profiles());
+  }
+
+  static List<ClientSpec> clients(List<ClientSpec> requests, Collection<String> profiles) {
+    Set<ClientSpec> clients = new LinkedHashSet<>();
+    for (ClientSpec request : requests) {
+      clients.add(request.withProfiles(List.of()));
+      profiles.forEach(profile -> clients.add(request.withProfiles(List.of(profile))));
+      clients.add(request);
+    }
+    return List.copyOf(clients);
+  }
+
+  /** Returns a client without labels, and with each of the label sets. */
+  static List<ClientSpec> labelled(
+      ClientSpec client, Collection<SortedMap<String, String>> labelSets) {
+    return Stream.concat(Stream.of(client), labelSets.stream().map(client::withLabels)).toList();
+  }
+
+  /** Estimates the memory of this entry. */
+  int bytes() {
+    return 600
+        + 400 * (requests.size() + labelSets.size())
+        + 100 * (application.files().size() + application.items().size() + unread.size())
+        + 60 * application.profiles().size();
+  }
+}

@@ -1,0 +1,85 @@
+package dev.muster.config.application;
+
+import dev.muster.config.effective.Preview;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The two states that a {@link ChangeAnalysis} compares.
+ *
+ * @param items the names of the changed items
+ * @param secrets those that are secret on either side. They are empty in {@code after}
+ * @param canaries the rollouts whose content counts as published
+ * @param isApplied false if the state machine has rejected an edit, which {@code after} then lacks
+ */
+record PreviewedChange(
+    String namespace,
+    State before,
+    State after,
+    Set<String> items,
+    SortedSet<String> secrets,
+    List<Rollout> canaries,
+    boolean isApplied) {
+  static PreviewedChange of(State state, String namespace, List<Preview.Edit> edits) {
+    Set<String> items = new HashSet<>();
+    SortedSet<String> secrets = new TreeSet<>();
+    boolean isApplied = true;
+    State after = Preview.withoutDataBudget(state);
+    // One at a time, because the edits together may exceed the size of a transaction.
+    for (Preview.Edit edit : edits) {
+      items.add(edit.item());
+      Content content = edit.content();
+      if (isSecret(state, namespace, edit)) {
+        secrets.add(edit.item());
+        content = content == null ? null : content.withData(Bytes.EMPTY, false);
+      }
+      Preview.PreviewResult result =
+          Preview.of(
+              after, namespace, List.of(new Preview.Edit(edit.item(), content, edit.metadata())));
+      isApplied &= result.rejection() == null;
+      after = result.state();
+    }
+    return new PreviewedChange(namespace, state, after, items, secrets, List.of(), isApplied);
+  }
+
+  static PreviewedChange ofWritten(State state, String namespace, Set<String> items) {
+    List<Rollout> canaries =
+        ChangeRollout.list(state, namespace).stream()
+            .filter(rollout -> !Collections.disjoint(items, rollout.itemNames()))
+            .map(ChangeRollout::first)
+            .filter(rollout -> !rollout.isHalted())
+            .toList();
+    return new PreviewedChange(namespace, state, state, items, new TreeSet<>(), canaries, true);
+  }
+
+  private static boolean isSecret(State state, String namespace, Preview.Edit edit) {
+    Node current = Configs.find(state, namespace, edit.item());
+    Content content = edit.content();
+    ItemMetadata metadata = edit.metadata();
+    return (current != null && Content.of(current).isEncrypted())
+        || (content != null && content.isEncrypted())
+        || (metadata != null && metadata.isSecret());
+  }
+
+  /** Returns an item's content after the change, or null if it is deleted. */
+  @Nullable Content newContent(String item) {
+    Rollout rollout = canaries.isEmpty() ? null : Rollouts.find(after, namespace, item);
+    Node node =
+        rollout == null ? Configs.find(after, namespace, item) : Configs.asItem(rollout.content());
+    return node == null ? null : Content.of(node);
+  }
+}

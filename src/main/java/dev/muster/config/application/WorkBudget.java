@@ -1,0 +1,63 @@
+package dev.muster.config.application;
+
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.ConfigSize;
+import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.effective.parse.Section;
+import dev.muster.config.item.Content;
+import dev.muster.store.core.Node;
+import java.util.List;
+
+/**
+ * Reads layers for one analysis or one update of the index, and limits its work. The unit is the
+ * work of merging one property, a few microseconds.
+ */
+final class WorkBudget {
+  private static final int SEARCH_UNITS = 20;
+  private static final int READ_UNITS = 4;
+  private static final int PARSED_PROPERTY_UNITS = 4;
+  private static final int PARSED_BYTES_PER_UNIT = 8;
+  private static final int RESOLVED_CHARS_PER_UNIT = 32;
+
+  /** Stands for a secret, so that no result depends on a secret's content. */
+  static final ParsedItem EMPTY = new ParsedItem(List.of(Section.EMPTY), null, ConfigSize.NONE);
+
+  private long unitsLeft = EffectiveLimits.ANALYSIS_UNITS_MAX;
+  private boolean hasRefused;
+
+  /** Counts a layer search. Returns false, and the search must not run, if no budget is left. */
+  boolean trySearch() {
+    hasRefused |= unitsLeft <= 0;
+    unitsLeft -= SEARCH_UNITS;
+    return !hasRefused;
+  }
+
+  boolean hasRefused() {
+    return hasRefused;
+  }
+
+  /** Parses an item by a client's rules. A secret counts as empty. */
+  ParsedItem read(ClientSpec client, String item, Node node) {
+    unitsLeft -= READ_UNITS;
+    if (Content.of(node).isEncrypted()) {
+      return EMPTY;
+    }
+    ParsedItemCache parser = ParsedItemCache.SHARED.forClient(client);
+    ParsedItem cached = parser.getIfCached(item, node);
+    return cached == null ? parsed(parser.get(item, node)) : cached;
+  }
+
+  /** Counts an item that had to be parsed. */
+  ParsedItem parsed(ParsedItem item) {
+    unitsLeft -=
+        item.size().properties() * PARSED_PROPERTY_UNITS
+            + item.size().bytes() / PARSED_BYTES_PER_UNIT;
+    return item;
+  }
+
+  void merged(ConfigSize size) {
+    unitsLeft -= size.properties() + size.chars() / RESOLVED_CHARS_PER_UNIT;
+  }
+}

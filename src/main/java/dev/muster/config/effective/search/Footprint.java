@@ -1,0 +1,86 @@
+package dev.muster.config.effective.search;
+
+import dev.muster.config.effective.layer.RepositoryLayout;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names that a layer search depends on, including those of items that do not exist. A write can
+ * change the search's result only if the footprint of the written items overlaps the search's.
+ *
+ * <p>A search depends on stems such as {@code shared/db}. A stem covers every item whose name
+ * continues with a separator, and so all formats, profiles and variants of a file. Only hashes are
+ * stored, so an overlap means "may be affected".
+ */
+public final class Footprint {
+  private static final String SEPARATORS = ".-+";
+
+  /** Replaces the folder of a stem that has a wildcard. */
+  private static final String ANY_FOLDER = "*/";
+
+  private final int[] sortedHashes;
+
+  private Footprint(IntStream hashes) {
+    sortedHashes = hashes.sorted().distinct().toArray();
+  }
+
+  /** Returns the footprint of a search that looked for these stems and item names. */
+  public static Footprint ofSearch(Collection<String> stems) {
+    return new Footprint(
+        Stream.concat(stems.stream(), Stream.of(RepositoryLayout.ITEM))
+            .mapToInt(stem -> normalize(stem).hashCode()));
+  }
+
+  private static String normalize(String stem) {
+    if (stem.contains("*")) {
+      return ANY_FOLDER + fileName(stem);
+    }
+    List<String> segments = Folders.segments(stem);
+    return segments == null ? stem : String.join("/", segments);
+  }
+
+  /** Returns the footprint of a write that creates, changes or deletes these items. */
+  public static Footprint ofItems(Collection<String> items) {
+    IntStream.Builder hashes = IntStream.builder();
+    for (String item : items) {
+      String file = fileName(item);
+      String folder = item.substring(0, item.length() - file.length());
+      for (int end = 0; end <= file.length(); end++) {
+        if (end == file.length() || SEPARATORS.indexOf(file.charAt(end)) >= 0) {
+          String stem = file.substring(0, end);
+          hashes.add((folder + stem).hashCode()).add((ANY_FOLDER + stem).hashCode());
+        }
+      }
+    }
+    return new Footprint(hashes.build());
+  }
+
+  private static String fileName(String name) {
+    return name.substring(name.lastIndexOf('/') + 1);
+  }
+
+  /** Returns whether a write with the other footprint may affect this search. */
+  public boolean overlaps(Footprint write) {
+    for (int hash : sortedHashes) {
+      if (Arrays.binarySearch(write.sortedHashes, hash) >= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Footprint footprint
+        && Arrays.equals(sortedHashes, footprint.sortedHashes);
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(sortedHashes);
+  }
+}
