@@ -30,7 +30,8 @@ export async function getEffective(
   { app = "", profile, labels }: Partial<ConfigSelection>,
   signal: AbortSignal,
 ): Promise<Configuration> {
-  const options = { path: { namespace, app }, query: { profile, labels }, signal };
+  const query = { profile, labels, asApplication: true };
+  const options = { path: { namespace, app }, query, signal };
   return formWith("activeProfiles", await get(EFFECTIVE, options));
 }
 

@@ -33,7 +33,6 @@ public final class CanaryBench {
   private static final int WARM_UP_FLEET = 1_000;
   private static final int WARM_UP_RUNS = 3;
   private static final Duration IDLE_FOR = Duration.ofMillis(600);
-  private static final Duration IDLE_CPU = Duration.ofMillis(60);
 
   private final MusterClient admin = new MusterClient(Duration.ofSeconds(60));
   private final MusterCluster cluster;
@@ -120,18 +119,8 @@ public final class CanaryBench {
         .toList();
   }
 
-  /** Waits until the server has finished its background work too. */
   private long cpuNanosOnceIdle() throws InterruptedException {
-    long now = Jvm.cpuNanos(Measurement.handles(cluster));
-    for (int i = 0; i < 500; i++) {
-      long before = now;
-      Thread.sleep(IDLE_FOR.toMillis());
-      now = Jvm.cpuNanos(Measurement.handles(cluster));
-      if (now - before <= IDLE_CPU.toNanos()) {
-        return before;
-      }
-    }
-    throw new IllegalStateException("The server did not become idle.");
+    return Jvm.cpuNanosOnceIdle(Measurement.handles(cluster), IDLE_FOR);
   }
 
   /** Named clients that watch one item, with one connection each. */

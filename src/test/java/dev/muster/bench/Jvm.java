@@ -40,6 +40,21 @@ final class Jvm {
         .sum();
   }
 
+  /** Returns {@link #cpuNanos} once the processes have used under a tenth of a core for a time. */
+  static long cpuNanosOnceIdle(List<ProcessHandle> processes, Duration idleFor)
+      throws InterruptedException {
+    long now = cpuNanos(processes);
+    for (int i = 0; i < 500; i++) {
+      long before = now;
+      Thread.sleep(idleFor.toMillis());
+      now = cpuNanos(processes);
+      if (now - before <= idleFor.toNanos() / 10) {
+        return before;
+      }
+    }
+    throw new IllegalStateException("The server did not become idle.");
+  }
+
   private static String jcmd(long pid, String command) throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(

@@ -14,7 +14,10 @@ import dev.muster.gitsource.SourceProgress.Phase;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -128,6 +131,53 @@ class SourceApplicationsTest extends SourceFixture {
 
     push("shared/db.yml", null); // Config Server ignores a missing import.
     assertEquals(Phase.SYNCED, progress().phase());
+  }
+
+  @Test
+  void checksTheLastOfManyApplications() {
+    String shared =
+        IntStream.range(0, 600).mapToObj(i -> "k" + i + ": 1\n").collect(Collectors.joining());
+    List<String> files = new ArrayList<>(List.of("application.yml", shared, "lib/db.yml", "a: 1"));
+    for (int i = 100; i < 399; i++) {
+      files.addAll(List.of("app" + i + ".yml", "a: 1"));
+    }
+    files.addAll(List.of("zoo.yml", "muster.include: lib/db.yml"));
+    follow(files.toArray(String[]::new));
+
+    push("lib/db.yml", null, "application.yml", shared + "added: 1");
+
+    assertFails("zoo.yml", "does not exist");
+    assertEquals("a: 1", content("lib/db.yml"));
+  }
+
+  @Test
+  void rejectsBrokenProfileOfImportedFile() {
+    follow("till.yml", "spring.config.import: shared/db.yml", "shared/db.yml", "a: 1");
+
+    push("shared/db-prod.yml", "a: [");
+
+    assertFails("shared/db-prod.yml", "with profile prod");
+  }
+
+  @Test
+  void publishesJsonListThatSpringDoesNotRead() {
+    follow("till.yml", "spring.application.name: till");
+
+    push("till.json", "[1, 2]");
+
+    assertEquals(Phase.SYNCED, progress().phase(), progress().status()::toString);
+    assertEquals("[1, 2]", content("till.json"));
+  }
+
+  @Test
+  void warnsOfFilesThatAnApplicationDoesNotGetAsWritten() {
+    follow("till.properties", "spring.application.name=till");
+
+    push("till.properties", "spring.application.name=till\nv=Zürich", "till.env", "A=1");
+
+    assertEquals(Phase.SYNCED, progress().phase());
+    String warnings = progress().status().warnings().toString();
+    assertTrue(warnings.contains("till.env") && warnings.contains("ISO-8859-1"), warnings);
   }
 
   @Test

@@ -124,6 +124,19 @@ public final class ApplicationIndex {
         .toList();
   }
 
+  /**
+   * Returns a client with the rules by which its application reads. If its processes differ, those
+   * with the client's profiles count.
+   */
+  public ClientSpec withOwnRules(ClientSpec client) {
+    IndexedApplication entry = entries.get(client.app());
+    List<ClientSpec> requests = entry == null ? List.of() : entry.requests();
+    return requests.stream()
+        .min(Comparator.comparing(request -> !request.profiles().equals(client.profiles())))
+        .map(request -> request.withProfiles(client.profiles()).withLabels(client.labels()))
+        .orElse(client);
+  }
+
   /** Returns the applications that read an item, and those whose files a limit left unknown. */
   public Set<String> readers(String item) {
     return entries.values().stream()

@@ -86,6 +86,11 @@ public record EffectiveParams(
         isDetailed());
   }
 
+  /** Returns whether the request chooses the loader or the layers itself. */
+  boolean hasOwnRules() {
+    return isSpring() || items != null || extensions != null;
+  }
+
   boolean isSpring() {
     return as.equals("spring");
   }

@@ -18,13 +18,16 @@ import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.config.ConfigHttp;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
+import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.effective.AppQuery;
+import dev.muster.service.config.effective.ApplicationRules;
 import dev.muster.service.config.effective.ConfigServerSettings;
 import dev.muster.service.config.effective.Configuration;
 import dev.muster.service.config.effective.EffectiveService;
+import dev.muster.service.config.effective.EffectiveService.Resolved;
 import dev.muster.service.config.effective.SpringConfiguration;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
@@ -34,6 +37,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -50,10 +54,16 @@ import org.jboss.resteasy.reactive.RestQuery;
 @Tag(name = "Configuration")
 public class EffectiveResource {
   private final EffectiveService configs;
+  private final ApplicationRules applicationRules;
   private final ResponseCache cache;
   private final ConfigServerSettings spring;
 
-  EffectiveResource(EffectiveService configs, ResponseCache cache, ConfigServerSettings spring) {
+  EffectiveResource(
+      EffectiveService configs,
+      ApplicationRules applicationRules,
+      ResponseCache cache,
+      ConfigServerSettings spring) {
+    this.applicationRules = applicationRules;
     this.configs = configs;
     this.cache = cache;
     this.spring = spring;
@@ -94,7 +104,16 @@ public class EffectiveResource {
           @RestQuery
           @DefaultValue("true")
           boolean rollouts,
+      @Parameter(
+              description =
+                  "`true` shows what the application gets: it uses the loader and the items with which its processes read")
+          @RestQuery
+          boolean asApplication,
       @BeanParam PollParams poll) {
+    if (asApplication && params.hasOwnRules()) {
+      throw MusterException.invalidParameter(
+          "asApplication", "must not be combined with items, extensions or as=spring");
+    }
     AppQuery query = params.isSpring() ? params.springQuery(spring) : params.query();
     String format = params.as();
     String prefix = params.variablePrefix();
@@ -107,8 +126,14 @@ public class EffectiveResource {
                     ? Json.encode(SpringConfiguration.of(merged.layers(), spring.overrides()))
                     : encode(
                         format, prefix, merged, () -> Configuration.of(query.client(), merged)));
-    return configs
-        .resolve(call(), query, rollouts, poll.options(), ConfigHttp.tracking(poll), renderer)
+    Call call = call();
+    Function<AppQuery, Uni<Versioned<Resolved<byte[]>>>> resolve =
+        own ->
+            configs.resolve(
+                call, own, rollouts, poll.options(), ConfigHttp.tracking(poll), renderer);
+    return (asApplication
+            ? applicationRules.apply(call, query, poll.options()).flatMap(resolve::apply)
+            : resolve.apply(query))
         .map(
             result ->
                 HttpResult.from(

@@ -303,4 +303,16 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
     get("x", "?profile=" + profiles).statusCode(400).body("parameter", equalTo("profile"));
     get("x", "?labels=" + labels).statusCode(400).body("parameter", equalTo("labels"));
   }
+
+  @Test
+  void showsWhatTheApplicationGets() {
+    put("till.properties", "spring.application.name=till\nv=Zürich");
+    put("till.json", "{\"unread\": 1}");
+    put("cart.properties", "v=Zürich");
+
+    get("till", "?as=flat").body("v", equalTo("Zürich"), "unread", equalTo("1"));
+    get("till", "?as=flat&asApplication=true").body("v", equalTo("ZÃ¼rich"), "unread", nullValue());
+    get("cart", "?as=flat&asApplication=true").body("v", equalTo("Zürich"));
+    get("cart", "?items=db.yaml&asApplication=true").statusCode(400);
+  }
 }

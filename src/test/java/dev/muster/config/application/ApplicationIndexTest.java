@@ -1,0 +1,122 @@
+package dev.muster.config.application;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import dev.muster.config.application.Application.Loader;
+import dev.muster.config.effective.Preview.Edit;
+import dev.muster.config.effective.ShopNamespace;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.item.Content;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.State;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ApplicationIndexTest {
+  private final ShopNamespace shop = new ShopNamespace().enableAppNamedLayers();
+
+  @AfterEach
+  void close() {
+    shop.close();
+  }
+
+  private ApplicationIndex index() {
+    return ApplicationIndex.of(shop.state(), "shop");
+  }
+
+  private List<String> names() {
+    return index().applications().stream().map(Application::name).toList();
+  }
+
+  private ChangeAnalysis analyze(String item, String yaml) {
+    var content = new Content("application/yaml", Bytes.utf8(yaml));
+    return ChangeAnalysis.of(shop.state(), "shop", List.of(new Edit(item, content)));
+  }
+
+  @Test
+  void anItemThatAClientNamesBelongsToItsApplication() {
+    shop.put("cart.yaml", "a: 1").put("db.yaml", "b: 2");
+    var client =
+        new ClientSpec(
+            "shop",
+            "cart",
+            List.of("prod"),
+            new TreeMap<>(),
+            List.of("db.yaml"),
+            ClientSpec.EXTENSIONS);
+    shop.observe("cart", new ObservedRead.Effective(client));
+
+    assertEquals(
+        List.of(
+            new Application(
+                "cart",
+                List.of("prod"),
+                List.of("cart.yaml"),
+                List.of("cart.yaml", "db.yaml"),
+                Loader.MUSTER)),
+        index().applications());
+    assertEquals(Map.of("db.yaml", Set.of("cart")), analyze("db.yaml", "b: 3").readers());
+  }
+
+  @Test
+  void aRegisteredServiceIsAnApplicationAndNoProfile() {
+    shop.put("till.yml", "a: 1").put("till-gateway.yml", "a: 2");
+    assertEquals(List.of("till"), names());
+
+    shop.register("till-gateway", "g1", Map.of());
+
+    assertEquals(List.of("till", "till-gateway"), names());
+    assertEquals(List.of(), index().find("till").profiles());
+    assertEquals(Set.of("till-gateway"), index().readers("till-gateway.yml"));
+  }
+
+  @Test
+  void aWriteRescansOnlyItsReaders() {
+    shop.put("application.yml", "a: 0").put("till.yml", "a: 1").put("cart.yml", "a: 2");
+    IndexedApplication cart = index().entries().get("cart");
+
+    ChangeAnalysis analysis = analyze("till-prod.yml", "a: 3");
+    shop.put("till-prod.yml", "a: 3");
+
+    assertEquals(Map.of("till-prod.yml", Set.of("till")), analysis.readers());
+    assertEquals(List.of("prod"), index().find("till").profiles());
+    assertSame(cart, index().entries().get("cart"));
+  }
+
+  @Test
+  void anOlderStateGetsItsOwnIndex() {
+    shop.put("till.yml", "a: 1");
+    State older = shop.state();
+    shop.put("cart.yml", "a: 1");
+
+    assertEquals(List.of("cart", "till"), names());
+    assertNull(ApplicationIndex.of(older, "shop").find("cart"));
+  }
+
+  @Test
+  void anAnalysisThatReachesItsLimitIsIncomplete() {
+    // Each reference doubles the value, until it is as long as a configuration may be.
+    String doubling =
+        IntStream.range(1, 20)
+            .mapToObj(i -> "k%d: ${k%d}${k%d}\n".formatted(i, i - 1, i - 1))
+            .collect(Collectors.joining());
+    shop.put("application.yml", "k0: a\n" + doubling);
+    for (int i = 0; i < 400; i++) {
+      shop.put("app" + i + ".yml", "a: 1");
+    }
+
+    ChangeAnalysis analysis = analyze("application.yml", "k0: b\n" + doubling);
+
+    assertEquals(List.of(), analysis.regressions());
+    assertFalse(analysis.isComplete());
+  }
+}
