@@ -91,7 +91,7 @@ class ArchitectureTest {
       outbound format.selector store.memory
       outbox store.core store.namespace
       audit store.core store.hash store.leader store.replicated
-      subscription store.core store.hash store.memory store.replicated
+      subscription access.permission store.core store.hash store.memory store.replicated
       access audit store.core store.hash store.memory store.namespace store.replicated
       config audit format outbox store.core store.hash store.leader store.memory store.namespace \
       store.replicated store.watch

@@ -150,7 +150,7 @@ public final class SettingsRestore {
   }
 
   private List<Schema> schemasIn(State state) {
-    return Schemas.page(state, namespace, "", Integer.MAX_VALUE).entries();
+    return Schemas.page(state, namespace, "", Integer.MAX_VALUE, target -> true).entries();
   }
 
   private void putSchema(Schema schema, @Nullable Schema existing) {

@@ -72,20 +72,35 @@ final class ApiClient {
     return response.statusCode() != 304;
   }
 
-  /** Collects an array field from every page of a list. */
+  /** The entries of a list, and whether it leaves out what the caller may not read. */
+  record Entries(ArrayNode rows, boolean isFiltered) {}
+
+  /** Collects an array field from every page of a list. Fails if the list is filtered. */
   ArrayNode list(String field, Supplier<ApiRequest> request) {
-    return list(field, "cursor", request);
+    Entries entries = listVisible(field, request);
+    if (entries.isFiltered) {
+      throw new CliException(
+          "Permission denied. The command needs to read all " + field + ".", 403);
+    }
+    return entries.rows;
   }
 
-  ArrayNode list(String field, String cursorParameter, Supplier<ApiRequest> request) {
+  /** Collects an array field from every page of a list that may be filtered. */
+  Entries listVisible(String field, Supplier<ApiRequest> request) {
+    return listVisible(field, "cursor", request);
+  }
+
+  Entries listVisible(String field, String cursorParameter, Supplier<ApiRequest> request) {
+    boolean isFiltered = false;
     ArrayNode all = JSON.createArrayNode();
     String cursor = null;
     do {
       JsonNode page = json(request.get().param("limit", 1000).param(cursorParameter, cursor));
       page.path(field).forEach(all::add);
+      isFiltered |= page.path("filtered").asBoolean();
       cursor = page.hasNonNull("next") ? page.path("next").asText() : null;
     } while (cursor != null);
-    return all;
+    return new Entries(all, isFiltered);
   }
 
   /** Returns a successful response, whose body the caller closes, or throws the server's error. */

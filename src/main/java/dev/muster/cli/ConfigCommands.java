@@ -27,11 +27,12 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "List items.")
   void list(@Parameters(paramLabel = "PREFIX", arity = "0..1") @Nullable String prefix)
       throws IOException {
-    JsonNode items =
+    var items =
         connection
             .open()
-            .list("items", () -> connection.request("GET", "configs").param("prefix", prefix));
-    terminal.result(items, Terminal.table(items, "name", "revision", "size", "modified"));
+            .listVisible(
+                "items", () -> connection.request("GET", "configs").param("prefix", prefix));
+    terminal.list(items, "name", "revision", "size", "modified");
   }
 
   @Command(description = "Print an item.")

@@ -1,6 +1,5 @@
 package dev.muster.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -9,11 +8,12 @@ import picocli.CommandLine.Parameters;
 record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "List namespaces.")
   void list() throws IOException {
-    JsonNode all =
+    var all =
         connection
             .open()
-            .list("namespaces", () -> new ApiRequest("GET", "namespaces").param("counts", true));
-    terminal.result(all, Terminal.table(all, "name", "items", "services", "description"));
+            .listVisible(
+                "namespaces", () -> new ApiRequest("GET", "namespaces").param("counts", true));
+    terminal.list(all, "name", "items", "services", "description");
   }
 
   @Command(description = "Create a namespace.")

@@ -21,18 +21,16 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "List open change requests, newest first.")
   void list(@Option(names = "--all", description = "Include closed requests.") boolean all)
       throws IOException {
-    JsonNode requests =
+    var requests =
         connection
             .open()
-            .list(
+            .listVisible(
                 "requests",
                 "before",
                 () ->
                     connection.request("GET", "change-requests").param("open", all ? null : true));
-    terminal.result(
-        requests,
-        Terminal.table(
-            requests, "number", "state", "outcome", "version", "author", "modified", "message"));
+    terminal.list(
+        requests, "number", "state", "outcome", "version", "author", "modified", "message");
   }
 
   @Command(description = "Show a request's diffs, approvals and comments, and what blocks it.")

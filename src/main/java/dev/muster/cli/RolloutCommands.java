@@ -54,9 +54,9 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
 
   @Command(description = "List the rollouts in progress.")
   void list() throws IOException {
-    JsonNode all = connection.open().list("rollouts", () -> connection.request("GET", "rollouts"));
-    terminal.result(
-        all, Terminal.table(all, "name", "request", "state", "percent", "nextAt", "why"));
+    var all =
+        connection.open().listVisible("rollouts", () -> connection.request("GET", "rollouts"));
+    terminal.list(all, "name", "request", "state", "percent", "nextAt", "why");
   }
 
   @Command(description = "Show a rollout's progress. Exits with 3 if it is halted.")

@@ -25,8 +25,8 @@ final class ServicesCommand implements Callable<Integer> {
     ApiClient api = connection.open();
     String name = service;
     if (name == null) {
-      JsonNode all = api.list("services", () -> connection.request("GET", "services"));
-      terminal.result(all, Terminal.table(all, "name", "instances", "passing", "drained"));
+      var all = api.listVisible("services", () -> connection.request("GET", "services"));
+      terminal.list(all, "name", "instances", "passing", "drained");
     } else {
       JsonNode all =
           api.list("instances", () -> connection.request("GET", "services", name, "instances"));

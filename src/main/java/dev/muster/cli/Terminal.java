@@ -38,6 +38,14 @@ final class Terminal {
     }
   }
 
+  /** Prints a list as a table of the fields, and a note if it is filtered. */
+  void list(ApiClient.Entries entries, String... fields) {
+    result(entries.rows(), table(entries.rows(), fields));
+    if (entries.isFiltered()) {
+      note("The list is filtered: it shows only what you may read.");
+    }
+  }
+
   /** Writes content unchanged. */
   void content(byte[] bytes) {
     out.writeBytes(bytes);

@@ -43,6 +43,7 @@ public final class Call {
   private volatile @Nullable ServiceOperation operation;
   private volatile @Nullable AuditedOperation auditRecord;
   private volatile boolean revealedSecret;
+  private volatile boolean filtered;
   private volatile Duration waited = Duration.ZERO;
 
   public Call(Policy policy, Caller caller) {
@@ -183,19 +184,77 @@ public final class Call {
     return started;
   }
 
+  /**
+   * Starts reading a list, which needs {@code read} on the collection or on anything in it. The
+   * work must filter the list by {@link #visibility}.
+   */
+  public ServiceOperation list(Address collection) {
+    return perform(Action.READ).requiringWithin(Verb.READ, collection);
+  }
+
+  /**
+   * Returns what the caller may read of a collection, and marks the response if that is not all of
+   * it. A long poll must call this whenever it builds a response, because roles can change while it
+   * waits.
+   */
+  public Visibility visibility(Address collection) {
+    return visibility(Verb.READ, collection);
+  }
+
+  /** Like {@link #visibility(Address)}, for another verb or, if it is null, for any. */
+  public Visibility visibility(@Nullable Verb verb, Address collection) {
+    if (!waited.isZero()) {
+      reauthorize();
+    }
+    Identity identity = caller.identity();
+    Visibility visibility =
+        identity == Identity.ANYONE
+            ? Visibility.ALL
+            : Visibility.of(policy.effectivePermissions(identity), verb, collection);
+    if (visibility.isFiltered()) {
+      filtered = true;
+    }
+    return visibility;
+  }
+
+  /** Returns whether the result leaves out what the caller may not see. */
+  public boolean isFiltered() {
+    return filtered;
+  }
+
   public boolean isAllowed(@Nullable Verb verb, Address resource) {
     return policy.allows(caller.identity(), new Permission(verb, checkedAs.apply(resource)));
   }
 
+  /** Returns whether the verb is allowed on the resource or on anything below it. */
+  public boolean isAllowedWithin(Verb verb, Address resource) {
+    return policy.allows(caller.identity(), new Permission(verb, checkedAs.apply(resource), true));
+  }
+
   public void require(@Nullable Verb verb, Address resource) {
-    policy.require(caller.identity(), new Permission(verb, checkedAs.apply(resource)));
+    require(new Permission(verb, resource));
+  }
+
+  void require(Permission needed) {
+    policy.require(
+        caller.identity(),
+        new Permission(needed.verb(), checkedAs.apply(needed.resource()), needed.orBelow()));
+  }
+
+  /**
+   * Requires a verb on an item that the request did not name. If the caller has no permission on
+   * the item, the denial names the namespace's items instead.
+   */
+  public void requireOnUnnamedItem(Verb verb, String namespace, String item) {
+    Address address = Addresses.item(namespace, item);
+    require(verb, isAllowed(null, address) ? address : Addresses.configs(namespace));
   }
 
   /**
    * Returns a check that throws unless the caller may publish the namespace's item of that name.
    */
   public Consumer<String> publishAuthorizer(String namespace) {
-    return item -> require(Verb.PUBLISH, Addresses.item(namespace, item));
+    return item -> requireOnUnnamedItem(Verb.PUBLISH, namespace, item);
   }
 
   /** Checks credentials and permissions again. Either may be revoked while a call waits. */

@@ -38,8 +38,11 @@ public class Policy {
       return true;
     }
     Verb verb = permission.verb();
-    return verb == null
-        ? authorizer.hasAnyAccess(store.local(), identity, permission.resource())
+    if (verb == null) {
+      return authorizer.hasAnyAccess(store.local(), identity, permission.resource());
+    }
+    return permission.orBelow()
+        ? effectivePermissions(identity).allowsAtOrBelow(verb, permission.resource())
         : authorizer.isAllowed(store.local(), identity, verb, permission.resource());
   }
 

@@ -49,6 +49,12 @@ public final class ServiceOperation {
     return this;
   }
 
+  /** Requires the verb on the address or on anything below it. The work checks each entry. */
+  public ServiceOperation requiringWithin(Verb verb, Address collection) {
+    permissions.add(new Permission(verb, collection, true));
+    return this;
+  }
+
   /**
    * Runs the work if the caller is allowed to. The result is held back until its audit event is
    * written. Every failure is a {@link MusterException}.
@@ -81,7 +87,7 @@ public final class ServiceOperation {
 
   void checkPermissions() {
     for (Permission permission : permissions) {
-      call.require(permission.verb(), permission.resource());
+      call.require(permission);
     }
   }
 

@@ -23,19 +23,21 @@ final class ClientScan {
   private static final long IDLE_MILLIS_MAX = 5_000;
 
   private final RevisionView view;
+  private final WatchScope scope;
   private final Map<ClientIdentity, Group> groups = new HashMap<>();
 
   /** The current revisions of each shared item list, so that they are looked up only once. */
   private final IdentityHashMap<Object, long[]> revisions = new IdentityHashMap<>();
 
-  private ClientScan(RevisionView view) {
+  private ClientScan(RevisionView view, WatchScope scope) {
+    this.scope = scope;
     this.view = view;
   }
 
   /** Lists the matching clients, most out of date first. */
   static SubscriptionListing<ClientSummary> clients(
       SubscriptionRegistry registry, RevisionView view, ClientFilter filter) {
-    ClientScan scan = new ClientScan(view);
+    ClientScan scan = new ClientScan(view, filter.scope());
     registry.listeners.entries.forEach(scan::addListener);
     registry.forEachSubscriber(scan::addSubscriber);
     registry.readers.clients.forEach(scan::addReader);
@@ -55,18 +57,19 @@ final class ClientScan {
   }
 
   private void addListener(ListenerEntry entry) {
-    Group group = addRequest(entry.status(0, view), entry.targets.size());
+    Group group = addRequest(entry.status(0, view), scope.count(entry.targets));
     group.listeners.add(entry);
     long[] current = entry.isWaitingBatch() ? new long[0] : currentRevisions(entry.targets);
     for (int i = 0; i < current.length; i++) {
-      if (entry.isBehind(i, current[i], view)) {
+      if (entry.isBehind(i, current[i], view) && scope.includes(entry.targets, i)) {
         group.addBehind(entry.heldRevision(i));
       }
     }
   }
 
   private void addSubscriber(Path service, SubscriberStatus status) {
-    if (status.connected() || status.idleMillis() < IDLE_MILLIS_MAX) {
+    if ((status.connected() || status.idleMillis() < IDLE_MILLIS_MAX)
+        && scope.includes(TargetType.SERVICE, service.toString())) {
       Group group = addRequest(status, 1);
       long current = view.serviceRevision(service);
       long held = Math.max(0, status.heldRevision());
@@ -88,7 +91,9 @@ final class ClientScan {
       known.watches.forEach(watch -> services.add(watch.path()));
     }
     reads.keySet().stream()
-        .filter(target -> target.type() == TargetType.PREFIX)
+        .filter(
+            target ->
+                target.type() == TargetType.PREFIX && scope.includes(target.type(), target.path()))
         .forEach(target -> covered.add(WatchTargets.prefix(target.path(), 0)));
     reads.forEach(
         (target, read) -> {
@@ -96,7 +101,7 @@ final class ClientScan {
               target.type() == TargetType.ITEM
                   ? covered.stream().anyMatch(targets -> targets.indexOf(target.path()) >= 0)
                   : services.contains(target.path());
-          if (!isCovered) {
+          if (!isCovered && scope.includes(target.type(), target.path())) {
             addRead(target, read.status(identity, view), read.hasMoved);
           }
         });
@@ -155,12 +160,16 @@ final class ClientScan {
       WatchTargets targets = entry.targets;
       TargetType type = targets.isPrefix() ? TargetType.PREFIX : TargetType.ITEM;
       long[] all = entry.isWaitingBatch() ? null : currentRevisions(targets);
-      int end = all == null ? Math.min(targets.size(), max) : all.length;
-      for (int i = 0, behind = 0; i < end && behind < max; i++) {
+      for (int i = 0, seen = 0, behind = 0;
+          i < targets.size() && (all == null ? seen : behind) < max;
+          i++) {
+        if (!scope.includes(targets, i)) {
+          continue;
+        }
         long current = all == null ? view.configRevision(targets.path(i), false) : all[i];
         boolean isBehind = entry.isBehind(i, current, view);
         behind += isBehind ? 1 : 0;
-        if (isBehind || i < max) {
+        if (seen++ < max || isBehind) {
           long held = Math.max(0, entry.heldRevision(i));
           watches.add(new Watch(type, targets.path(i), held, current, isBehind));
         }

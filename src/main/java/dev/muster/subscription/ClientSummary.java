@@ -48,10 +48,16 @@ public record ClientSummary(
   /**
    * Selects clients by a case-insensitive substring of their name, address, user agent or protocol.
    */
-  public record ClientFilter(@Nullable String search, boolean onlyBehind, int limit) {
+  public record ClientFilter(
+      @Nullable String search, boolean onlyBehind, int limit, WatchScope scope) {
+    public ClientFilter(@Nullable String search, boolean onlyBehind, int limit) {
+      this(search, onlyBehind, limit, WatchScope.ALL);
+    }
+
     boolean matches(ClientSummary client) {
       ClientIdentity id = client.identity();
-      return (!onlyBehind || client.behind > 0)
+      return (scope.isAll() || client.watching > 0)
+          && (!onlyBehind || client.behind > 0)
           && (search == null
               || contains(id.client(), search)
               || contains(id.address(), search)

@@ -21,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,6 +148,32 @@ public final class ClusterSubscriptions {
     return send(allNodes(), request, SubscriptionRegistry.SCAN_TIMEOUT_MILLIS)
         .thenApply(
             pages -> ListenerCounts.merge(pages.byNode.values(), page.limit(), pages.silent));
+  }
+
+  /**
+   * Like {@link #listenerCounts(PageRequest)}, for some targets only. Reads on until the page is
+   * full, so that it never ends with another target.
+   */
+  public CompletableFuture<ListenerCounts> listenerCounts(
+      PageRequest page, Predicate<ListenerCounts.Target> visible) {
+    return appendVisible(new ListenerCounts(List.of(), true, 0, new TreeSet<>()), page, visible);
+  }
+
+  private CompletableFuture<ListenerCounts> appendVisible(
+      ListenerCounts found, PageRequest page, Predicate<ListenerCounts.Target> visible) {
+    return listenerCounts(
+            new PageRequest(
+                page.folder(), page.prefix(), page.after(), SubscriberLimits.LISTED_MAX))
+        .thenCompose(
+            next -> {
+              ListenerCounts all = found.append(next, visible, page.limit());
+              if (all.hasMore() || !next.hasMore()) {
+                return CompletableFuture.completedFuture(all);
+              }
+              ListenerCounts.Target last = next.counts().get(next.counts().size() - 1).target();
+              return appendVisible(
+                  all, new PageRequest(page.folder(), page.prefix(), last, page.limit()), visible);
+            });
   }
 
   /**

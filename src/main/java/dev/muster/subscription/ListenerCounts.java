@@ -1,10 +1,13 @@
 package dev.muster.subscription;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,16 @@ public record ListenerCounts(
    * @param after the last target of the previous page, or null for the first page
    */
   public record PageRequest(String folder, String prefix, @Nullable Target after, int limit) {}
+
+  /** Appends the visible targets of the next page. The result has more if they exceed the limit. */
+  ListenerCounts append(ListenerCounts next, Predicate<Target> visible, int limit) {
+    List<Count> all = new ArrayList<>(counts);
+    next.counts.stream().filter(count -> visible.test(count.target)).forEach(all::add);
+    SortedSet<String> silent = new TreeSet<>(silentNodes);
+    silent.addAll(next.silentNodes);
+    return new ListenerCounts(
+        all.stream().limit(limit).toList(), all.size() > limit, next.untracked, silent);
+  }
 
   /** Adds up the nodes' pages. The result ends where the first truncated page ends. */
   static ListenerCounts merge(

@@ -1,5 +1,6 @@
 package dev.muster.subscription;
 
+import dev.muster.access.permission.Address;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.peer.PeerCodec;
 import dev.muster.store.replicated.peer.Peers;
@@ -52,6 +53,9 @@ final class SubscriptionCodec {
   private static final int CLIENTS = 3;
   private static final int ARRIVALS = 4;
   private static final int CONSUMERS = 5;
+
+  /** A type of its own, so that a node that cannot filter fails and is reported as silent. */
+  private static final int CLIENTS_IN_SCOPE = 6;
 
   /** Encoded as 1, 2 and 3. */
   private static final List<TargetType> TARGET_TYPES =
@@ -170,8 +174,15 @@ final class SubscriptionCodec {
           writeOptional(out, filter.search());
           out.writeBoolean(filter.onlyBehind());
           out.writeInt(filter.limit());
+          if (!filter.scope().isAll()) {
+            out.writeInt(filter.scope().granted().size());
+            for (Address address : filter.scope().granted()) {
+              out.writeUTF(address.toString());
+            }
+          }
         };
-    return request(CLIENTS, minRevision, body, SubscriptionCodec::readClients);
+    int type = filter.scope().isAll() ? CLIENTS : CLIENTS_IN_SCOPE;
+    return request(type, minRevision, body, SubscriptionCodec::readClients);
   }
 
   static Request<SubscriptionListing<ServiceConsumer>> consumers(Path services) {
@@ -213,8 +224,15 @@ final class SubscriptionCodec {
         yield registry.scan(
             minRevision, view -> encodeCounts(ListenerScan.counts(table, view, page)));
       }
-      case CLIENTS -> {
-        var filter = new ClientFilter(readOptional(in), in.readBoolean(), in.readInt());
+      case CLIENTS, CLIENTS_IN_SCOPE -> {
+        var filter =
+            new ClientFilter(
+                readOptional(in),
+                in.readBoolean(),
+                in.readInt(),
+                type == CLIENTS
+                    ? WatchScope.ALL
+                    : new WatchScope(readList(in, data -> Address.parse(in.readUTF()))));
         yield registry.scan(
             minRevision, view -> encodeClients(ClientScan.clients(registry, view, filter)));
       }

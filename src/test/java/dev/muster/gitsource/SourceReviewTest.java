@@ -212,7 +212,7 @@ class SourceReviewTest extends SourceFixture {
     assertEquals(Phase.HALTED, progress().phase());
     String revert = push("a.txt", "1", "b.txt", "1");
     assertEquals(revert, progress().current().id());
-    assertEquals(List.of(), Rollouts.page(store.local(), NS, "", 10).entries());
+    assertEquals(List.of(), Rollouts.page(store.local(), NS, "", 10, item -> true).entries());
   }
 
   /** Pushes a commit whose request fits in the data budget, but whose publication does not. */

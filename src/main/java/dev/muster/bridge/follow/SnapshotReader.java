@@ -136,7 +136,8 @@ public record SnapshotReader(State state, String namespace, List<String> prefixe
 
   private List<SnapshotSchema> schemas() {
     List<SnapshotSchema> schemas = new ArrayList<>();
-    for (var schema : Schemas.page(state, namespace, "", ConfigLimits.SCHEMAS_MAX).entries()) {
+    for (var schema :
+        Schemas.page(state, namespace, "", ConfigLimits.SCHEMAS_MAX, target -> true).entries()) {
       boolean coversFolder = schema.scope() == Schemas.Scope.PREFIX;
       if (ConfigSnapshot.selects(prefixes, schema.target() + (coversFolder ? "/" : ""))) {
         schemas.add(

@@ -4,6 +4,7 @@ import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.Layers;
+import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.config.effective.merge.EffectiveConfig.Setting;
 import dev.muster.config.effective.merge.Template;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,7 @@ public final class KeySearch {
   private final String namespace;
   private final EffectiveConfigs configs;
   private final ParsedItemCache parsed;
+  private Predicate<String> visible = item -> true;
   private boolean truncated;
   private long mergedProperties;
   private long mergedChars;
@@ -89,6 +92,12 @@ public final class KeySearch {
     this.parsed = parsed;
   }
 
+  /** Restricts the search to some items, and to the configurations that read no others. */
+  public KeySearch only(Predicate<String> items) {
+    visible = items;
+    return this;
+  }
+
   /** Visits the items one at a time, because all parsed items together could exhaust the heap. */
   private void forEachItem(Consumer<Item> action) {
     String after = "";
@@ -101,7 +110,9 @@ public final class KeySearch {
       for (ConfigPages.Item item : page.items()) {
         after = item.name();
         Content content = Content.of(item.node());
-        if (content.isEncrypted() || !content.format(item.name()).isStructured()) {
+        if (!visible.test(item.name())
+            || content.isEncrypted()
+            || !content.format(item.name()).isStructured()) {
           continue;
         }
         examined++;
@@ -193,7 +204,8 @@ public final class KeySearch {
     boolean optedIn = settings != null && Namespaces.hasAppNamedLayers(settings);
     int computed = 0;
     for (Applications.Application app : configs.applications(state, namespace).all()) {
-      if (!optedIn && app.items().stream().noneMatch(item -> item.contains("/"))) {
+      if (app.items().stream().noneMatch(visible)
+          || (!optedIn && app.items().stream().noneMatch(item -> item.contains("/")))) {
         continue;
       }
       for (ClientSpec client : app.clients(namespace).toList()) {
@@ -226,10 +238,16 @@ public final class KeySearch {
     String app = client.app();
     String profile = client.profiles().isEmpty() ? null : client.profiles().get(0);
     EffectiveConfig effective;
+    ReadItems read = new ReadItems();
     try {
-      effective = merge(configs.layers(state, client));
+      effective = merge(configs.layers(state, client, read));
     } catch (EffectiveException e) {
-      return new AffectedApplication(app, profile, null, null, null, List.of(), e.detail());
+      return read.items.stream().allMatch(visible)
+          ? new AffectedApplication(app, profile, null, null, null, List.of(), e.detail())
+          : null;
+    }
+    if (!read.items.stream().allMatch(visible)) {
+      return null;
     }
     Setting winner = effective.properties().get(key);
     List<String> through = dependents(effective, key);
@@ -241,6 +259,21 @@ public final class KeySearch {
     Property property = winner.property();
     return new AffectedApplication(
         app, profile, winner.layer().item(), property.line(), property.value(), through, null);
+  }
+
+  /** Collects the items that a configuration reads, and withholds secrets. */
+  private static final class ReadItems implements Viewer {
+    final List<String> items = new ArrayList<>();
+
+    @Override
+    public boolean mayReveal(String item) {
+      return false;
+    }
+
+    @Override
+    public void checkRead(String item) {
+      items.add(item);
+    }
   }
 
   private EffectiveConfig merge(Layers layers) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -33,9 +34,15 @@ public final class Histories {
    * ConfigLimits#PAGE_SCAN_MAX} of them.
    *
    * @param afterItem {@code ""} for the first page
+   * @param visible selects items by name. The others do not count as scanned, and never end a page
    */
   public static Page page(
-      State state, String namespace, String afterItem, int limit, boolean deletedOnly) {
+      State state,
+      String namespace,
+      String afterItem,
+      int limit,
+      boolean deletedOnly,
+      Predicate<String> visible) {
     Node all = state.tree().find(Releases.path(namespace));
     List<History> found = new ArrayList<>();
     if (all == null) {
@@ -46,6 +53,9 @@ public final class Histories {
     for (Map.Entry<String, Node> entry :
         all.children().tailMap(Segments.encode(afterItem), false).entrySet()) {
       String item = Segments.decode(entry.getKey());
+      if (!visible.test(item)) {
+        continue;
+      }
       History history = history(item, entry.getValue());
       if (history != null && (history.isDeleted() || !deletedOnly)) {
         if (found.size() == limit) {

@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +75,12 @@ public final class RecentChanges {
 
   /** Returns a page, excluding the leftovers of deleted namespaces. */
   public static Page page(State state, Selection selection) {
-    PriorityQueue<Head> heads = newestHeads(state, selection);
+    return page(state, selection, (namespace, item) -> true);
+  }
+
+  /** Returns a page of the items that a predicate on namespace and name selects. */
+  public static Page page(State state, Selection selection, BiPredicate<String, String> visible) {
+    PriorityQueue<Head> heads = newestHeads(state, selection, visible);
     List<Change> found = new ArrayList<>();
     Position last = selection.after;
     int scanned = 0;
@@ -101,7 +107,8 @@ public final class RecentChanges {
    * Finds each item's first release after the cursor, and retains only as many of the newest as the
    * page can scan. No other item can appear on the page.
    */
-  private static PriorityQueue<Head> newestHeads(State state, Selection selection) {
+  private static PriorityQueue<Head> newestHeads(
+      State state, Selection selection, BiPredicate<String, String> visible) {
     int headsMax = (selection.filter == null ? selection.limit : selection.scanMax) + 1;
     PriorityQueue<Head> oldestFirst = new PriorityQueue<>(Comparator.reverseOrder());
     String start = Segments.encode(selection.prefix);
@@ -114,7 +121,8 @@ public final class RecentChanges {
         if (!history.getKey().startsWith(start)) {
           break;
         }
-        if (isTooOld(history.getValue(), oldestFirst, headsMax)) {
+        if (isTooOld(history.getValue(), oldestFirst, headsMax)
+            || !visible.test(namespace.getKey(), Segments.decode(history.getKey()))) {
           continue;
         }
         Head head = Head.first(namespace.getKey(), history, selection.after);

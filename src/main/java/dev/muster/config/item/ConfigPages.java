@@ -31,6 +31,7 @@ public final class ConfigPages {
    * @param afterName must start with the prefix; {@code ""} for the first page
    * @param limit the maximum number of items
    * @param bytesMax the maximum total content size; the first item always fits
+   * @param visible selects items by name. The others do not count as scanned, and never end a page
    * @param filter an additional filter on the items that match the prefix
    * @param scanLimit can make a page short or even empty
    */
@@ -40,6 +41,7 @@ public final class ConfigPages {
       String afterName,
       int limit,
       long bytesMax,
+      Predicate<String> visible,
       Predicate<Item> filter,
       ScanLimit scanLimit) {}
 
@@ -66,6 +68,7 @@ public final class ConfigPages {
             afterName,
             limit,
             Long.MAX_VALUE,
+            name -> true,
             item -> true,
             ScanLimit.UNBOUNDED));
   }
@@ -143,7 +146,7 @@ public final class ConfigPages {
         }
         boolean onCursor = child.getKey().equals(cursor);
         String childName = name + child.getKey();
-        if (!onCursor && Configs.isItem(child.getValue())) {
+        if (!onCursor && Configs.isItem(child.getValue()) && selection.visible.test(childName)) {
           visit(new Item(childName, child.getValue()));
           if (more) {
             return;

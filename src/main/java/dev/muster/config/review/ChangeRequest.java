@@ -31,6 +31,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -220,9 +221,9 @@ public record ChangeRequest(
     return node == null ? null : read(name(number), node);
   }
 
-  /** Returns up to {@code limit} requests below a number, newest first. */
+  /** Returns up to {@code limit} matching requests below a number, newest first. */
   public static ListPage<ChangeRequest> page(
-      State state, String namespace, long below, boolean openOnly, int limit) {
+      State state, String namespace, long below, Predicate<ChangeRequest> filter, int limit) {
     Node all = state.tree().find(path(namespace));
     if (all == null) {
       return new ListPage<>(List.of(), false);
@@ -230,7 +231,7 @@ public record ChangeRequest(
     return ListPage.of(
         all.children().headMap(name(below), false).descendingMap().entrySet().stream()
             .map(entry -> read(entry.getKey(), entry.getValue()))
-            .filter(request -> !openOnly || request.resolution() == null),
+            .filter(filter),
         limit);
   }
 

@@ -123,7 +123,7 @@ public final class CanaryFeed implements ChangeFeed {
   /** Returns an event for each item whose canary differs from the one that the client has. */
   private List<Event> reconcile(State state, long after) {
     Set<String> names = new TreeSet<>(sentCanaries.keySet());
-    Rollouts.page(state, namespace, "", Integer.MAX_VALUE).entries().stream()
+    Rollouts.page(state, namespace, "", Integer.MAX_VALUE, item -> true).entries().stream()
         .map(Rollout::item)
         .filter(isWatched)
         .forEach(names::add);

@@ -20,6 +20,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -111,15 +112,17 @@ public final class Rollouts {
   }
 
   /**
-   * Returns up to {@code limit} rollouts after an item, by encoded name; {@code ""} starts the
-   * list.
+   * Returns up to {@code limit} rollouts of visible items after an item, by encoded name; {@code
+   * ""} starts the list.
    */
-  public static ListPage<Rollout> page(State state, String namespace, String afterItem, int limit) {
+  public static ListPage<Rollout> page(
+      State state, String namespace, String afterItem, int limit, Predicate<String> visible) {
     Node all = state.tree().find(path(namespace));
     return ListPage.of(
         ListPage.childrenAfter(all, Segments.encode(afterItem))
             .map(entry -> read(Objects.requireNonNull(all), entry.getKey()))
-            .filter(Objects::nonNull),
+            .filter(Objects::nonNull)
+            .filter(rollout -> visible.test(rollout.item())),
         limit);
   }
 

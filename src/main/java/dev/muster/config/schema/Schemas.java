@@ -11,6 +11,7 @@ import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -62,14 +63,15 @@ public final class Schemas {
   }
 
   /**
-   * Returns up to {@code limit} schemas after a target, by encoded name; {@code ""} starts the
-   * list.
+   * Returns up to {@code limit} schemas of visible targets after a target, by encoded name; {@code
+   * ""} starts the list.
    */
   public static ListPage<Schema> page(
-      State state, String namespace, String afterTarget, int limit) {
+      State state, String namespace, String afterTarget, int limit, Predicate<String> visible) {
     return ListPage.of(
         ListPage.childrenAfter(state.tree().find(path(namespace)), Segments.encode(afterTarget))
-            .map(entry -> schema(Segments.decode(entry.getKey()), entry.getValue())),
+            .map(entry -> schema(Segments.decode(entry.getKey()), entry.getValue()))
+            .filter(schema -> visible.test(schema.target())),
         limit);
   }
 

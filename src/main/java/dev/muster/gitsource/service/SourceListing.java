@@ -3,11 +3,11 @@ package dev.muster.gitsource.service;
 import dev.muster.config.ListPage;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceSettings;
-import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
@@ -33,23 +33,30 @@ public class SourceListing {
     }
   }
 
-  public record SourcePage(List<SourceSummary> sources, @Nullable String next) {}
+  public record SourcePage(
+      List<SourceSummary> sources, @Nullable String next, @Nullable Boolean filtered) {}
 
-  /** Returns a page of sources, sorted by namespace. */
+  /** Returns a page of the sources that the caller may read, sorted by namespace. */
   public Uni<Versioned<SourcePage>> list(
       Call call, boolean onlyFailed, Cursor cursor, ReadOptions options) {
-    return call.perform(Action.READ, Addresses.NAMESPACES)
-        .run(() -> queries.readOnWorker(call, options, state -> page(state, onlyFailed, cursor)));
+    return call.list(Addresses.NAMESPACES)
+        .run(
+            () ->
+                queries.readOnWorker(
+                    call, options, state -> page(call, state, onlyFailed, cursor)));
   }
 
-  private static SourcePage page(State state, boolean onlyFailed, Cursor cursor) {
+  private static SourcePage page(Call call, State state, boolean onlyFailed, Cursor cursor) {
+    Visibility visibility = call.visibility(Addresses.NAMESPACES);
     ListPage<SourceSummary> page =
         ListPage.of(
             Source.list(state).stream()
                 .filter(source -> source.namespace().compareTo(cursor.after()) > 0)
+                .filter(source -> visibility.includes(Addresses.configs(source.namespace())))
                 .map(SourceSummary::of)
                 .filter(source -> !onlyFailed || source.failure() != null),
             cursor.limit());
-    return new SourcePage(page.entries(), page.next(last -> cursor.next(last.namespace())));
+    return new SourcePage(
+        page.entries(), page.next(last -> cursor.next(last.namespace())), visibility.flag());
   }
 }

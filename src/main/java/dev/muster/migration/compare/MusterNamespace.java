@@ -66,8 +66,9 @@ public record MusterNamespace(ComparedServer server, String namespace) {
     List<Item> items = new ArrayList<>();
     String cursor = "";
     do {
+      // A linearizable list is never filtered, so a hidden item cannot count as missing.
       String path =
-          "/api/v1/namespaces/%s/configs?content=%s&limit=1000"
+          "/api/v1/namespaces/%s/configs?content=%s&limit=1000&consistency=linearizable"
               + (cursor.isEmpty() ? "" : "&cursor=%s");
       var page = server.get(path, namespace, withContent, cursor);
       if (page.isMissing()) {

@@ -5,6 +5,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Errors;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.subscription.Protocols;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
@@ -324,6 +325,9 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
       response.putHeader(HttpHeaderNames.CACHE_CONTROL, "no-store");
       // Other products' protocols have no secrets. This keeps a bridge from storing one as plain.
       response.putHeader("Muster-Revealed", "true");
+    }
+    if (call != null && call.isFiltered() && call.protocol().equals(Protocols.REST)) {
+      response.putHeader("Muster-Filtered", "true");
     }
     if (call != null && !call.waited().isZero()) {
       response.putHeader(PREFERENCE_APPLIED, "wait=" + call.waited().toSeconds());

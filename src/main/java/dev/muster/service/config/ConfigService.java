@@ -18,8 +18,10 @@ import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
+import dev.muster.service.Listing;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.Workers;
 import dev.muster.service.config.Renderer.CacheKey;
 import dev.muster.service.watch.BlockingQueries;
@@ -56,7 +58,11 @@ public class ConfigService {
   }
 
   public record ItemPage(
-      String namespace, List<Item> items, @Nullable String next, long revision) {}
+      String namespace,
+      List<Item> items,
+      @Nullable String next,
+      long revision,
+      @Nullable Boolean filtered) {}
 
   public record Metadata(
       String namespace,
@@ -189,7 +195,7 @@ public class ConfigService {
         });
   }
 
-  /** Lists published items. The content of secrets is left out. */
+  /** Lists the published items that the caller may read. The content of secrets is left out. */
   public <R> Uni<Versioned<R>> list(
       Call call,
       String namespace,
@@ -200,31 +206,38 @@ public class ConfigService {
       String view,
       Renderer<ItemPage, R> renderer) {
     Path folder = ConfigPages.folder(NamespaceChecks.requireName(namespace), filter.prefix());
+    var listing =
+        new Listing(call, Addresses.itemPrefix(namespace, filter.prefix()), options.linearizable());
     StateQuery<R> query =
         state -> {
           NamespaceChecks.requireExists(state, namespace);
+          Visibility visibility = listing.visibility();
           Node node = state.tree().find(folder);
           long version = state.tree().subtreeRevision(folder);
           Supplier<ItemPage> build =
               () -> {
                 ConfigPages.Page page =
-                    ConfigPages.page(state, filter.select(namespace, cursor, withContent));
+                    ConfigPages.page(
+                        state, filter.select(namespace, cursor, withContent, visibility));
                 return new ItemPage(
                     namespace,
                     page.items().stream()
                         .map(item -> Item.of(item.name(), item.node(), item.node(), withContent))
                         .toList(),
                     page.more() ? cursor.next(page.last()) : null,
-                    version);
+                    version,
+                    visibility.flag());
               };
           CacheKey key =
-              node == null || filter.isSearch()
+              node == null || filter.isSearch() || visibility.isFiltered()
                   ? null
                   : new CacheKey("list\n" + withContent + cursor.limit() + "\n" + cursor, node);
           return Observation.of(version, () -> renderer.render(key, build))
-              .slowIf(node != null && filter.isSlow(node, withContent));
+              .slowIf(
+                  node != null && (visibility.isFiltered() || filter.isSlow(node, withContent)));
         };
-    return call.perform(Action.READ, Addresses.itemPrefix(namespace, filter.prefix()))
+    return listing
+        .start()
         .run(
             () -> {
               Subscription subscription =

@@ -9,6 +9,7 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.Listing;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.Renderer.CacheKey;
@@ -57,6 +58,7 @@ public class ConfigStreamService {
                     call,
                     WatchPoint.node(key.path()),
                     key.name()::equals,
+                    name -> true,
                     WatchTargets.item(key.path().toString(), options.after),
                     options));
   }
@@ -64,13 +66,17 @@ public class ConfigStreamService {
   public Uni<Versioned<ChangeStream>> watchPrefix(
       Call call, String namespace, String prefix, StreamOptions options) {
     Path folder = ConfigPages.folder(NamespaceChecks.requireName(namespace), prefix);
-    return call.perform(Action.READ, Addresses.itemPrefix(namespace, prefix))
+    var listing =
+        new Listing(call, Addresses.itemPrefix(namespace, prefix), options.read.linearizable());
+    return listing
+        .start()
         .run(
             () ->
                 open(
                     call,
                     WatchPoint.subtree(folder),
                     name -> name.startsWith(prefix),
+                    listing.eventFilter(name -> Addresses.item(namespace, name)),
                     DeliveryTracker.prefix(namespace, prefix, options.after),
                     options));
   }
@@ -79,12 +85,16 @@ public class ConfigStreamService {
       Call call,
       WatchPoint point,
       Predicate<String> watched,
+      Predicate<String> visible,
       @Nullable WatchTargets target,
       StreamOptions options) {
     String namespace = point.path().segment(1);
     Audience.Recipient recipient = call.caller().recipient();
     return new ChangeStream(
-            queries, call, point, event -> describe(call, namespace, watched, event, options))
+            queries,
+            call,
+            point,
+            event -> describe(call, namespace, watched.and(visible), event, options))
         .wrapFeed(
             feed ->
                 recipient.isIdentified()

@@ -6,6 +6,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.Visibility;
 import dev.muster.service.Workers;
 import dev.muster.store.core.Node;
 import java.util.Locale;
@@ -29,13 +30,15 @@ public record ItemFilter(
     return inName != null || inContent != null;
   }
 
-  ConfigPages.Selection select(String namespace, Cursor cursor, boolean withContent) {
+  ConfigPages.Selection select(
+      String namespace, Cursor cursor, boolean withContent, Visibility visibility) {
     return new ConfigPages.Selection(
         namespace,
         prefix,
         cursor.after(),
         cursor.limit(),
         withContent ? RequestLimits.CONTENTS_BYTES_MAX : Long.MAX_VALUE,
+        name -> visibility.includesItem(namespace, name),
         item ->
             matchesLabels(item.node()) && matchesName(item.name()) && matchesContent(item.node()),
         new ConfigPages.ScanLimit(

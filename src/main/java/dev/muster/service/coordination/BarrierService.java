@@ -38,7 +38,8 @@ public class BarrierService {
   public record BarrierStatus(
       String name, boolean raised, long revision, @Nullable Long sinceMillis) {}
 
-  public record BarrierPage(List<BarrierStatus> barriers, @Nullable String next) {}
+  public record BarrierPage(
+      List<BarrierStatus> barriers, @Nullable String next, @Nullable Boolean filtered) {}
 
   public Uni<Versioned<BarrierPage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
@@ -47,7 +48,11 @@ public class BarrierService {
         namespace,
         Barriers.COLLECTION,
         options,
-        (state, all) -> cursor.page(all, BarrierService::ifRaised, BarrierPage::new));
+        (state, all, filtered) ->
+            cursor.page(
+                all,
+                BarrierService::ifRaised,
+                (page, next) -> new BarrierPage(page, next, filtered)));
   }
 
   public Uni<Versioned<BarrierStatus>> get(Call call, PrimitiveKey key, ReadOptions options) {

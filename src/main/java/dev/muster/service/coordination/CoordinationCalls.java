@@ -8,6 +8,7 @@ import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -28,7 +29,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -64,21 +64,29 @@ class CoordinationCalls {
     return empty ? observation.withFingerprint(() -> new byte[0]) : observation;
   }
 
-  /** Long-polls a collection. The function builds a page from the collection's nodes. */
+  /** Builds a page from the nodes that the caller may read, and the flag {@code filtered}. */
+  interface PageReader<P> {
+    P read(State state, NavigableMap<String, Node> visible, @Nullable Boolean filtered);
+  }
+
+  /** Long-polls the part of a collection that the caller may read. */
   <P> Uni<Versioned<P>> list(
-      Call call,
-      String namespace,
-      String collection,
-      ReadOptions options,
-      BiFunction<State, NavigableMap<String, Node>, P> page) {
+      Call call, String namespace, String collection, ReadOptions options, PageReader<P> page) {
     Path path = PrimitiveKey.parentPath(NamespaceChecks.requireName(namespace), collection);
     StateQuery<P> query =
         state -> {
           Node all = state.tree().find(path);
-          return Observation.ofSubtree(all, () -> page.apply(state, children(all)))
+          Visibility visibility = call.visibility(Addresses.namespace(namespace, collection));
+          Function<String, Address> address =
+              name -> Addresses.namespace(namespace, collection, name);
+          return Observation.ofSubtree(
+                  all,
+                  () ->
+                      page.read(
+                          state, visibility.retain(children(all), address), visibility.flag()))
               .slowIf(isLarge(all));
         };
-    return call.perform(Action.READ, Addresses.namespace(namespace, collection))
+    return call.list(Addresses.namespace(namespace, collection))
         .run(
             () ->
                 queries.poll(

@@ -32,7 +32,8 @@ public class CounterService {
 
   public record CounterValue(String name, long value, long revision) {}
 
-  public record CounterPage(List<CounterValue> counters, @Nullable String next) {}
+  public record CounterPage(
+      List<CounterValue> counters, @Nullable String next, @Nullable Boolean filtered) {}
 
   public record CounterChanged(String name, long value, long previous, long revision) {}
 
@@ -45,7 +46,9 @@ public class CounterService {
         namespace,
         Counters.COLLECTION,
         options,
-        (state, all) -> cursor.page(all, CounterService::ifSet, CounterPage::new));
+        (state, all, filtered) ->
+            cursor.page(
+                all, CounterService::ifSet, (page, next) -> new CounterPage(page, next, filtered)));
   }
 
   public Uni<Versioned<CounterValue>> get(Call call, PrimitiveKey key, ReadOptions options) {

@@ -42,7 +42,9 @@ public class DoubleBarrierService {
   public record DoubleBarrierSummary(String name, boolean open, int members, int needed) {}
 
   public record DoubleBarrierPage(
-      List<DoubleBarrierSummary> doubleBarriers, @Nullable String next) {}
+      List<DoubleBarrierSummary> doubleBarriers,
+      @Nullable String next,
+      @Nullable Boolean filtered) {}
 
   public record BarrierMember(String session, boolean inside, long enteredMillis) {}
 
@@ -66,8 +68,11 @@ public class DoubleBarrierService {
         namespace,
         DoubleBarriers.COLLECTION,
         options,
-        (state, all) ->
-            cursor.page(all, DoubleBarrierService::summaryIfNotEmpty, DoubleBarrierPage::new));
+        (state, all, filtered) ->
+            cursor.page(
+                all,
+                DoubleBarrierService::summaryIfNotEmpty,
+                (page, next) -> new DoubleBarrierPage(page, next, filtered)));
   }
 
   public Uni<Versioned<DoubleBarrierDetail>> get(Call call, PrimitiveKey key, ReadOptions options) {

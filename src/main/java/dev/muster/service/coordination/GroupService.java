@@ -51,7 +51,8 @@ public class GroupService {
 
   public record GroupSummary(String name, int members) {}
 
-  public record GroupPage(List<GroupSummary> groups, @Nullable String next) {}
+  public record GroupPage(
+      List<GroupSummary> groups, @Nullable String next, @Nullable Boolean filtered) {}
 
   public record GroupMember(
       String id,
@@ -75,7 +76,11 @@ public class GroupService {
         namespace,
         Groups.COLLECTION,
         options,
-        (state, all) -> cursor.page(all, GroupService::summaryIfNotEmpty, GroupPage::new));
+        (state, all, filtered) ->
+            cursor.page(
+                all,
+                GroupService::summaryIfNotEmpty,
+                (page, next) -> new GroupPage(page, next, filtered)));
   }
 
   public Uni<Versioned<GroupDetail>> get(

@@ -48,7 +48,8 @@ public class QueueService {
 
   public record QueueSummary(String name, int length, int held) {}
 
-  public record QueuePage(List<QueueSummary> queues, @Nullable String next) {}
+  public record QueuePage(
+      List<QueueSummary> queues, @Nullable String next, @Nullable Boolean filtered) {}
 
   public record ItemHolder(String session, long token, long sinceMillis) {}
 
@@ -78,7 +79,11 @@ public class QueueService {
         namespace,
         Queues.COLLECTION,
         options,
-        (state, all) -> cursor.page(all, QueueService::summaryIfNotEmpty, QueuePage::new));
+        (state, all, filtered) ->
+            cursor.page(
+                all,
+                QueueService::summaryIfNotEmpty,
+                (page, next) -> new QueuePage(page, next, filtered)));
   }
 
   public Uni<Versioned<QueueDetail>> get(

@@ -47,12 +47,17 @@ public class SyncService {
     this.queries = queries;
   }
 
-  public record LockPage(List<SyncSummary> locks, long total, @Nullable String next) {}
+  public record LockPage(
+      List<SyncSummary> locks, long total, @Nullable String next, @Nullable Boolean filtered) {}
 
-  public record ElectionPage(List<SyncSummary> elections, long total, @Nullable String next) {}
+  public record ElectionPage(
+      List<SyncSummary> elections, long total, @Nullable String next, @Nullable Boolean filtered) {}
 
   public record SemaphorePage(
-      List<SemaphoreSummary> semaphores, long total, @Nullable String next) {}
+      List<SemaphoreSummary> semaphores,
+      long total,
+      @Nullable String next,
+      @Nullable Boolean filtered) {}
 
   public record SyncConfigured(
       String name, @Nullable Long permits, Number lockDelaySeconds, long revision) {}
@@ -60,7 +65,7 @@ public class SyncService {
   public record SyncDeleted(String name, long revision) {}
 
   private interface PageFactory<T, P> {
-    P create(List<T> entries, long total, @Nullable String next);
+    P create(List<T> entries, long total, @Nullable String next, @Nullable Boolean filtered);
   }
 
   public Uni<Versioned<LockPage>> listLocks(
@@ -152,11 +157,11 @@ public class SyncService {
         namespace,
         kind.collection(),
         options,
-        (state, all) ->
+        (state, all, filtered) ->
             cursor.<Node, T, P>page(
                 all,
                 (name, node) -> entry.apply(state, name),
-                (entries, next) -> page.create(entries, all.size(), next)));
+                (entries, next) -> page.create(entries, all.size(), next, filtered)));
   }
 
   private <T> Uni<Versioned<T>> get(

@@ -8,6 +8,7 @@ import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.Listing;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ReaderTracker;
 import dev.muster.service.Versioned;
@@ -33,6 +34,7 @@ import jakarta.inject.Singleton;
 import java.util.Collections;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,11 +67,33 @@ public class CatalogService {
    */
   public record RegisteredInstance(InstanceView view, Bytes json, boolean callerSpecific) {}
 
-  /** Reads all services, or narrows them to a namespace or to one service in it. */
+  /** Lists the services that the caller may read, in one namespace or in all. */
+  public <T> Uni<Versioned<T>> list(
+      Call call,
+      @Nullable String namespace,
+      ReadOptions options,
+      Function<ServiceSet, Observation<T>> render) {
+    return services(call, namespace, null, options.linearizable(), options, render);
+  }
+
+  /**
+   * Reads all services, or narrows them to a namespace or to one service in it. Fails unless the
+   * caller may read them all, because other products' clients drop what a list lacks.
+   */
   public <T> Uni<Versioned<T>> services(
       Call call,
       @Nullable String namespace,
       @Nullable String service,
+      ReadOptions options,
+      Function<ServiceSet, Observation<T>> render) {
+    return services(call, namespace, service, true, options, render);
+  }
+
+  private <T> Uni<Versioned<T>> services(
+      Call call,
+      @Nullable String namespace,
+      @Nullable String service,
+      boolean isComplete,
       ReadOptions options,
       Function<ServiceSet, Observation<T>> render) {
     Path path;
@@ -87,27 +111,31 @@ public class CatalogService {
       path = InstanceKey.servicePath(namespace, service);
       address = Addresses.service(namespace, service);
     }
+    var listing = new Listing(call, address, isComplete);
     StateQuery<T> query =
         state -> {
           if (namespace != null) {
             NamespaceChecks.requireExists(state, namespace);
           }
-          return render.apply(new ServiceSet(state, path, store::events));
+          return render.apply(new ServiceSet(state, path, store::events, listing.visibility()));
         };
-    return call.perform(Action.READ, address)
-        .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
+    return listing.start().run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
   }
 
   /** Streams the creation and deletion of services. */
   public Uni<Versioned<ChangeStream>> watchServices(
       Call call, String namespace, ReadOptions options, long after) {
     var point = new WatchPoint(Scope.CHILDREN, InstanceKey.namespacePath(namespace));
-    var stream = new ChangeStream(queries, call, point, CatalogService::serviceEvent);
-    return call.perform(Action.READ, Addresses.services(namespace))
+    var listing = new Listing(call, Addresses.services(namespace), options.linearizable());
+    return listing
+        .start()
         .run(
-            () ->
-                stream.open(
-                    options, after, state -> NamespaceChecks.requireExists(state, namespace)));
+            () -> {
+              Predicate<String> visible =
+                  listing.eventFilter(name -> Addresses.service(namespace, name));
+              return new ChangeStream(queries, call, point, event -> serviceEvent(event, visible))
+                  .open(options, after, state -> NamespaceChecks.requireExists(state, namespace));
+            });
   }
 
   /**
@@ -207,10 +235,11 @@ public class CatalogService {
         "Service '" + key.service() + "' has no instance '" + key.id() + "'.");
   }
 
-  private static @Nullable StreamEvent serviceEvent(Event event) {
+  private static @Nullable StreamEvent serviceEvent(Event event, Predicate<String> visible) {
     boolean created = event.type() == Event.Type.CREATED;
     if (event.path().depth() != InstanceKey.SERVICE_DEPTH
-        || (!created && event.type() != Event.Type.DELETED)) {
+        || (!created && event.type() != Event.Type.DELETED)
+        || !visible.test(event.path().name())) {
       return null;
     }
     return new StreamEvent(

@@ -28,6 +28,11 @@ public abstract sealed class CatalogView permits ServiceView, ServiceSet, Namesp
     return node == null ? EMPTY : node;
   }
 
+  /** Returns whether other callers may see other content, so that no encoding can be shared. */
+  public boolean isCallerSpecific() {
+    return false;
+  }
+
   /** Returns whether decoding all of the content is too slow for an event loop. */
   public boolean isLarge() {
     return node != null && node.subtreeBytes() > Workers.INLINE_BYTES_MAX;

@@ -30,9 +30,9 @@ public final class NamespaceView extends CatalogView {
     this.fullyVisible = isVisible(Addresses.services(namespace));
   }
 
-  /** Returns whether nothing is hidden. Only then may callers share an encoding. */
-  public boolean isFullyVisible() {
-    return fullyVisible;
+  @Override
+  public boolean isCallerSpecific() {
+    return !fullyVisible;
   }
 
   /** Returns the visible services that have instances, sorted by name. */

@@ -6,8 +6,10 @@ import dev.muster.discovery.catalog.ServiceSettings;
 import dev.muster.discovery.instance.AgentOptions;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
+import dev.muster.service.Addresses;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.Visibility;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -31,11 +33,18 @@ public final class ServiceSet extends CatalogView {
 
   private final Path path;
   private final LongFunction<List<Event>> history;
+  private final Visibility visibility;
 
-  ServiceSet(State state, Path path, LongFunction<List<Event>> history) {
+  ServiceSet(State state, Path path, LongFunction<List<Event>> history, Visibility visibility) {
     super(state, state.tree().find(path));
     this.history = history;
     this.path = path;
+    this.visibility = visibility;
+  }
+
+  @Override
+  public boolean isCallerSpecific() {
+    return visibility.isFiltered();
   }
 
   /** An instance as it was when it was removed. */
@@ -93,14 +102,21 @@ public final class ServiceSet extends CatalogView {
   public record NamespacedService(String namespace, @JsonUnwrapped ServiceSummary summary) {}
 
   public record AllServicesPage(
-      List<NamespacedService> services, long total, @Nullable String next) {
+      List<NamespacedService> services,
+      long total,
+      @Nullable String next,
+      @Nullable Boolean filtered) {
     public ServicePage withoutNamespaces() {
       return new ServicePage(
-          services.stream().map(NamespacedService::summary).toList(), total, next);
+          services.stream().map(NamespacedService::summary).toList(), total, next, filtered);
     }
   }
 
-  public record ServicePage(List<ServiceSummary> services, long total, @Nullable String next) {}
+  public record ServicePage(
+      List<ServiceSummary> services,
+      long total,
+      @Nullable String next,
+      @Nullable Boolean filtered) {}
 
   /** Returns the services that clients discover, sorted by namespace and name. */
   public List<ServiceView> services() {
@@ -138,7 +154,7 @@ public final class ServiceSet extends CatalogView {
         String name = service.getKey();
         boolean matches = filter.matches(name, service.getValue());
         if (scanned++ == ConfigLimits.PAGE_SCAN_MAX || (matches && page.size() == cursor.limit())) {
-          return new AllServicesPage(page, total, cursor.next(last));
+          return new AllServicesPage(page, total, cursor.next(last), visibility.flag());
         }
         if (matches) {
           page.add(
@@ -148,7 +164,7 @@ public final class ServiceSet extends CatalogView {
         last = qualified ? namespace.getKey() + "/" + name : name;
       }
     }
-    return new AllServicesPage(page, total, null);
+    return new AllServicesPage(page, total, null, visibility.flag());
   }
 
   private SortedMap<String, NavigableMap<String, Node>> byNamespace() {
@@ -161,6 +177,9 @@ public final class ServiceSet extends CatalogView {
       }
     }
     all.keySet().removeIf(name -> !NamespaceNodes.exists(state, name));
+    all.replaceAll(
+        (namespace, services) ->
+            visibility.retain(services, name -> Addresses.service(namespace, name)));
     return all;
   }
 }

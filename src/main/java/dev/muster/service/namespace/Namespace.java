@@ -4,11 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.Retention;
-import dev.muster.config.item.Configs;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +32,8 @@ public record Namespace(
     boolean appNamedLayers,
     @Nullable Integer items,
     @Nullable Integer services,
-    @Nullable Long bytes) {
+    @Nullable Long bytes,
+    @Nullable Boolean filtered) {
 
   public record HistoryRetention(
       int releasesMax,
@@ -57,12 +56,11 @@ public record Namespace(
     }
   }
 
-  static Namespace of(State state, String name, Node node, boolean usage) {
+  static Namespace of(Node node, String name, @Nullable NamespaceUsage usage) {
     NamespaceQuota quota = NamespaceQuota.of(node);
     ChangeRule reviewPolicy = ChangeRule.of(node);
     Retention retention = Retention.of(node);
-    Node configs = state.tree().find(NamespaceNodes.configs(name));
-    Node services = state.tree().find(NamespaceNodes.services(name));
+
     return new Namespace(
         name,
         Namespaces.description(node),
@@ -79,8 +77,9 @@ public record Namespace(
         reviewPolicy.approvals(),
         reviewPolicy.freezes().stream().map(Freeze::of).toList(),
         Namespaces.hasAppNamedLayers(node),
-        usage ? (configs == null ? 0 : Configs.count(configs)) : null,
-        usage ? (services == null ? 0 : services.children().size()) : null,
-        usage ? NamespaceQuota.usedBytes(state, name) : null);
+        usage == null ? null : usage.items(),
+        usage == null ? null : usage.services(),
+        usage == null ? null : usage.bytes(),
+        usage != null && usage.isFiltered() ? true : null);
   }
 }

@@ -4,11 +4,14 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
+import dev.muster.service.Visibility.PageFactory;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -43,22 +46,31 @@ public class NamespaceQueries {
 
   private record PageKey(Path branch, long version, String cursor, int limit) {}
 
-  /** Converts a child of a namespace's node, or returns null to skip it. */
+  /** Reads the children of a namespace's node. */
   public interface EntryReader<T> {
+    /** Returns whether a caller whose list is filtered may see the child. */
+    boolean isVisible(Visibility visibility, String namespace, Node parent, String name);
+
+    /** Converts a child, or returns null to skip it. */
     @Nullable T read(State state, String namespace, Node parent, String name);
+  }
+
+  /** Builds a namespace's page from what the caller may see, given the subtree's version. */
+  public interface PageReader<P> {
+    P read(State state, long version, Visibility visibility);
   }
 
   NamespaceQueries(BlockingQueries queries) {
     this.queries = queries;
   }
 
-  /** Polls a subtree of an existing namespace. The reader also receives the subtree's version. */
+  /** Polls a subtree that describes the items of an existing namespace. */
   public <P> Uni<Versioned<P>> poll(
       Call call,
       ReadOptions options,
       String namespace,
       Function<String, Path> subtree,
-      BiFunction<State, Long, P> reader) {
+      PageReader<P> reader) {
     return poll(call, options, namespace, subtree, List.of(), reader);
   }
 
@@ -69,7 +81,7 @@ public class NamespaceQueries {
       String namespace,
       Function<String, Path> subtree,
       List<Path> others,
-      BiFunction<State, Long, P> reader) {
+      PageReader<P> reader) {
     Path path = subtree.apply(NamespaceChecks.requireName(namespace));
     return queries.poll(
         call,
@@ -81,12 +93,13 @@ public class NamespaceQueries {
               NamespaceChecks.requireExists(state, namespace);
               Node node = state.tree().find(path);
               long version = node == null ? Versioned.ABSENT : version(state, node, others);
-              return Observation.of(version, () -> reader.apply(state, version))
-                  .slowIf(!others.isEmpty());
+              Visibility visibility = call.visibility(Addresses.configs(namespace));
+              return Observation.of(version, () -> reader.read(state, version, visibility))
+                  .slowIf(!others.isEmpty() || visibility.isFiltered());
             }));
   }
 
-  /** Polls the entries of all namespaces, sorted by namespace and name. Pages are shared. */
+  /** Polls the entries of all namespaces, sorted by namespace and name. */
   public <T, P> Uni<Versioned<P>> pollAll(
       Call call,
       ReadOptions options,
@@ -94,7 +107,7 @@ public class NamespaceQueries {
       List<Path> others,
       Cursor cursor,
       EntryReader<T> reader,
-      BiFunction<List<T>, @Nullable String, P> page) {
+      PageFactory<T, P> page) {
     if (!cursor.after().isEmpty() && !cursor.after().contains("/")) {
       throw Cursor.invalid();
     }
@@ -105,12 +118,12 @@ public class NamespaceQueries {
         branch,
         others,
         cursor,
-        state -> scan(state, branch, cursor, reader, page));
+        (state, visibility) -> scan(state, branch, cursor, visibility, reader, page));
   }
 
   /**
-   * Polls a page that is shared between callers, and so must depend only on the branch and the
-   * cursor.
+   * Polls a page that must depend only on the branch, the cursor and the visibility. Callers who
+   * see everything share it.
    *
    * @param namespace null if the branch covers all namespaces
    */
@@ -120,7 +133,7 @@ public class NamespaceQueries {
       @Nullable String namespace,
       Path branch,
       Cursor cursor,
-      Function<State, P> reader) {
+      BiFunction<State, Visibility, P> reader) {
     return pollShared(call, options, namespace, branch, List.of(), cursor, reader);
   }
 
@@ -131,7 +144,7 @@ public class NamespaceQueries {
       Path branch,
       List<Path> others,
       Cursor cursor,
-      Function<State, P> reader) {
+      BiFunction<State, Visibility, P> reader) {
     return queries.poll(
         call,
         options,
@@ -142,17 +155,24 @@ public class NamespaceQueries {
               if (namespace != null) {
                 NamespaceChecks.requireExists(state, namespace);
               }
+              Visibility visibility =
+                  call.visibility(
+                      namespace == null ? Addresses.NAMESPACES : Addresses.configs(namespace));
+              Supplier<P> build = () -> reader.apply(state, visibility);
               Node node = state.tree().find(branch);
               if (node == null) {
-                return Observation.of(Versioned.ABSENT, () -> reader.apply(state));
+                return Observation.of(Versioned.ABSENT, build);
               }
               // Deleting a namespace hides its entries before they are removed.
               long version =
                   Math.max(
                       version(state, node, others),
                       namespace == null ? Namespaces.listRevision(state) : 0);
+              if (visibility.isFiltered()) {
+                return Observation.of(version, build).slowIf(true);
+              }
               var key = new PageKey(branch, version, cursor.toString(), cursor.limit());
-              return Observation.of(version, () -> shared(key, () -> reader.apply(state)))
+              return Observation.of(version, () -> shared(key, build))
                   .slowIf(
                       node.subtreeNodes() > RequestLimits.PAGE_ITEMS_MAX
                           && pages.getIfPresent(key) == null);
@@ -190,11 +210,12 @@ public class NamespaceQueries {
       State state,
       Path branch,
       Cursor cursor,
+      Visibility visibility,
       EntryReader<T> reader,
-      BiFunction<List<T>, @Nullable String, P> page) {
+      PageFactory<T, P> page) {
     Node all = state.tree().find(branch);
     if (all == null) {
-      return page.apply(List.of(), null);
+      return page.create(List.of(), null, visibility.flag());
     }
     String[] after = (cursor.after().isEmpty() ? "/" : cursor.after()).split("/", 2);
     List<T> entries = new ArrayList<>();
@@ -207,10 +228,14 @@ public class NamespaceQueries {
       }
       String from = namespace.equals(after[0]) ? after[1] : "";
       for (String child : parent.getValue().children().tailMap(from, false).keySet()) {
+        if (visibility.isFiltered()
+            && !reader.isVisible(visibility, namespace, parent.getValue(), child)) {
+          continue;
+        }
         T entry = reader.read(state, namespace, parent.getValue(), child);
         if (scanned++ == ConfigLimits.PAGE_SCAN_MAX
             || (entry != null && entries.size() == cursor.limit())) {
-          return page.apply(entries, cursor.next(last));
+          return page.create(entries, cursor.next(last), visibility.flag());
         }
         if (entry != null) {
           entries.add(entry);
@@ -218,6 +243,6 @@ public class NamespaceQueries {
         last = namespace + "/" + child;
       }
     }
-    return page.apply(entries, null);
+    return page.create(entries, null, visibility.flag());
   }
 }

@@ -13,6 +13,7 @@ import dev.muster.service.Deleted;
 import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -44,7 +45,11 @@ public class NamespaceService {
     this.queries = queries;
   }
 
-  public record NamespacePage(List<Namespace> namespaces, @Nullable String next, long revision) {}
+  public record NamespacePage(
+      List<Namespace> namespaces,
+      @Nullable String next,
+      long revision,
+      @Nullable Boolean filtered) {}
 
   public record NamespaceWritten(String name, long revision, String result) {}
 
@@ -77,13 +82,13 @@ public class NamespaceService {
           return node == null
               ? Observation.absent(() -> NamespaceChecks.unknown(name))
               : Observation.of(
-                  node.stat().modifiedRevision(), () -> Namespace.of(state, name, node, false));
+                  node.stat().modifiedRevision(), () -> Namespace.of(node, name, null));
         };
     return call.perform(Action.BROWSE, address(name))
         .run(
             () ->
                 usage
-                    ? queries.readOnWorker(call, options, state -> withUsage(state, name))
+                    ? queries.readOnWorker(call, options, state -> withUsage(call, state, name))
                     : queries.poll(call, options, point, query));
   }
 
@@ -127,29 +132,36 @@ public class NamespaceService {
     return Addresses.namespace(NamespaceChecks.requireName(name));
   }
 
-  private static Namespace withUsage(State state, String name) {
+  private static Namespace withUsage(Call call, State state, String name) {
     Node node = NamespaceNodes.find(state, name);
     if (node == null) {
       throw NamespaceChecks.unknown(name);
     }
-    return Namespace.of(state, name, node, true);
+    return Namespace.of(node, name, NamespaceUsage.of(call, state, name));
   }
 
   private static NamespacePage page(Call call, State state, Cursor cursor, boolean usage) {
+    Visibility visibility = call.visibility(null, Addresses.NAMESPACES);
     var page =
         Namespaces.page(
             state,
             cursor.after(),
             cursor.limit(),
-            name -> call.isAllowed(null, Addresses.namespace(name)));
+            name -> visibility.leadsTo(Addresses.namespace(name)));
     List<Namespace> found =
         page.entries().stream()
-            .map(entry -> Namespace.of(state, entry.getKey(), entry.getValue(), usage))
+            .map(
+                entry ->
+                    Namespace.of(
+                        entry.getValue(),
+                        entry.getKey(),
+                        usage ? NamespaceUsage.of(call, state, entry.getKey()) : null))
             .toList();
     return new NamespacePage(
         found,
         page.next(last -> cursor.next(last.getKey())),
-        state.tree().subtreeRevision(NamespaceNodes.ALL));
+        state.tree().subtreeRevision(NamespaceNodes.ALL),
+        visibility.flag());
   }
 
   /** Returns the audit details, which must show who turned off a safeguard such as reviews. */

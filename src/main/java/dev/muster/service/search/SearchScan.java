@@ -1,6 +1,5 @@
 package dev.muster.service.search;
 
-import dev.muster.access.permission.Address;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
@@ -10,6 +9,7 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.Addresses;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.Visibility;
 import dev.muster.service.search.SearchService.InstanceMatch;
 import dev.muster.service.search.SearchService.SearchPage;
 import dev.muster.store.core.Node;
@@ -17,7 +17,6 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * Collects one page of search results. It scans each namespace's items and then its instances,
@@ -33,7 +32,7 @@ final class SearchScan {
 
   private final State state;
   private final SearchTerm term;
-  private final Predicate<Address> canRead;
+  private final Visibility visibility;
   private final Cursor cursor;
   private final List<ItemMatch> items = new ArrayList<>();
   private final List<InstanceMatch> instances = new ArrayList<>();
@@ -41,10 +40,10 @@ final class SearchScan {
   private int scanned;
   private long scannedBytes;
 
-  SearchScan(State state, SearchTerm term, Predicate<Address> canRead, Cursor cursor) {
+  SearchScan(State state, SearchTerm term, Visibility visibility, Cursor cursor) {
     this.state = state;
     this.term = term;
-    this.canRead = canRead;
+    this.visibility = visibility;
     this.cursor = cursor;
   }
 
@@ -65,20 +64,20 @@ final class SearchScan {
               ? scanInstances(namespace, after)
               : scanItems(namespace, after) && scanInstances(namespace, "");
       if (!isComplete) {
-        return new SearchPage(items, instances, cursor.next(position));
+        return new SearchPage(items, instances, cursor.next(position), visibility.flag());
       }
     }
-    return new SearchPage(items, instances, null);
+    return new SearchPage(items, instances, null, visibility.flag());
   }
 
   /** Returns false if the page ended before the last item. */
   private boolean scanItems(String namespace, String afterName) {
-    boolean canReadAll = canRead.test(Addresses.configs(namespace));
+    boolean canReadAll = visibility.includes(Addresses.configs(namespace));
     var batch = new ConfigPages.Page(List.of(), afterName, true);
     while (batch.more()) {
       batch = ConfigPages.page(state, namespace, "", batch.last(), BATCH_ITEMS);
       for (ConfigPages.Item item : batch.items()) {
-        if (!canReadAll && !canRead.test(Addresses.item(namespace, item.name()))) {
+        if (!canReadAll && !visibility.includesItem(namespace, item.name())) {
           continue;
         }
         if (!advance(item.node(), namespace, CONFIGS, item.name())) {
@@ -102,7 +101,7 @@ final class SearchScan {
     String[] after = (afterPath + "/").split("/", -1);
     for (var service : services.children().tailMap(after[0], true).entrySet()) {
       String name = service.getKey();
-      if (!canRead.test(Addresses.service(namespace, name))) {
+      if (!visibility.includesService(namespace, name)) {
         continue;
       }
       String afterId = name.equals(after[0]) ? after[1] : "";

@@ -1,7 +1,6 @@
 package dev.muster.service.search;
 
 import dev.muster.access.permission.Address;
-import dev.muster.access.permission.Verb;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -38,7 +37,10 @@ public class SearchService {
   public record InstanceMatch(String namespace, String service, String id, Excerpt address) {}
 
   public record SearchPage(
-      List<ItemMatch> items, List<InstanceMatch> instances, @Nullable String next) {}
+      List<ItemMatch> items,
+      List<InstanceMatch> instances,
+      @Nullable String next,
+      @Nullable Boolean filtered) {}
 
   /**
    * Returns a page of matches, which can be short or empty before the last one.
@@ -60,7 +62,7 @@ public class SearchService {
             new SearchScan(
                     state,
                     new SearchTerm(text),
-                    address -> call.isAllowed(Verb.READ, address),
+                    call.visibility(namespace == null ? Addresses.NAMESPACES : scope),
                     cursor)
                 .run(namespaces(call, state, namespace));
     return call.perform(Action.BROWSE, scope)

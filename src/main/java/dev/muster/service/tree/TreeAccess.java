@@ -10,6 +10,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
 import dev.muster.service.Permission;
+import dev.muster.service.Visibility;
 import dev.muster.store.core.Acl;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -17,6 +18,8 @@ import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** The permissions and confidentiality rules for every protocol that exposes tree nodes. */
 public final class TreeAccess {
@@ -56,6 +59,24 @@ public final class TreeAccess {
           read(path.depth() < 3 ? Addresses.NAMESPACES : Addresses.configs(path.segment(2)));
       default -> read(Address.of("cluster"));
     };
+  }
+
+  /** Returns the children that are readable or have a readable descendant. */
+  static NavigableMap<String, Node> visibleChildren(Path path, Node node, Visibility visibility) {
+    if (!visibility.isFiltered() || visibility.includes(TreeAddresses.of(path.segments()))) {
+      return node.children();
+    }
+    NavigableMap<String, Node> visible = new TreeMap<>(node.children());
+    visible
+        .entrySet()
+        .removeIf(child -> !isVisible(path.child(child.getKey()), child.getValue(), visibility));
+    return visible;
+  }
+
+  private static boolean isVisible(Path path, Node node, Visibility visibility) {
+    Address address = TreeAddresses.of(path.segments());
+    return visibility.includes(address)
+        || (visibility.leadsTo(address) && !visibleChildren(path, node, visibility).isEmpty());
   }
 
   private static Permission read(Address resource) {

@@ -11,6 +11,7 @@ import dev.muster.service.Cursor;
 import dev.muster.service.Permission;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.discovery.InstanceMasking;
 import dev.muster.service.tree.TreeViews.BasicStat;
 import dev.muster.service.tree.TreeViews.NodeChildren;
@@ -39,6 +40,7 @@ import dev.muster.store.tree.NodePutRequest;
 import dev.muster.store.tree.RawTree;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.NavigableMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -103,18 +105,38 @@ public class TreeService {
     return pollSubtree(call, path, options, node -> NodeStat.of(path, node));
   }
 
+  /** Lists the children that the caller may read, or that lead to a node that it may read. */
   public Uni<Versioned<NodeChildren>> children(
       Call call, Path path, Cursor cursor, ReadOptions options) {
-    return pollSubtree(
-        call,
-        path,
-        options,
-        node ->
-            cursor.page(
-                node.children(),
-                NodeSummary::of,
-                (page, next) ->
-                    new NodeChildren(path.toString(), page, node.children().size(), next)));
+    Permission needed = TreeAccess.permissionFor(Verb.READ, path);
+    // No grant covers a part of the root or of /muster.
+    boolean isComplete = path.isRoot() || needed.verb() != Verb.READ;
+    StateQuery<NodeChildren> query =
+        state -> {
+          Node node = state.tree().find(path);
+          if (node == null) {
+            return absent(path);
+          }
+          Visibility visibility = isComplete ? Visibility.ALL : call.visibility(needed.resource());
+          return Observation.ofSubtree(node, () -> children(path, node, cursor, visibility))
+              .slowIf(visibility.isFiltered());
+        };
+    ServiceOperation operation =
+        isComplete ? perform(call, Action.READ, Verb.READ, path) : call.list(needed.resource());
+    return operation.run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
+  }
+
+  private static NodeChildren children(Path path, Node node, Cursor cursor, Visibility visibility) {
+    NavigableMap<String, Node> visible = TreeAccess.visibleChildren(path, node, visibility);
+    return cursor.page(
+        visible,
+        (name, child) ->
+            NodeSummary.of(
+                name,
+                child,
+                TreeAccess.visibleChildren(path.child(name), child, visibility).size()),
+        (page, next) ->
+            new NodeChildren(path.toString(), page, visible.size(), next, visibility.flag()));
   }
 
   /** Streams the changes that the caller may see. The node need not exist. */

@@ -86,13 +86,13 @@ public final class TreeViews {
       long bytes,
       long children,
       @JsonUnwrapped LifetimeView lifetime) {
-    static NodeSummary of(String name, Node node) {
+    static NodeSummary of(String name, Node node, int children) {
       return new NodeSummary(
           name,
           node.stat().modifiedRevision(),
           node.stat().version(),
           node.data().length(),
-          node.children().size(),
+          children,
           LifetimeView.of(node.stat().lifetime()));
     }
   }
@@ -127,7 +127,11 @@ public final class TreeViews {
   public record NodeData(Bytes data, BasicStat stat, boolean callerSpecific) {}
 
   public record NodeChildren(
-      String path, List<NodeSummary> children, long total, @Nullable String next) {}
+      String path,
+      List<NodeSummary> children,
+      long total,
+      @Nullable String next,
+      @Nullable Boolean filtered) {}
 
   public record NodeWritten(String path, long revision, BasicStat stat) {}
 

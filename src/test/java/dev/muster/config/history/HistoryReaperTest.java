@@ -297,6 +297,6 @@ class HistoryReaperTest {
   }
 
   private int countDeletedItems() {
-    return Histories.page(store.local(), "n", "", 100_000, true).histories().size();
+    return Histories.page(store.local(), "n", "", 100_000, true, item -> true).histories().size();
   }
 }

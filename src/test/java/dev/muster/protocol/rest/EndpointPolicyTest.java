@@ -216,7 +216,7 @@ class EndpointPolicyTest {
             .map(
                 each ->
                     (each.verb() == null ? "anything" : each.verb().text())
-                        + " on `"
+                        + (each.verb() != null && each.orBelow() ? " within `" : " on `")
                         + each.resource()
                         + "`")
             .collect(joining(", "))
@@ -291,10 +291,11 @@ class EndpointPolicyTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "GET | /namespaces/x/configs | prefix=a/b/c | read on `/namespaces/x/configs/a/b`",
-        "GET | /namespaces/x/configs | prefix=a | read on `/namespaces/x/configs`",
-        "GET | /rollouts | state=halted | read on `/namespaces`",
-        "GET | /changes | namespace=x | read on `/namespaces/x/configs`",
+        "GET | /namespaces/x/configs | prefix=a/b/c | read within `/namespaces/x/configs/a/b`",
+        "GET | /namespaces/x/configs | prefix=a | read within `/namespaces/x/configs`",
+        "GET | /namespaces/x/configs | consistency=linearizable | read on `/namespaces/x/configs`",
+        "GET | /rollouts | state=halted | read within `/namespaces`",
+        "GET | /changes | namespace=x | read within `/namespaces/x/configs`",
         "GET | /prometheus/sd | namespace=x&service=y | read on `/namespaces/x/services/y`",
         "GET | /tree/config/x/a/b | '' | read on `/namespaces/x/configs/a/b`",
         "GET | /tree/services/x/y/i | '' | read on `/namespaces/x/services/y/i`",

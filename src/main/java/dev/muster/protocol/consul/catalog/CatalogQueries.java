@@ -136,7 +136,7 @@ class CatalogQueries {
         view ->
             observe(
                 view,
-                view.isFullyVisible() ? key : null,
+                view.isCallerSpecific() ? null : key,
                 0,
                 criteria,
                 () -> GoJson.encode(render.apply(view, criteria)));

@@ -45,6 +45,6 @@ public class AllServicesResource {
     Cursor cursor = page.cursor();
     var json =
         new SharedJson<ServiceSet>(cache, cursor, all -> Json.encode(all.page(filter, cursor)));
-    return catalog.services(call(), null, null, poll.options(), json).map(SharedJson::respond);
+    return catalog.list(call(), null, poll.options(), json).map(SharedJson::respond);
   }
 }

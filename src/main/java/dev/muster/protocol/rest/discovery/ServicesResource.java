@@ -143,7 +143,7 @@ public class ServicesResource {
     var json =
         new SharedJson<ServiceSet>(
             cache, cursor, all -> Json.encode(all.page(filter, cursor).withoutNamespaces()));
-    return catalog.services(call(), namespace, null, poll.options(), json).map(SharedJson::respond);
+    return catalog.list(call(), namespace, poll.options(), json).map(SharedJson::respond);
   }
 
   @GET

@@ -18,7 +18,9 @@ record SharedJson<V extends CatalogView>(
 
   @Override
   public Observation<byte[]> apply(V view) {
-    return cache.observe(key, view, 0, view.isLarge(), () -> encode.apply(view));
+    return view.isCallerSpecific()
+        ? Observation.of(view.version(), () -> encode.apply(view)).slowIf(view.isLarge())
+        : cache.observe(key, view, 0, view.isLarge(), () -> encode.apply(view));
   }
 
   static HttpResult respond(Versioned<byte[]> json) {

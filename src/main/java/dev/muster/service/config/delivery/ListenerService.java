@@ -1,6 +1,7 @@
 package dev.muster.service.config.delivery;
 
 import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
 import dev.muster.config.item.Configs;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -8,6 +9,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.config.ItemKey;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -26,11 +28,13 @@ import dev.muster.subscription.ListenerCounts.Target;
 import dev.muster.subscription.ListenerStatus;
 import dev.muster.subscription.Protocols;
 import dev.muster.subscription.SubscriberStatus;
+import dev.muster.subscription.WatchScope;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the clients that watch items or services, across all nodes. */
@@ -40,6 +44,8 @@ public class ListenerService {
   private static final String PREFIX_MARK = "*";
 
   private static final String ITEM_MARK = "=";
+
+  private static final Address CLIENTS = Address.of("clients");
 
   private final ReplicatedStore store;
   private final ClusterSubscriptions cluster;
@@ -107,7 +113,11 @@ public class ListenerService {
   }
 
   public record WatchedItemPage(
-      List<WatchedItem> items, @Nullable String next, int notKept, Set<String> silentNodes) {}
+      List<WatchedItem> items,
+      @Nullable String next,
+      int notKept,
+      Set<String> silentNodes,
+      @Nullable Boolean filtered) {}
 
   public record ClientSubscription(
       String namespace,
@@ -175,7 +185,11 @@ public class ListenerService {
   }
 
   public record ClientList(
-      List<ClientStatus> clients, int total, int notKept, Set<String> silentNodes) {}
+      List<ClientStatus> clients,
+      int total,
+      int notKept,
+      Set<String> silentNodes,
+      @Nullable Boolean filtered) {}
 
   /** Lists an item's listeners, most out of date first. */
   public Uni<Versioned<ListenerList>> listeners(Call call, ItemKey key, int limit) {
@@ -208,12 +222,23 @@ public class ListenerService {
   public Uni<Versioned<WatchedItemPage>> watchedItems(
       Call call, String namespace, String prefix, Cursor cursor) {
     NamespaceChecks.requireName(namespace);
-    return call.perform(Action.READ, Addresses.itemPrefix(namespace, prefix))
+    Address folder = Addresses.itemPrefix(namespace, prefix);
+    Visibility visibility = call.visibility(folder);
+    Predicate<Target> visible =
+        target ->
+            visibility.includes(
+                target.isPrefix()
+                    ? Addresses.itemPrefix(namespace, target.name())
+                    : Addresses.item(namespace, target.name()));
+    return call.list(folder)
         .submit(
             () -> {
               NamespaceChecks.requireExists(store.local(), namespace);
-              return cluster.listenerCounts(
-                  new PageRequest(folder(namespace), prefix, after(cursor), cursor.limit()));
+              var request =
+                  new PageRequest(folder(namespace), prefix, after(cursor), cursor.limit());
+              return visibility.isFiltered()
+                  ? cluster.listenerCounts(request, visible)
+                  : cluster.listenerCounts(request);
             },
             page ->
                 Versioned.at(
@@ -222,15 +247,24 @@ public class ListenerService {
                         page.counts().stream().map(WatchedItem::of).toList(),
                         next(cursor, page),
                         page.untracked(),
-                        page.silentNodes())));
+                        page.silentNodes(),
+                        visibility.flag())));
   }
 
-  /** Lists the clients of configuration and discovery, most out of date first. */
+  /**
+   * Lists the clients of configuration and discovery, most out of date first. Without permission on
+   * the whole list, the caller sees only the use of the items and services that it may read.
+   */
   public Uni<Versioned<ClientList>> clients(
       Call call, @Nullable String search, boolean behind, int limit) {
-    return call.perform(Action.READ, Address.of("clients"))
+    boolean isScoped =
+        !call.isAllowed(Verb.READ, CLIENTS)
+            && call.isAllowedWithin(Verb.READ, Addresses.NAMESPACES);
+    Visibility visibility = isScoped ? call.visibility(Address.ALL) : Visibility.ALL;
+    var filter = new ClientFilter(search, behind, limit, new WatchScope(visibility.granted()));
+    return (isScoped ? call.list(Addresses.NAMESPACES) : call.perform(Action.READ, CLIENTS))
         .submit(
-            () -> cluster.clients(new ClientFilter(search, behind, limit)),
+            () -> cluster.clients(filter),
             found -> {
               State state = store.local();
               return Versioned.at(
@@ -241,7 +275,8 @@ public class ListenerService {
                           .toList(),
                       found.total(),
                       found.untracked(),
-                      found.silentNodes()));
+                      found.silentNodes(),
+                      visibility.flag()));
             });
   }
 

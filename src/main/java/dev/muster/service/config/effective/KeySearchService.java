@@ -3,7 +3,6 @@ package dev.muster.service.config.effective;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.KeySearch;
 import dev.muster.error.ErrorCode;
-import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.ConcurrencyLimit;
@@ -11,6 +10,7 @@ import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
@@ -18,10 +18,11 @@ import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Searches the property keys of all items in a namespace. */
+/** Searches the property keys of the items in a namespace that the caller may read. */
 @Singleton
 public class KeySearchService {
   private final ConcurrencyLimit searches =
@@ -44,7 +45,8 @@ public class KeySearchService {
       @Nullable List<KeySearch.AffectedApplication> affected,
       @Nullable List<KeySearch.Key> keys,
       @Nullable String next,
-      boolean truncated) {}
+      boolean truncated,
+      @Nullable Boolean filtered) {}
 
   public Uni<Versioned<Keys>> list(
       Call call, String namespace, String prefix, Cursor cursor, ReadOptions options) {
@@ -52,11 +54,20 @@ public class KeySearchService {
         call,
         namespace,
         options,
-        search -> {
+        (search, visibility) -> {
           KeySearch.Page page = search.page(prefix, cursor.after(), cursor.limit());
           String next =
               page.more() ? cursor.next(page.keys().get(page.keys().size() - 1).key()) : null;
-          return new Keys(namespace, null, null, null, null, page.keys(), next, page.truncated());
+          return new Keys(
+              namespace,
+              null,
+              null,
+              null,
+              null,
+              page.keys(),
+              next,
+              page.truncated(),
+              visibility.flag());
         });
   }
 
@@ -66,7 +77,7 @@ public class KeySearchService {
         call,
         namespace,
         options,
-        search -> {
+        (search, visibility) -> {
           KeySearch.Uses uses = search.uses(key);
           return new Keys(
               namespace,
@@ -76,22 +87,29 @@ public class KeySearchService {
               uses.affected(),
               null,
               null,
-              uses.truncated());
+              uses.truncated(),
+              visibility.flag());
         });
   }
 
   private Uni<Versioned<Keys>> search(
-      Call call, String namespace, ReadOptions options, Function<KeySearch, Keys> finder) {
+      Call call,
+      String namespace,
+      ReadOptions options,
+      BiFunction<KeySearch, Visibility, Keys> finder) {
     Function<State, Uni<? extends Versioned<Keys>>> search =
         state -> {
           NamespaceChecks.requireExists(state, namespace);
+          Visibility visibility = call.visibility(Addresses.configs(namespace));
+          KeySearch keys =
+              configs
+                  .keySearch(state, namespace)
+                  .only(item -> visibility.includesItem(namespace, item));
           return Workers.run(
               true,
-              () ->
-                  Versioned.at(state.revision(), finder.apply(configs.keySearch(state, namespace)))
-                      .largeIf(true));
+              () -> Versioned.at(state.revision(), finder.apply(keys, visibility)).largeIf(true));
         };
-    return call.perform(Action.READ, Addresses.configs(NamespaceChecks.requireName(namespace)))
+    return call.list(Addresses.configs(NamespaceChecks.requireName(namespace)))
         .run(() -> searches.run(() -> queries.state(call, options).flatMap(search)));
   }
 }

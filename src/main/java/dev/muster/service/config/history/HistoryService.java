@@ -39,7 +39,6 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +92,11 @@ public class HistoryService {
   }
 
   public record HistoryPage(
-      String namespace, List<HistorySummary> items, @Nullable String next, long revision) {}
+      String namespace,
+      List<HistorySummary> items,
+      @Nullable String next,
+      long revision,
+      @Nullable Boolean filtered) {}
 
   public record ReleasePage(
       String namespace,
@@ -104,14 +107,21 @@ public class HistoryService {
 
   public Uni<Versioned<HistoryPage>> list(
       Call call, String namespace, boolean deletedOnly, Cursor cursor, ReadOptions options) {
-    BiFunction<State, Long, HistoryPage> reader =
-        (state, version) -> {
-          var page = Histories.page(state, namespace, cursor.after(), cursor.limit(), deletedOnly);
+    NamespaceQueries.PageReader<HistoryPage> reader =
+        (state, version, visibility) -> {
+          var page =
+              Histories.page(
+                  state,
+                  namespace,
+                  cursor.after(),
+                  cursor.limit(),
+                  deletedOnly,
+                  item -> visibility.includesItem(namespace, item));
           var found = page.histories().stream().map(HistorySummary::of).toList();
           String next = page.next() == null ? null : cursor.next(page.next());
-          return new HistoryPage(namespace, found, next, version);
+          return new HistoryPage(namespace, found, next, version, visibility.flag());
         };
-    return call.perform(Action.READ, Addresses.configs(namespace))
+    return call.list(Addresses.configs(namespace))
         .run(() -> lists.poll(call, options, namespace, Releases::path, reader));
   }
 
@@ -165,26 +175,40 @@ public class HistoryService {
     List<ItemChange> rollback =
         List.of(
             new ItemChange(key.name(), ItemEdits.rollback(release)).withPrecondition(precondition));
-    return rollBack(
-        call, key.namespace(), key.address(), state -> rollback, "release " + release, options);
+    return call.perform(rollbackAction(options), key.address())
+        .requiring(Verb.READ, key.address())
+        .run(() -> submit(call, key.namespace(), state -> rollback, "release " + release, options));
   }
 
-  /** Previews, publishes or submits the rollback of everything that a revision published. */
+  /**
+   * Previews, publishes or submits the rollback of everything that a revision published. Fails
+   * unless the caller may read and publish each of those items.
+   */
   public Uni<Versioned<Transfer>> rollBack(
       Call call, String namespace, long revision, ChangeOptions options) {
-    return rollBack(
-        call,
-        namespace,
-        Addresses.configs(NamespaceChecks.requireName(namespace)),
-        state -> Undo.of(state, namespace, revision),
-        "the state before revision " + revision,
-        options);
+    Address items = Addresses.configs(NamespaceChecks.requireName(namespace));
+    Function<State, List<ItemChange>> undo =
+        state -> {
+          // Checked first, because the errors of an undo name its items.
+          for (String item : Releases.createdBy(state, namespace, revision).keySet()) {
+            call.requireOnUnnamedItem(Verb.PUBLISH, namespace, item);
+            call.requireOnUnnamedItem(Verb.READ, namespace, item);
+          }
+          return Undo.of(state, namespace, revision);
+        };
+    return call.perform(rollbackAction(options))
+        .requiringWithin(Verb.PUBLISH, items)
+        .requiringWithin(Verb.READ, items)
+        .run(() -> submit(call, namespace, undo, "the state before revision " + revision, options));
   }
 
-  private Uni<Versioned<Transfer>> rollBack(
+  private static Action rollbackAction(ChangeOptions options) {
+    return options.dryRun() ? Action.IMPORT_OR_COPY_DRY_RUN : Action.CONFIG_RESTORE;
+  }
+
+  private Uni<Versioned<Transfer>> submit(
       Call call,
       String namespace,
-      Address target,
       Function<State, List<ItemChange>> rollback,
       String origin,
       ChangeOptions options) {
@@ -196,10 +220,7 @@ public class HistoryService {
                 new Transfer.Source(
                     origin, List.of(), PublishWarnings.ofRollback(state, namespace)),
                 options);
-    Action action = options.dryRun() ? Action.IMPORT_OR_COPY_DRY_RUN : Action.CONFIG_RESTORE;
-    return call.perform(action, target)
-        .requiring(Verb.READ, target)
-        .run(() -> changes.withLatest(namespace, work));
+    return changes.withLatest(namespace, work);
   }
 
   /** Permanently deletes all releases of an item except the current one. */

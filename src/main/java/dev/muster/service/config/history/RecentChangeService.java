@@ -5,12 +5,12 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.history.RecentChanges;
 import dev.muster.config.item.Publication;
 import dev.muster.error.MusterException;
-import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Path;
@@ -20,7 +20,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +92,8 @@ public class RecentChangeService {
     }
   }
 
-  public record RecentChangePage(List<RecentChange> changes, @Nullable String next) {}
+  public record RecentChangePage(
+      List<RecentChange> changes, @Nullable String next, @Nullable Boolean filtered) {}
 
   public Uni<Versioned<RecentChangePage>> list(
       Call call, ChangeFilter filter, Cursor cursor, ReadOptions options) {
@@ -105,16 +106,17 @@ public class RecentChangeService {
             decode(cursor.after()),
             cursor.limit(),
             ConfigLimits.PAGE_SCAN_MAX);
-    Function<State, RecentChangePage> reader =
-        state -> {
-          var page = RecentChanges.page(state, selection);
+    BiFunction<State, Visibility, RecentChangePage> reader =
+        (state, visibility) -> {
+          var page = RecentChanges.page(state, selection, visibility::includesItem);
           return new RecentChangePage(
               page.changes().stream().map(RecentChange::of).toList(),
-              page.next() == null ? null : cursor.next(encode(page.next())));
+              page.next() == null ? null : cursor.next(encode(page.next())),
+              visibility.flag());
         };
     Path branch = RecentChanges.path(namespace);
     Address address = namespace == null ? Addresses.NAMESPACES : Addresses.configs(namespace);
-    return call.perform(Action.READ, address)
+    return call.list(address)
         .run(() -> lists.pollShared(call, options, namespace, branch, cursor, reader));
   }
 

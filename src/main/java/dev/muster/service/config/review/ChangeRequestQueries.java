@@ -20,6 +20,7 @@ import dev.muster.service.Cursor;
 import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.config.impact.Impact;
 import dev.muster.service.config.transfer.PlanEffects;
 import dev.muster.service.namespace.NamespaceQueries;
@@ -36,7 +37,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and reads change requests. */
@@ -62,11 +63,16 @@ public class ChangeRequestQueries {
   }
 
   public record RequestPage(
-      String namespace, List<RequestSummary> requests, @Nullable Long next, long revision) {}
+      String namespace,
+      List<RequestSummary> requests,
+      @Nullable Long next,
+      long revision,
+      @Nullable Boolean filtered) {}
 
   public record NamespacedRequest(String namespace, RequestSummary request) {}
 
-  public record AllRequestsPage(List<NamespacedRequest> requests, @Nullable String next) {}
+  public record AllRequestsPage(
+      List<NamespacedRequest> requests, @Nullable String next, @Nullable Boolean filtered) {}
 
   /**
    * A request with a page of its changes. {@code blocked} is the code of the error that prevents
@@ -95,16 +101,21 @@ public class ChangeRequestQueries {
   /** Lists the requests with a number below {@code before}, newest first. */
   public Uni<Versioned<RequestPage>> list(
       Call call, String namespace, boolean openOnly, long before, int limit, ReadOptions options) {
-    BiFunction<State, Long, RequestPage> reader =
-        (state, version) -> {
-          var page = ChangeRequest.page(state, namespace, before, openOnly, limit);
+    NamespaceQueries.PageReader<RequestPage> reader =
+        (state, version, visibility) -> {
+          Predicate<ChangeRequest> filter =
+              request ->
+                  (!openOnly || request.resolution() == null)
+                      && includesAllItems(visibility, namespace, request);
+          var page = ChangeRequest.page(state, namespace, before, filter, limit);
           var found =
               page.entries().stream()
                   .map(each -> RequestSummary.of(state, namespace, each))
                   .toList();
-          return new RequestPage(namespace, found, page.next(ChangeRequest::number), version);
+          return new RequestPage(
+              namespace, found, page.next(ChangeRequest::number), version, visibility.flag());
         };
-    return call.perform(Action.READ, Addresses.configs(namespace))
+    return call.list(Addresses.configs(namespace))
         .run(
             () ->
                 lists.poll(
@@ -119,15 +130,28 @@ public class ChangeRequestQueries {
   public Uni<Versioned<AllRequestsPage>> listAll(
       Call call, boolean openOnly, boolean missedOnly, Cursor cursor, ReadOptions options) {
     NamespaceQueries.EntryReader<NamespacedRequest> reader =
-        (state, namespace, parent, name) -> {
-          ChangeRequest request =
-              ChangeRequest.read(name, Objects.requireNonNull(parent.child(name)));
-          return (openOnly && request.resolution() != null)
-                  || (missedOnly && request.scheduleFailure().isEmpty())
-              ? null
-              : new NamespacedRequest(namespace, RequestSummary.of(state, namespace, request));
+        new NamespaceQueries.EntryReader<>() {
+          @Override
+          public boolean isVisible(
+              Visibility visibility, String namespace, Node parent, String name) {
+            return includesAllItems(
+                visibility,
+                namespace,
+                ChangeRequest.read(name, Objects.requireNonNull(parent.child(name))));
+          }
+
+          @Override
+          public @Nullable NamespacedRequest read(
+              State state, String namespace, Node parent, String name) {
+            ChangeRequest request =
+                ChangeRequest.read(name, Objects.requireNonNull(parent.child(name)));
+            return (openOnly && request.resolution() != null)
+                    || (missedOnly && request.scheduleFailure().isEmpty())
+                ? null
+                : new NamespacedRequest(namespace, RequestSummary.of(state, namespace, request));
+          }
         };
-    return call.perform(Action.READ, Addresses.NAMESPACES)
+    return call.list(Addresses.NAMESPACES)
         .run(
             () ->
                 lists.pollAll(
@@ -138,6 +162,13 @@ public class ChangeRequestQueries {
                     cursor,
                     reader,
                     AllRequestsPage::new));
+  }
+
+  /** A request is listed only for callers who may open it. */
+  private static boolean includesAllItems(
+      Visibility visibility, String namespace, ChangeRequest request) {
+    return visibility.includes(Addresses.configs(namespace))
+        || request.itemNames().allMatch(item -> visibility.includesItem(namespace, item));
   }
 
   /** A rollback changes the outcome of a closed request, but writes only to the history. */
@@ -202,7 +233,7 @@ public class ChangeRequestQueries {
       throw new MusterException(
           ErrorCode.UNKNOWN_CHANGE_REQUEST, "Change request " + number + " does not exist.");
     }
-    request.itemNames().forEach(item -> call.require(Verb.READ, Addresses.item(namespace, item)));
+    request.itemNames().forEach(item -> call.requireOnUnnamedItem(Verb.READ, namespace, item));
     return request;
   }
 

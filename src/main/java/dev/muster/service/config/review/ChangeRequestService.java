@@ -236,7 +236,7 @@ public class ChangeRequestService {
           for (String item : request.itemNames().toList()) {
             Address address = Addresses.item(ref.namespace, item);
             if (Arrays.stream(anyOf).noneMatch(verb -> call.isAllowed(verb, address))) {
-              call.require(anyOf[0], address);
+              call.requireOnUnnamedItem(anyOf[0], ref.namespace, item);
             }
           }
           if (ref.version != 0 && ref.version != request.version()) {

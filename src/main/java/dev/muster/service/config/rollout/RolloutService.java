@@ -22,6 +22,7 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Payload;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishWarnings;
@@ -33,7 +34,9 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.Segments;
 import dev.muster.store.replicated.write.Precondition;
 import dev.muster.subscription.ClusterSubscriptions;
 import dev.muster.subscription.ListenerStatus;
@@ -45,7 +48,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -96,35 +98,56 @@ public class RolloutService {
       long revision) {}
 
   public record RolloutPage(
-      String namespace, List<RolloutSummary> rollouts, @Nullable String next, long revision) {}
+      String namespace,
+      List<RolloutSummary> rollouts,
+      @Nullable String next,
+      long revision,
+      @Nullable Boolean filtered) {}
 
   public record NamespacedRollout(String namespace, RolloutSummary rollout) {}
 
-  public record AllRolloutsPage(List<NamespacedRollout> rollouts, @Nullable String next) {}
+  public record AllRolloutsPage(
+      List<NamespacedRollout> rollouts, @Nullable String next, @Nullable Boolean filtered) {}
 
   public Uni<Versioned<RolloutPage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
-    BiFunction<State, Long, RolloutPage> reader =
-        (state, version) -> {
-          var page = Rollouts.page(state, namespace, cursor.after(), cursor.limit());
+    NamespaceQueries.PageReader<RolloutPage> reader =
+        (state, version, visibility) -> {
+          var page =
+              Rollouts.page(
+                  state,
+                  namespace,
+                  cursor.after(),
+                  cursor.limit(),
+                  item -> visibility.includesItem(namespace, item));
           var found = page.entries().stream().map(each -> RolloutSummary.of(state, each)).toList();
           String next = page.next(last -> cursor.next(last.item()));
-          return new RolloutPage(namespace, found, next, version);
+          return new RolloutPage(namespace, found, next, version, visibility.flag());
         };
-    return call.perform(Action.READ, Addresses.configs(namespace))
+    return call.list(Addresses.configs(namespace))
         .run(() -> lists.poll(call, options, namespace, Rollouts::path, reader));
   }
 
   public Uni<Versioned<AllRolloutsPage>> listAll(
       Call call, @Nullable RolloutStatus status, Cursor cursor, ReadOptions options) {
     NamespaceQueries.EntryReader<NamespacedRollout> reader =
-        (state, namespace, parent, name) -> {
-          Rollout rollout = Rollouts.read(parent, name);
-          return rollout == null || (status != null && rollout.plan().status() != status)
-              ? null
-              : new NamespacedRollout(namespace, RolloutSummary.of(state, rollout));
+        new NamespaceQueries.EntryReader<>() {
+          @Override
+          public boolean isVisible(
+              Visibility visibility, String namespace, Node parent, String name) {
+            return visibility.includesItem(namespace, Segments.decode(name));
+          }
+
+          @Override
+          public @Nullable NamespacedRollout read(
+              State state, String namespace, Node parent, String name) {
+            Rollout rollout = Rollouts.read(parent, name);
+            return rollout == null || (status != null && rollout.plan().status() != status)
+                ? null
+                : new NamespacedRollout(namespace, RolloutSummary.of(state, rollout));
+          }
         };
-    return call.perform(Action.READ, Addresses.NAMESPACES)
+    return call.list(Addresses.NAMESPACES)
         .run(
             () ->
                 lists.pollAll(

@@ -25,7 +25,6 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,21 +60,31 @@ public class SchemaService {
   }
 
   public record SchemaPage(
-      String namespace, List<SchemaSummary> schemas, @Nullable String next, long revision) {}
+      String namespace,
+      List<SchemaSummary> schemas,
+      @Nullable String next,
+      long revision,
+      @Nullable Boolean filtered) {}
 
   public record SchemaWritten(
       String namespace, String target, String scope, long revision, String result) {}
 
   public Uni<Versioned<SchemaPage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
-    BiFunction<State, Long, SchemaPage> reader =
-        (state, version) -> {
-          var page = Schemas.page(state, namespace, cursor.after(), cursor.limit());
+    NamespaceQueries.PageReader<SchemaPage> reader =
+        (state, version, visibility) -> {
+          var page =
+              Schemas.page(
+                  state,
+                  namespace,
+                  cursor.after(),
+                  cursor.limit(),
+                  item -> visibility.includesItem(namespace, item));
           var found = page.entries().stream().map(SchemaSummary::of).toList();
           String next = page.next(last -> cursor.next(last.target()));
-          return new SchemaPage(namespace, found, next, version);
+          return new SchemaPage(namespace, found, next, version, visibility.flag());
         };
-    return call.perform(Action.READ, Addresses.configs(namespace))
+    return call.list(Addresses.configs(namespace))
         .run(() -> lists.poll(call, options, namespace, Schemas::path, reader));
   }
 

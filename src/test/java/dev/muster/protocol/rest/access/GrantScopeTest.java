@@ -108,8 +108,13 @@ class GrantScopeTest extends AccessFixture {
     String configs = "/api/v1/namespaces/" + one + "/configs";
     as(token).get(configs + "/web/a").then().statusCode(200);
     as(token).get(configs + "?prefix=web/").then().statusCode(200);
-    as(token).get(configs + "?prefix=web").then().statusCode(403);
-    as(token).get(configs).then().statusCode(403).body("on", equalTo(configs.substring(7)));
+    as(token).get(configs + "?prefix=web").then().body("filtered", equalTo(true));
+    as(token).get(configs + "?prefix=other/").then().statusCode(403);
+    as(token)
+        .get(configs + "?consistency=linearizable")
+        .then()
+        .statusCode(403)
+        .body("on", equalTo(configs.substring(7)));
     as(token).get("/api/v1/tree/config/" + one + "/web/a").then().statusCode(200);
     as(token).get("/api/v1/tree/config/" + two + "/web/a").then().statusCode(403);
     String poll = "{\"items\":[{\"namespace\":\"%s\",\"name\":\"web/a\"}],\"content\":true}";

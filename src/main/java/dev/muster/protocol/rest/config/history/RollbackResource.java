@@ -42,7 +42,7 @@ public class RollbackResource {
       summary = "Roll back everything that one revision published, or preview that",
       description =
           "Restores each item's previous release in one transaction, and deletes the items that the revision created."
-              + " Fails if an item has changed since. Requires `read` and `publish` permission on all items of the namespace.")
+              + " Fails if an item has changed since. Requires `read` and `publish` permission on each of these items.")
   @Performs(
       value = Action.CONFIG_RESTORE,
       unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))

@@ -1,0 +1,42 @@
+package dev.muster.subscription;
+
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.TreeAddresses;
+import dev.muster.subscription.ClientSummary.TargetType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The items and services whose clients a caller may see.
+ *
+ * @param granted the addresses that the caller may read
+ */
+public record WatchScope(List<Address> granted) {
+  public static final WatchScope ALL = new WatchScope(List.of(Address.ALL));
+
+  boolean isAll() {
+    return equals(ALL);
+  }
+
+  /** Returns whether the caller may read a target. A prefix needs its whole folder. */
+  boolean includes(TargetType type, String path) {
+    if (isAll()) {
+      return true;
+    }
+    String node = type == TargetType.PREFIX ? path.substring(0, path.lastIndexOf('/')) : path;
+    Address address = TreeAddresses.of(Arrays.asList(node.substring(1).split("/", -1)));
+    return granted.stream().anyMatch(on -> on.covers(address));
+  }
+
+  boolean includes(WatchTargets targets, int index) {
+    return isAll()
+        || includes(targets.isPrefix() ? TargetType.PREFIX : TargetType.ITEM, targets.path(index));
+  }
+
+  int count(WatchTargets targets) {
+    return isAll()
+        ? targets.size()
+        : (int) IntStream.range(0, targets.size()).filter(i -> includes(targets, i)).count();
+  }
+}
