@@ -236,6 +236,7 @@ Registrant:
   protocol: "`rest`, `eureka`, `consul`, `nacos` or `zookeeper`"
   address: The address that the registration came from; absent for ZooKeeper
   library: The first product in the client's user agent, as `name/version`; absent if it sent none
+  client: The name in the registration's `Muster-Client` header; absent if it had none
 
 Migration:
   totals: The counts for the whole namespace, regardless of `search` and paging

@@ -1,5 +1,8 @@
 package dev.muster.boot;
 
+import dev.muster.config.application.process.Presence;
+import dev.muster.config.application.process.ProcessReaper;
+import dev.muster.config.application.process.RejectionMonitor;
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.boot.observe.BridgeMetrics;
@@ -136,6 +139,11 @@ class StoreProducer {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(entry);
                       }),
+                  new ProcessReaper(
+                      taskStore,
+                      new RegisteredInstances(),
+                      () -> Presence.collect(store, raft.peers())),
+                  new RejectionMonitor(taskStore, new RegisteredInstances()),
                   new SourceScheduler(taskStore, new Secrets(masterKeys), git),
                   new BridgeScheduler(taskStore, bridgeConnector, instanceLimits),
                   new FollowScheduler(

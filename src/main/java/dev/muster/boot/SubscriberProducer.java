@@ -1,5 +1,7 @@
 package dev.muster.boot;
 
+import dev.muster.config.application.process.Presence;
+import dev.muster.config.application.process.ProcessRecorder;
 import dev.muster.audit.AuditLog;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.delivery.DeliveryRecorder;
@@ -22,7 +24,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
 
-/** Creates the subscription registry, its cluster queries and the delivery recorder. */
+/** Creates the subscription registry, its cluster queries and the recorders of deliveries and processes. */
 class SubscriberProducer {
   /** How long unwritten delivery records may delay a shutdown. */
   private static final long FLUSH_MILLIS_MAX = 1_000;
@@ -71,6 +73,21 @@ class SubscriberProducer {
               var unused = auditLog.get().record(entry);
             });
     return DeliveryRecorder.open(store, peers.self(), store.clock(), rollouts::haltIfFailed);
+  }
+
+  /** Starts eagerly, because the leader asks this node for its clients even if it has none. */
+  @Produces
+  @Singleton
+  @Startup
+  ProcessRecorder processRecorder(
+      ReplicatedStore store, Peers peers, SubscriptionRegistry registry) {
+    ProcessRecorder recorder = ProcessRecorder.open(store);
+    Presence.serve(peers, recorder, registry::connectedNames);
+    return recorder;
+  }
+
+  void close(@Disposes ProcessRecorder recorder) {
+    recorder.close();
   }
 
   /**

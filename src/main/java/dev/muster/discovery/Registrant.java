@@ -12,10 +12,15 @@ import org.pcollections.PSortedMap;
  *
  * @param address where the request came from, which may differ from the instance's address
  * @param library such as {@code Nacos-Java-Client/2.5.1}
+ * @param client the name that a client of the REST API gave itself
  */
-public record Registrant(String protocol, @Nullable String address, @Nullable String library) {
-  /** Holds the three fields, separated by spaces. None of them can contain one. */
+public record Registrant(String protocol, @Nullable String address, @Nullable String library, @Nullable String client) {
+  /** Holds the fields, separated by spaces. None of them can contain one. */
   private static final String ATTRIBUTE = "registrant";
+
+  public Registrant(String protocol, @Nullable String address, @Nullable String library) {
+    this(protocol, address, library, null);
+  }
 
   /** Returns null for a bridge's copy, and for an instance that an earlier release registered. */
   public static @Nullable Registrant of(Node instance) {
@@ -24,7 +29,7 @@ public record Registrant(String protocol, @Nullable String address, @Nullable St
       return null;
     }
     String[] fields = stored.split(" ", -1);
-    return new Registrant(fields[0], field(fields, 1), field(fields, 2));
+    return new Registrant(fields[0], field(fields, 1), field(fields, 2), field(fields, 3));
   }
 
   private static @Nullable String field(String[] fields, int index) {
@@ -39,7 +44,8 @@ public record Registrant(String protocol, @Nullable String address, @Nullable St
             protocol
                 + " "
                 + (address == null ? "" : address)
-                + (library == null ? "" : " " + library))
+                + (library == null && client == null ? "" : " " + (library == null ? "" : library))
+                + (client == null ? "" : " " + client))
         : attributes;
   }
 }

@@ -5,6 +5,8 @@ import java.util.Locale;
 /** The events that webhooks report. The names are part of the API. */
 public enum EventType {
   CONFIG_PUBLISHED,
+  CONFIG_REJECTED,
+  CONFIG_RECOVERED,
   REVIEW_OPENED,
   REVIEW_UPDATED,
   REVIEW_COMMENTED,

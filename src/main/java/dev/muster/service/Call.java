@@ -36,6 +36,7 @@ public final class Call {
   private @Nullable Address auditSubject;
   private @Nullable MemoryAccount memory;
   private String protocol = Protocols.REST;
+  private @Nullable String application;
   private String declaredAuthor = "";
   private String message = "";
   private List<Fence> fences = List.of();
@@ -74,6 +75,22 @@ public final class Call {
     Caller before = caller;
     caller = new Caller(before.identity(), before.address(), before.userAgent(), clientId, labels);
     return this;
+  }
+
+  /**
+   * Marks the caller as a running process. Adapters of other products' protocols call this; a
+   * client of the REST API is a process if it has a name.
+   *
+   * @param applicationName empty if the request names none
+   */
+  public Call fromProcessOf(String applicationName) {
+    application = applicationName;
+    return this;
+  }
+
+  /** Returns the argument of {@link #fromProcessOf}, or null. */
+  public @Nullable String application() {
+    return application;
   }
 
   /** Sets the protocol that the request arrived through. The default is the REST API. */
@@ -165,7 +182,7 @@ public final class Call {
 
   /** Returns the caller as it is recorded with the instances that it registers. */
   public Registrant registrant() {
-    return new Registrant(protocol, caller.address(), Library.text(caller.userAgent()));
+    return new Registrant(protocol, caller.address(), Library.text(caller.userAgent()), protocol.equals(Protocols.REST) ? caller.clientId() : null);
   }
 
   public @Nullable MemoryAccount memory() {

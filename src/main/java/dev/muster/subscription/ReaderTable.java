@@ -68,6 +68,10 @@ final class ReaderTable {
           identity, kind, "", SubscriberStatus.NONE, revision, connected, idleMillis, view.node());
     }
 
+    boolean isWaiting() {
+      return waiting.get() > 0;
+    }
+
     private boolean isIdleSince(long millis) {
       return waiting.get() == 0 && lastSeenMillis <= millis;
     }

@@ -150,6 +150,27 @@ public final class SubscriptionRegistry implements AutoCloseable {
     return all.values();
   }
 
+  /** Returns the names of the clients that are waiting for a change to configuration on this node. */
+  public Set<String> connectedNames() {
+    Set<String> names = new HashSet<>();
+    Consumer<ClientIdentity> add =
+        identity -> {
+          if (identity.client() != null) {
+            names.add(identity.client());
+          }
+        };
+    listeners.entries.stream()
+        .filter(entry -> entry.connected.get())
+        .forEach(entry -> add.accept(entry.identity));
+    readers.clients.forEach(
+        (identity, reads) -> {
+          if (reads.values().stream().anyMatch(ReaderTable.Read::isWaiting)) {
+            add.accept(identity);
+          }
+        });
+    return names;
+  }
+
   /** Runs an action on a service's table, which {@link #tick} cannot remove in the meantime. */
   private <T> T update(Path service, Function<SubscriberTable, T> action) {
     List<T> result = new ArrayList<>(1);

@@ -1,5 +1,6 @@
 package dev.muster.config.application;
 
+import dev.muster.store.namespace.NamespaceNodes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.effective.layer.ClientSpec;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * The data has one line per field: a list of URL-encoded names, separated by spaces.
  */
 public sealed interface ObservedRead {
-  Path ALL = Path.of("/muster/reads");
+  Path ALL = NamespaceNodes.READS;
 
   /** The application reads an item as it is, as Nacos, Apollo and Consul clients do. */
   record Item(String name) implements ObservedRead {
@@ -66,7 +67,11 @@ public sealed interface ObservedRead {
   }
 
   static ObservedRead decode(String namespace, Node node) {
-    List<List<String>> fields = node.data().utf8().lines().map(ObservedRead::names).toList();
+    return decode(namespace, node.data().utf8());
+  }
+
+  static ObservedRead decode(String namespace, String text) {
+    List<List<String>> fields = text.lines().map(ObservedRead::names).toList();
     String kind = fields.get(0).get(0);
     String name = fields.get(1).get(0);
     return kind.equals("item")

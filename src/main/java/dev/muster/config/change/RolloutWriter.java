@@ -1,5 +1,7 @@
 package dev.muster.config.change;
 
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Node;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
@@ -242,8 +244,21 @@ public class RolloutWriter {
     return planner
         .plan(state, changeSet)
         .toWrite()
+        .with(List.of(), notePromotion(state, rollout))
         .with(List.of(), record(state, rollout, wasTried ? Outcome.PROMOTED : Outcome.UNTRIED))
         .withResult(done -> PlannedWrite.released(done, history));
+  }
+
+  /** Stores each canary's revision with its history, for {@link Releases#withContentOf}. */
+  private static List<Change> notePromotion(State state, ChangeRollout rollout) {
+    return rollout.items().stream()
+        .filter(each -> state.settings().has(Feature.PROCESSES) && !each.isDeletion())
+        .<Change>map(
+            each ->
+                new Change.SetData(
+                    Releases.path(rollout.namespace(), each.item()),
+                    Bytes.utf8(Long.toString(each.revision()))))
+        .toList();
   }
 
   /** Aborts the rollout, so that all clients receive the published items. */
@@ -263,8 +278,9 @@ public class RolloutWriter {
     List<Change> changes = new ArrayList<>(rollout.delete());
     for (String item : rollout.itemNames()) {
       Path history = Releases.path(rollout.namespace(), item);
-      if (state.tree().find(history) != null) {
-        changes.add(new Change.SetData(history, Bytes.EMPTY));
+      Node node = state.tree().find(history);
+      if (node != null) {
+        changes.add(new Change.SetData(history, node.data()));
       }
     }
     changes.addAll(record(state, rollout, Outcome.ABORTED));

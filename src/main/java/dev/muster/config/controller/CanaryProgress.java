@@ -1,7 +1,9 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.controller.HealthGate.Assessment;
-import dev.muster.config.controller.HealthGate.InstanceHealth;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.rollout.AffectedApplications;
@@ -60,7 +62,8 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
 
   /** Reads every delivery record of the canary, so it can be slow. */
   public static CanaryProgress of(
-      State state, ChangeRollout rollout, HealthGate.Registry registry, ClusterClock clock) {
+      State state, ChangeRollout rollout, RegisteredInstance.Decoder registry, ClusterClock clock) {
+    Processes processes = Processes.of(state, rollout.namespace(), registry);
     AffectedApplications affected = rollout.applications();
     String gate = rollout.plan().service();
     Map<String, Set<String>> itemsOfApplications = new TreeMap<>();
@@ -82,34 +85,26 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
         }
       }
     }
-    Map<String, List<InstanceHealth>> instances = new HashMap<>();
-    Map<String, Set<String>> instanceNames = new HashMap<>();
     Map<String, Map<String, Result>> clients = new TreeMap<>();
-    for (String name : itemsOfApplications.keySet()) {
-      instances.put(name, registry.instances(state, rollout.namespace(), name));
-      instanceNames.put(name, HealthGate.names(instances.get(name)));
-      clients.put(name, new TreeMap<>());
-    }
+    itemsOfApplications.keySet().forEach(name -> clients.put(name, new TreeMap<>()));
     results.forEach(
         (client, result) -> {
           for (String name :
-              applicationsOf(client, candidates.getOrDefault(client, Set.of()), instanceNames)) {
+              applicationsOf(client, candidates.getOrDefault(client, Set.of()), itemsOfApplications.keySet(), processes)) {
             clients.computeIfAbsent(name, first -> new TreeMap<>()).put(client, result);
           }
         });
     List<ApplicationProgress> applications = new ArrayList<>();
     clients.forEach(
-        (name, own) -> {
-          List<InstanceHealth> running = instances.getOrDefault(name, List.of());
+        (name, own) ->
           applications.add(
               new ApplicationProgress(
                   name,
                   itemsOfApplications.getOrDefault(name, Set.of()),
                   own,
-                  running.size(),
-                  HealthGate.assess(rollout.first(), own.keySet(), running, clock),
-                  !gate.isEmpty() && (name.equals(gate) || affected.registered().contains(name))));
-        });
+                  processes.instances(name).size(),
+                  HealthGate.assess(rollout.first(), name, own.keySet(), processes, clock),
+                  !gate.isEmpty() && (name.equals(gate) || affected.registered().contains(name)))));
     applications.removeIf(each -> each.name.equals(UNKNOWN) && each.clients.isEmpty());
     return new CanaryProgress(applications);
   }
@@ -119,32 +114,24 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
   }
 
   /**
-   * Attributes a client by a name such as {@code cart@host}, by what it reads, or by the instances
-   * that it names, which may share an address.
+   * Attributes a client to the affected applications that its processes run. If it runs none, what
+   * it has received or the instances that it names decide.
    *
    * @param candidates the applications that read everything that the client has received
    */
   private static Collection<String> applicationsOf(
-      String client, Set<String> candidates, Map<String, Set<String>> instanceNames) {
-    if (instanceNames.containsKey(prefix(client))) {
-      return List.of(prefix(client));
+      String client, Set<String> candidates, Set<String> affected, Processes processes) {
+    List<String> own =
+        processes.applicationsOf(client).stream().filter(affected::contains).toList();
+    if (!own.isEmpty()) {
+      return own;
     }
     if (candidates.size() == 1) {
       return candidates;
     }
     List<String> running =
-        candidates.stream()
-            .filter(
-                name ->
-                    HealthGate.names(client)
-                        .anyMatch(instanceNames.getOrDefault(name, Set.of())::contains))
-            .toList();
+        candidates.stream().filter(name -> !processes.instancesOf(client, name).isEmpty()).toList();
     return running.isEmpty() ? List.of(UNKNOWN) : running;
-  }
-
-  /** Returns what a client's name has before an {@code @}, or an empty string. */
-  private static String prefix(String client) {
-    return client.substring(0, Math.max(0, client.indexOf('@')));
   }
 
   /** Returns the failures that clients have reported, by item and client. */
@@ -159,8 +146,8 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
   }
 
   /** Returns whether the canary has reached a client, and nothing is {@link #untried}. */
-  public static boolean wasTried(State state, ChangeRollout rollout) {
-    return !canaryClients(state, rollout).isEmpty() && untried(state, rollout).isEmpty();
+  public static boolean wasTried(State state, ChangeRollout rollout, RegisteredInstance.Decoder registry) {
+    return !canaryClients(state, rollout).isEmpty() && untried(state, rollout, registry).isEmpty();
   }
 
   /**
@@ -168,7 +155,9 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
    * canary. A registration alone does not show that a service reads a shared item from Muster, so
    * such a service is waited for only until the first client of any application has the canary.
    */
-  static SortedSet<String> untried(State state, ChangeRollout rollout) {
+  static SortedSet<String> untried(State state, ChangeRollout rollout, RegisteredInstance.Decoder registry) {
+    Processes processes = Processes.of(state, rollout.namespace(), registry);
+    Map<String, Set<String>> running = runningReaders(processes, Set.copyOf(rollout.itemNames()));
     AffectedApplications affected = rollout.applications();
     Set<String> canaries = canaryClients(state, rollout);
     SortedSet<String> inUse = new TreeSet<>(canaries.isEmpty() ? affected.registered() : Set.of());
@@ -178,18 +167,34 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
       if (readers.size() == 1 && affected.registered().containsAll(readers)) {
         inUse.addAll(readers);
       }
-      for (var recipient : Deliveries.recipients(state, rollout.namespace(), item)) {
-        Set<String> names = canaries.contains(recipient.client()) ? tried : inUse;
+      // A running process counts even if its delivery record was dropped.
+      Set<String> clients = new HashSet<>(running.getOrDefault(item, Set.of()));
+      Deliveries.recipients(state, rollout.namespace(), item)
+          .forEach(recipient -> clients.add(recipient.client()));
+      for (String client : clients) {
+        Set<String> names = canaries.contains(client) ? tried : inUse;
         names.add(item);
         if (readers.size() == 1) {
           names.addAll(readers);
-        } else if (readers.contains(prefix(recipient.client()))) {
-          names.add(prefix(recipient.client()));
+        } else {
+          processes.applicationsOf(client).stream().filter(readers::contains).forEach(names::add);
         }
       }
     }
     inUse.removeAll(tried);
     return inUse;
+  }
+
+  private static Map<String, Set<String>> runningReaders(Processes processes, Set<String> items) {
+    Map<String, Set<String>> readers = new HashMap<>();
+    for (ClientProcess process : processes.all()) {
+      process
+          .items()
+          .filter(item -> !process.isEnded() && items.contains(item))
+          .forEach(
+              item -> readers.computeIfAbsent(item, any -> new HashSet<>()).add(process.client()));
+    }
+    return readers;
   }
 
   private static Set<String> canaryClients(State state, ChangeRollout rollout) {

@@ -1,5 +1,9 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.application.process.RegisteredInstance;
+import java.util.Comparator;
+import java.util.TreeSet;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
@@ -18,15 +22,10 @@ public final class HealthGate {
   /** How long an instance may be critical without counting as failed, for example as it starts. */
   static final long SETTLE_MILLIS = 10_000;
 
+  private static final Comparator<RegisteredInstance> BY_NAME =
+      Comparator.comparing(RegisteredInstance::id).thenComparing(RegisteredInstance::service);
+
   private HealthGate() {}
-
-  /** A registered instance. {@code criticalSinceMillis} is null unless its health is critical. */
-  public record InstanceHealth(String id, String address, @Nullable Long criticalSinceMillis) {}
-
-  @FunctionalInterface
-  public interface Registry {
-    List<InstanceHealth> instances(State state, String namespace, String service);
-  }
 
   /**
    * The health of a rollout's canary instances.
@@ -39,33 +38,25 @@ public final class HealthGate {
   public record Assessment(
       int healthy, List<String> failed, boolean isSettling, boolean hasNoHealthyCanary) {}
 
-  /** Returns the ids and addresses that a client's name may refer to. */
-  static Stream<String> names(String client) {
-    return Stream.of(client, client.substring(client.lastIndexOf('@') + 1));
-  }
-
-  static Set<String> names(List<InstanceHealth> instances) {
-    return instances.stream()
-        .flatMap(each -> Stream.of(each.id, each.address))
-        .collect(Collectors.toSet());
-  }
-
   /**
-   * Assesses the instances that run the canary: those at a targeted address, and those whose id or
-   * address is the name of a client that received it, or the part of that name after an {@code @}.
+   * Assesses the instances of an application that run the canary: those of the clients that have
+   * received it, and those at a targeted address.
    */
   static Assessment assess(
-      Rollout rollout, Set<String> clients, List<InstanceHealth> instances, ClusterClock clock) {
-    Set<String> names = clients.stream().flatMap(HealthGate::names).collect(Collectors.toSet());
+      Rollout rollout,
+      String application,
+      Set<String> clients,
+      Processes processes,
+      ClusterClock clock) {
+    Set<RegisteredInstance> canaries = new TreeSet<>(BY_NAME);
+    clients.forEach(client -> canaries.addAll(processes.instancesOf(client, application)));
+    processes.instances(application).stream()
+        .filter(instance -> rollout.plan().audience().includesAddress(instance.address()))
+        .forEach(canaries::add);
     List<String> failed = new ArrayList<>();
     boolean isSettling = false;
     int healthy = 0;
-    for (InstanceHealth instance : instances) {
-      if (!names.contains(instance.id())
-          && !names.contains(instance.address())
-          && !rollout.plan().audience().includesAddress(instance.address())) {
-        continue;
-      }
+    for (RegisteredInstance instance : canaries) {
       Long since = instance.criticalSinceMillis();
       if (since == null) {
         healthy++;

@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
@@ -45,7 +46,7 @@ public final class RolloutProgress implements LeaderTask {
 
   private final ReplicatedStore store;
   private final RolloutWriter rollouts;
-  private final HealthGate.Registry registry;
+  private final RegisteredInstance.Decoder registry;
   private final ClusterClock clock;
   private final Consumer<AuditEntry> auditLog;
 
@@ -70,7 +71,7 @@ public final class RolloutProgress implements LeaderTask {
    */
   public RolloutProgress(
       ReplicatedStore store,
-      HealthGate.Registry registry,
+      RegisteredInstance.Decoder registry,
       ClusterClock clock,
       Consumer<AuditEntry> auditLog) {
     this.store = store;
@@ -111,7 +112,7 @@ public final class RolloutProgress implements LeaderTask {
       if (inFlight.size() >= IN_FLIGHT_MAX) {
         scannedRevision = -1; // Continue on the next tick.
       } else if (!rollout.first().isHalted() && !inFlight.contains(rollout.path())) {
-        take(RolloutStep.next(state, rollout, registry, clock), state, rollout);
+        take(RolloutStep.next(state, rollout, registry, clock, store.capacityBytes()), state, rollout);
       }
     }
   }
@@ -199,7 +200,7 @@ public final class RolloutProgress implements LeaderTask {
   private CompletableFuture<?> promote(Guard fence, State state, ChangeRollout rollout) {
     List<Change> audit = AuditOutbox.recordSuccess(auditEvent(state, rollout, "promote", Map.of()));
     return rollouts
-        .promote(rollout, CanaryProgress.wasTried(state, rollout), fence, audit)
+        .promote(rollout, CanaryProgress.wasTried(state, rollout, registry), fence, audit)
         .thenCompose(
             result ->
                 result instanceof Rejected rejected && rejected.code() != ErrorCode.CONTENTION
@@ -229,13 +230,13 @@ public final class RolloutProgress implements LeaderTask {
   }
 
   /** Returns the audit event for an automatic step, which has no caller. */
-  private static AuditedOperation auditEvent(
+  private AuditedOperation auditEvent(
       State state, ChangeRollout rollout, String action, Map<String, String> facts) {
     Map<String, String> all = new HashMap<>(facts);
     if (rollout.first().isWholeChange()) {
       all.put("request", Long.toString(rollout.first().request()));
     }
-    if (!CanaryProgress.wasTried(state, rollout)) {
+    if (!CanaryProgress.wasTried(state, rollout, registry)) {
       all.put("tried", "false");
     }
     String subject = "namespaces/" + rollout.namespace() + "/rollouts/" + rollout.first().item();

@@ -1,5 +1,7 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.controller.CanaryProgress.ApplicationProgress;
 import dev.muster.config.controller.CanaryProgress.CanaryFailure;
@@ -32,7 +34,7 @@ sealed interface RolloutStep {
 
   /** Decides the next step of a rollout that has not halted. */
   static RolloutStep next(
-      State state, ChangeRollout rollout, HealthGate.Registry registry, ClusterClock clock) {
+      State state, ChangeRollout rollout, RegisteredInstance.Decoder registry, ClusterClock clock, long capacityBytes) {
     RolloutPlan plan = rollout.plan();
     Update reported = haltOnReports(state, rollout);
     if (reported != null) {
@@ -73,7 +75,12 @@ sealed interface RolloutStep {
                 .formatted(application.name()));
       }
     }
-    return advance(state, rollout, percent);
+    if (DeliveryQuota.dropsCanaries(state, capacityBytes)) {
+      String reason =
+          "The storage quota for delivery records is used up, so the canary's clients are unknown.";
+      return new Update(plan.withStatus(RolloutStatus.PAUSED, reason), rollout.first().item());
+    }
+    return advance(state, rollout, registry, percent);
   }
 
   /** Returns the halt if more clients have reported a failure than the plan tolerates. */
@@ -108,10 +115,10 @@ sealed interface RolloutStep {
   }
 
   /** Takes a step that is due. A canary is not promoted past clients that have never tried it. */
-  private static RolloutStep advance(State state, ChangeRollout rollout, int percent) {
+  private static RolloutStep advance(State state, ChangeRollout rollout, RegisteredInstance.Decoder registry, int percent) {
     RolloutPlan plan = rollout.plan();
     Rejected rejection = ChangeRule.rejection(state, rollout.namespace(), plan);
-    SortedSet<String> untried = CanaryProgress.untried(state, rollout);
+    SortedSet<String> untried = CanaryProgress.untried(state, rollout, registry);
     RolloutPlan next;
     if (rejection != null) {
       next = plan.withStatus(RolloutStatus.PAUSED, rejection.detail());

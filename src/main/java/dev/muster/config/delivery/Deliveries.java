@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * /muster/deliveries/{namespace}/{item}/{node}/p{number}}, with one line per {@link
  * DeliveryRecord}.
  *
- * <p>Records are retained for a day, even if the client is gone. A page's expiry creates a
+ * <p>Records are retained for a day, even if the client is gone, unless the {@link DeliveryQuota} runs short. A page's expiry creates a
  * revision, so watchers are notified.
  */
 public final class Deliveries {
@@ -145,6 +145,13 @@ public final class Deliveries {
                 latestPerClient(pages, revision, page -> page.recordsOf(failed.client)).stream())
         .filter(record -> record.result == Result.FAILED)
         .toList();
+  }
+
+  /** Returns whether a client has reported that a revision failed, even if it has since succeeded. */
+  public static boolean hasFailure(State state, String namespace, String item, long revision) {
+    return pages(state, namespace, item, revision).stream()
+        .flatMap(page -> page.failures().stream())
+        .anyMatch(record -> record.revision == revision);
   }
 
   /** Merges the selected records of a revision into one per client. */

@@ -1,5 +1,6 @@
 package dev.muster.config.delivery;
 
+import dev.muster.config.item.Configs;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
@@ -33,7 +34,7 @@ import org.pcollections.TreePMap;
 /**
  * Appends pages to this node's own part of {@link Deliveries}. Pages are merged as they accumulate,
  * so that each record is written only a few times. Any client that may read an item creates
- * records, so they are limited to their own fraction of the data budget.
+ * records, so they are limited by the {@link DeliveryQuota}.
  */
 final class DeliveryPages {
   /**
@@ -71,7 +72,11 @@ final class DeliveryPages {
       // Left over from a deleted namespace of the same name. Delete them and retry.
       return new PlannedWrite(guards, List.of(new Change.DeleteSubtree(path)), done -> null);
     }
-    List<DeliveryRecord> accepted = withinQuota(state, capacityBytes, records);
+    long canary = Rollouts.revision(state, Configs.path(namespace, item));
+    List<DeliveryRecord> accepted =
+        records.stream()
+            .filter(record -> DeliveryQuota.accepts(state, capacityBytes, record, canary))
+            .toList();
     if (accepted.isEmpty()) {
       throw new Rejected(
               ErrorCode.DATA_BUDGET_EXCEEDED,
@@ -89,28 +94,6 @@ final class DeliveryPages {
     return PlannedWrite.put(guards, changes, WriteResult.Effect.CREATED);
   }
 
-  /**
-   * Accepts RECEIVED records up to half of the quota and successful reports up to three quarters.
-   * This reserves capacity for failures, which halt rollouts.
-   */
-  private static List<DeliveryRecord> withinQuota(
-      State state, long capacityBytes, List<DeliveryRecord> records) {
-    Node all = state.tree().find(Deliveries.ALL);
-    long bytes = all == null ? 0 : all.subtreeBytes();
-    long quarter = capacityBytes / ConfigLimits.DELIVERY_BUDGET_DIVISOR / 4;
-    return records.stream()
-        .filter(record -> bytes < quarter * allowedQuarters(record.result()))
-        .toList();
-  }
-
-  private static int allowedQuarters(Result result) {
-    return switch (result) {
-      case RECEIVED -> 2;
-      case APPLIED, NEEDS_RESTART -> 3;
-      case FAILED -> 4;
-    };
-  }
-
   private static Change page(Path path, List<DeliveryRecord> records, long ttlMillis) {
     return new Change.Create(
         path.child("p"),
@@ -121,7 +104,7 @@ final class DeliveryPages {
   }
 
   /** Replaces pages with one that expires when the last of them would have. */
-  private static List<Change> replacePages(
+  static List<Change> replacePages(
       Path path, Node pages, List<String> names, List<DeliveryRecord> records, ClusterClock clock) {
     List<Change> changes = new ArrayList<>();
     names.forEach(name -> changes.add(new Change.Delete(path.child(name))));

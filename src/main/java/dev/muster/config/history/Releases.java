@@ -157,6 +157,32 @@ public final class Releases {
         .orElse(null);
   }
 
+  /**
+   * Returns the release with the content that a client was sent as a revision, or null if none is
+   * known. A canary has a revision of its own; the history's data names the last promoted one.
+   */
+  public static @Nullable Release withContentOf(
+      State state, String namespace, String item, long revision) {
+    Node history = state.tree().find(path(namespace, item));
+    return history != null && history.data().utf8().equals(Long.toString(revision))
+        ? createdAfter(state, namespace, item, revision)
+        : createdBy(state, namespace, item, revision);
+  }
+
+  /** Returns the first release after a revision, or null if it may have been pruned. */
+  private static @Nullable Release createdAfter(
+      State state, String namespace, String item, long revision) {
+    Release first =
+        newestFirst(state, namespace, item)
+            .takeWhile(release -> release.revision() > revision)
+            .reduce((newer, older) -> older)
+            .orElse(null);
+    return first == null
+            || (first.number() > 1 && find(state, namespace, item, first.number() - 1) == null)
+        ? null
+        : first;
+  }
+
   /** Returns the retained releases that a revision created, by item. Visits every history. */
   public static SortedMap<String, Release> createdBy(State state, String namespace, long revision) {
     SortedMap<String, Release> releases = new TreeMap<>();

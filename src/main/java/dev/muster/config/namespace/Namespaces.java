@@ -1,5 +1,6 @@
 package dev.muster.config.namespace;
 
+import dev.muster.store.namespace.NamespaceNodes;
 import static dev.muster.store.namespace.NamespaceNodes.ALL;
 import static dev.muster.store.namespace.NamespaceNodes.INSTANCES_MAX;
 import static dev.muster.store.namespace.NamespaceNodes.bridges;
@@ -235,7 +236,7 @@ public class Namespaces {
    * for one revision, {@code HistoryReaper} removes them afterwards. Until then they are hidden,
    * and the name cannot be reused.
    *
-   * <p>If the rest is still too large, change requests, coordination objects and services are
+   * <p>If the rest is still too large, the records of processes, change requests, coordination objects and services are
    * deleted first, in batches. The items always go in one revision, so that no client reads a part
    * of them. If they exceed {@link Limits#SUBTREE_DELETE_NODES_MAX}, nothing is deleted.
    *
@@ -322,6 +323,8 @@ public class Namespaces {
                 DataKeys.of(name),
                 source(name),
                 webhooks(name),
+                NamespaceNodes.processes(name),
+                NamespaceNodes.reads(name),
                 ChangeRequest.path(name)));
     long nodes =
         Stream.concat(
@@ -358,7 +361,7 @@ public class Namespaces {
    */
   private static List<Change> nextBatch(State state, String name, long excess) {
     List<Path> branches =
-        Stream.of(ChangeRequest.path(name), coordination(name), services(name))
+        Stream.of(NamespaceNodes.processes(name), NamespaceNodes.reads(name), ChangeRequest.path(name), coordination(name), services(name))
             .filter(branch -> countChildren(state, branch) > 0)
             .toList();
     long removable = branches.stream().mapToLong(branch -> countNodes(state, branch) - 1).sum();

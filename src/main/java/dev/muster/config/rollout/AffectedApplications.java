@@ -1,5 +1,6 @@
 package dev.muster.config.rollout;
 
+import java.util.Objects;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import java.util.HashMap;
@@ -20,14 +21,29 @@ public record AffectedApplications(Map<String, Set<String>> readers, Set<String>
 
   private static final String SEPARATOR = "\t";
 
-  /** Writes the registered names on the first line, and then each item followed by its readers. */
+  /**
+   * Writes the registered names on the first line, and then each item followed by its readers. If
+   * that is too large, an item with the same readers as an earlier one has an empty field and that
+   * item's name instead. Throws if the result is still too large.
+   */
   Bytes encode() {
+    Bytes plain = encode(false);
+    Bytes data = plain.length() > Limits.NODE_DATA_BYTES_MAX ? encode(true) : plain;
+    dev.muster.error.Limits.requireAtMost(
+        "rollout.applications", data.length(), Limits.NODE_DATA_BYTES_MAX, "bytes");
+    return data;
+  }
+
+  private Bytes encode(boolean sharesReaders) {
     StringBuilder text = new StringBuilder(String.join(SEPARATOR, registered));
+    Map<Set<String>, String> firstItems = new HashMap<>();
     readers.forEach(
-        (item, names) ->
-            text.append('\n').append(item).append(SEPARATOR).append(String.join(SEPARATOR, names)));
-    Bytes data = Bytes.utf8(text.toString());
-    return data.length() > Limits.NODE_DATA_BYTES_MAX ? Bytes.EMPTY : data;
+        (item, names) -> {
+          String earlier = sharesReaders ? firstItems.putIfAbsent(names, item) : null;
+          text.append('\n').append(item).append(SEPARATOR);
+          text.append(earlier == null ? String.join(SEPARATOR, names) : SEPARATOR + earlier);
+        });
+    return Bytes.utf8(text.toString());
   }
 
   static AffectedApplications decode(Bytes data) {
@@ -36,7 +52,8 @@ public record AffectedApplications(Map<String, Set<String>> readers, Set<String>
     Map<String, Set<String>> readers = new HashMap<>();
     lines.stream()
         .skip(1)
-        .forEach(line -> readers.put(line.get(0), Set.copyOf(line.subList(1, line.size()))));
+        .forEach(line -> readers.put(line.get(0),
+   line.size() == 3 && line.get(1).isEmpty() ? Objects.requireNonNull(readers.get(line.get(2))) : Set.copyOf(line.subList(1, line.size()))));
     Set<String> registered = new HashSet<>(lines.isEmpty() ? List.of() : lines.get(0));
     registered.remove("");
     return new AffectedApplications(readers, registered);

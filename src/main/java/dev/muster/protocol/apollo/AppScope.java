@@ -19,6 +19,7 @@ record AppScope(String app, List<String> clusters) {
   static AppScope of(Exchange exchange, String app, String cluster) {
     String dataCenter = exchange.parameter("dataCenter", "");
     String ip = exchange.parameter("ip", exchange.call().caller().address());
+    exchange.markProcess(app);
     exchange.identify(
         app,
         ip,

@@ -1,5 +1,8 @@
 package dev.muster.protocol.nacos;
 
+import dev.muster.service.Caller;
+import dev.muster.subscription.ClientIdentity;
+import java.util.Objects;
 import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
@@ -90,6 +93,23 @@ class NacosAdapter extends HttpAdapter {
           .call()
           .withUserAgent(
               Character.isDigit(version.charAt(0)) ? "Nacos-Client/" + version : version);
+    }
+    if (exchange.context().request().path().contains("/cs/")) {
+      identifyConfigClient(exchange);
+    }
+  }
+
+  /** Names a client library like one that connects by gRPC. Other callers stay anonymous. */
+  private static void identifyConfigClient(Exchange exchange) {
+    Caller caller = exchange.call().caller();
+    String application = NacosClients.application(exchange.header("Client-AppName"));
+    String name =
+        Objects.requireNonNullElse(
+            caller.clientId(), NacosClients.name(application, caller.address()));
+    boolean isLibrary =
+        caller.userAgent().startsWith("Nacos-") || !exchange.header("Client-Version").isEmpty();
+    if ((isLibrary || caller.clientId() != null) && ClientIdentity.isName(name)) {
+      exchange.call().fromProcessOf(application).fromClient(name, caller.labels());
     }
   }
 

@@ -79,6 +79,7 @@ final class NacosConnection {
   private @Nullable GrpcServerResponse<Buffer, Buffer> stream;
   private Supplier<Identity> credentials = () -> Caller.UNAUTHENTICATED;
   private @Nullable String clientId;
+  private String application = "";
   private String clientVersion = "";
   private int requestsInFlight;
   private long lastPushId;
@@ -167,12 +168,10 @@ final class NacosConnection {
               }
             });
     String host = setup.clientIp().isEmpty() ? address : setup.clientIp();
-    String application = reported.text("AppName", "unknown");
-    String name =
-        labels.getOrDefault(
-            CLIENT_ID_LABEL, application.equals("unknown") ? host : application + "@" + host);
+    application = NacosClients.application(reported.text("AppName", ""));
+    String name = labels.getOrDefault(CLIENT_ID_LABEL, NacosClients.name(application, host));
     clientVersion = fields.text("clientVersion");
-    long bytes = clientVersion.length();
+    long bytes = (long) clientVersion.length() + application.length();
     for (Map.Entry<String, String> label : labels.entrySet()) {
       bytes += LABEL_OVERHEAD_BYTES + label.getKey().length() + label.getValue().length();
     }
@@ -222,6 +221,7 @@ final class NacosConnection {
   Call unauthenticatedCall() {
     return new Call(dependencies.policy, Caller.unauthenticated(address, clientVersion))
         .via(Protocols.NACOS)
+        .fromProcessOf(application)
         .fromClient(clientId, labels);
   }
 

@@ -262,6 +262,7 @@ public class SpringAdapter extends HttpAdapter {
     if (labels.isManagedBy(exchange.namespace(), client.namespace())) {
       exchange.call().withPermissionsOf(exchange.namespace(), client.namespace());
     }
+    exchange.markProcess(client.app());
     exchange.identify(
         String.join(".", client.apps()), exchange.call().caller().address(), Map.of());
     return client;

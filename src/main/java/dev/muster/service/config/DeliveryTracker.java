@@ -1,5 +1,8 @@
 package dev.muster.service.config;
 
+import dev.muster.config.effective.layer.ClientSpec;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.SharedPaths;
 import dev.muster.config.delivery.Watchlist;
@@ -24,10 +27,12 @@ public class DeliveryTracker {
   private final SubscriptionRegistry registry;
   private final DeliveryRecorder deliveries;
   private final ReaderTracker readers;
+  private final ProcessTracker processes;
   private final SharedPaths sharedPaths = new SharedPaths();
 
   DeliveryTracker(
-      SubscriptionRegistry registry, DeliveryRecorder deliveries, ReaderTracker readers) {
+      SubscriptionRegistry registry, DeliveryRecorder deliveries, ReaderTracker readers, ProcessTracker processes) {
+    this.processes = processes;
     this.registry = registry;
     this.deliveries = deliveries;
     this.readers = readers;
@@ -37,6 +42,22 @@ public class DeliveryTracker {
    * Records that a named client received a revision, replacing {@code previous} unless that is 0.
    */
   public void delivered(Call call, String namespace, String item, long previous, long revision) {
+    processes.itemRead(call, namespace, item, revision);
+    recordSent(call, namespace, item, previous, revision);
+  }
+
+  /** Records that a named client received the layers of an effective configuration. */
+  public void delivered(Call call, ClientSpec client, SortedMap<String, Long> layers) {
+    processes.effectiveRead(call, client, layers, true);
+    layers.forEach((item, revision) -> recordSent(call, client.namespace(), item, 0, revision));
+  }
+
+  /** Notes that a client is still waiting for an effective configuration that cannot be served. */
+  public void refused(Call call, ClientSpec client) {
+    processes.heardFrom(call, client.app());
+  }
+
+  private void recordSent(Call call, String namespace, String item, long previous, long revision) {
     readers.itemRead(call, namespace, item, revision);
     String client = call.caller().clientId();
     if (client != null) {
@@ -60,6 +81,18 @@ public class DeliveryTracker {
   /** Registers a poll as a subscriber of many items. The caller must close the subscription. */
   public Subscription poll(Call call, String view, Watchlist list) {
     return subscribe(call, WatchKind.POLL, view, new WatchedItems(list));
+  }
+
+  /** Like {@link #poll(Call, String, Watchlist)}, for the layers of an effective configuration. */
+  public Subscription poll(
+      Call call, String view, ClientSpec client, SortedMap<String, Long> layers) {
+    processes.effectiveRead(call, client, layers, false);
+    SortedMap<Path, Long> revisions = new TreeMap<>();
+    layers.forEach(
+        (item, revision) -> revisions.put(Configs.path(client.namespace(), item), revision));
+    return revisions.isEmpty()
+        ? Subscription.NONE
+        : register(call, WatchKind.POLL, view, new WatchedItems(share(Watchlist.of(revisions))));
   }
 
   /** Registers a read as a subscriber, if it is conditional or a long poll. */
@@ -86,6 +119,13 @@ public class DeliveryTracker {
     if (targets == null) {
       return Subscription.NONE;
     }
+    if (kind == WatchKind.POLL) {
+      processes.holds(call, targets);
+    }
+    return register(call, kind, view, targets);
+  }
+
+  private Subscription register(Call call, WatchKind kind, String view, WatchTargets targets) {
     String client = call.caller().clientId();
     if (client != null
         && kind == WatchKind.POLL

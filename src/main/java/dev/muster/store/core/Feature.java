@@ -35,7 +35,9 @@ public enum Feature {
   /** Entries carry the steady clock of a {@link Timeline}. Allows {@link Command.SetClock}. */
   CLUSTER_CLOCK(8),
   /** Allows bridges to other Muster clusters and to Kubernetes. */
-  REGIONS(9);
+  REGIONS(9),
+  /** Allows the records of processes, of their applications' reads and of rejected items. */
+  PROCESSES(10);
 
   private final int number;
 

@@ -18,6 +18,8 @@ public final class NamespaceNodes {
   public static final Path SOURCES = Path.of("/muster/sources");
   public static final Path WEBHOOKS = Path.of("/muster/webhooks");
   public static final Path BRIDGES = Path.of("/muster/bridges");
+  public static final Path PROCESSES = Path.of("/muster/processes");
+  public static final Path READS = Path.of("/muster/reads");
 
   /** The parent of the leases under which other regions export instances, by namespace. */
   public static final Path REGIONS = Path.of("/muster/regions");
@@ -84,6 +86,14 @@ public final class NamespaceNodes {
 
   public static Path bridges(String name) {
     return BRIDGES.child(name);
+  }
+
+  public static Path processes(String name) {
+    return PROCESSES.child(name);
+  }
+
+  public static Path reads(String name) {
+    return READS.child(name);
   }
 
   public static @Nullable Node find(State state, String name) {

@@ -164,8 +164,18 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   private void report(EffectiveConfig config, @Nullable String rejection) {
     List<Layer> running = acceptedLayers();
+    // If only a deletion was rejected, no layer is new. The strongest stable one carries the report.
+    Layer carrier =
+        running.containsAll(config.layers())
+            ? config.layers().stream()
+                .filter(layer -> !layer.isCanary())
+                .reduce((weaker, stronger) -> stronger)
+                .orElse(null)
+            : null;
     for (Layer layer : config.layers()) {
-      String failure = running.contains(layer) ? null : rejection;
+      boolean isBlamed =
+          !running.contains(layer) || (carrier != null && carrier.item().equals(layer.item()));
+      String failure = isBlamed ? rejection : null;
       reports.report(
           this,
           layer.item(),

@@ -52,6 +52,7 @@ class KvRoutes implements ConsulRoutes {
 
   /** Identifies the client by its address, so that percentage rollouts can include it. */
   static void identifyForRollouts(Exchange exchange) {
+    exchange.markProcess("");
     exchange.identify("consul", exchange.call().caller().address(), Map.of());
   }
 

@@ -29,6 +29,10 @@ import java.util.TreeMap;
 public final class Exchange {
   private static final int PARAMETERS_MAX = 1_024;
 
+  /** The beginnings of the user agents of interactive tools. */
+  private static final List<String> TOOLS =
+      List.of("Mozilla/", "curl/", "Wget/", "HTTPie/", "PostmanRuntime/");
+
   private final RoutingContext context;
   private final Routes.Match match;
   private final Map<String, List<String>> parameters = new TreeMap<>();
@@ -147,6 +151,18 @@ public final class Exchange {
     }
     String name = Objects.requireNonNullElse(caller.clientId(), app.replace('/', '.') + "@" + host);
     call().fromClient(ClientIdentity.isName(name) ? name : null, all);
+  }
+
+  /**
+   * Marks the client as a process of an application, which may be empty. Call it before {@link
+   * #identify}. A browser or a command-line tool counts only if it names itself, because it is
+   * usually an operator who is taking a look.
+   */
+  public void markProcess(String application) {
+    Caller caller = call().caller();
+    if (caller.clientId() != null || TOOLS.stream().noneMatch(caller.userAgent()::startsWith)) {
+      call().fromProcessOf(application);
+    }
   }
 
   Routes.Route route() {

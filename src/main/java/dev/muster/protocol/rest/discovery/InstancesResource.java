@@ -198,7 +198,7 @@ public class InstancesResource {
       operationId = "registerInstance",
       summary = "Register an instance; repeating the request renews its lease")
   @Performs(Action.INSTANCE_PUT)
-  @Accepts(ApiHeader.SESSION_SECRET_IF_BOUND)
+  @Accepts({ApiHeader.SESSION_SECRET_IF_BOUND, ApiHeader.CLIENT_NAME})
   @Produces(HttpResult.JSON)
   @APIResponseSchema(InstanceRegistered.class)
   @Statuses(201)

@@ -1,5 +1,7 @@
 package dev.muster.service.config.delivery;
 
+import dev.muster.service.config.ProcessTracker;
+import dev.muster.subscription.WatchTargets;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
@@ -40,8 +42,10 @@ import org.jspecify.annotations.Nullable;
 public class ReportService {
   private final DeliveryRecorder deliveries;
   private final BlockingQueries queries;
+  private final ProcessTracker processes;
 
-  ReportService(DeliveryRecorder deliveries, BlockingQueries queries) {
+  ReportService(DeliveryRecorder deliveries, BlockingQueries queries, ProcessTracker processes) {
+    this.processes = processes;
     this.deliveries = deliveries;
     this.queries = queries;
   }
@@ -140,10 +144,11 @@ public class ReportService {
                     ? deliveries.recordNeedsRestart(key.namespace(), key.name(), client, revision)
                     : deliveries.recordReport(
                         key.namespace(), key.name(), client, revision, failure),
-            outcome ->
-                Versioned.at(
-                    WriteResults.written(outcome).revision(),
-                    new ReportRecorded(key.name(), client, revision)));
+            outcome -> {
+              long written = WriteResults.written(outcome).revision();
+              processes.holds(call, WatchTargets.item(key.path().toString(), revision));
+              return Versioned.at(written, new ReportRecorded(key.name(), client, revision));
+            });
   }
 
   public Uni<Versioned<ReportPage>> list(

@@ -172,9 +172,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
           renderer.render(
               hasSecret(layers) ? null : key, () -> EffectiveConfig.of(layers, query.resolve()));
       if (tracked) {
-        layers
-            .revisions()
-            .forEach((item, revision) -> tracker.delivered(call, namespace, item, 0, revision));
+        tracker.delivered(call, query.client(), layers.revisions());
       }
       return new Resolved<>(rendered, !canaries.isEmpty());
     } catch (EffectiveException e) {
@@ -187,6 +185,9 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   }
 
   private MusterException failure(State state, MusterException problem) {
+    if (tracked) {
+      tracker.refused(call, query.client());
+    }
     reportFailingCanaries(
         state,
         problem.code(),
@@ -228,12 +229,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   /** Registers the client as a listener of the layers that it has confirmed. */
   private synchronized void subscribe(Layers layers) {
-    if (subscription == null && !layers.layers().isEmpty()) {
-      SortedMap<Path, Long> revisions = new TreeMap<>();
-      layers
-          .revisions()
-          .forEach((item, revision) -> revisions.put(Configs.path(namespace, item), revision));
-      subscription = tracker.poll(call, view, tracker.share(Watchlist.of(revisions)));
+    if (subscription == null) {
+      subscription = tracker.poll(call, view, query.client(), layers.revisions());
     }
   }
 

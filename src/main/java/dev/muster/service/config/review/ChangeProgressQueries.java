@@ -159,7 +159,7 @@ public class ChangeProgressQueries {
         namespace,
         request.number(),
         rollout.plan().status().text(),
-        !CanaryProgress.wasTried(state, rollout),
+        !CanaryProgress.wasTried(state, rollout, new RegisteredInstances()),
         RolloutSummary.of(state, rollout.first()),
         CanaryProgress.of(state, rollout, new RegisteredInstances(), clock).applications().stream()
             .map(CanaryApplication::of)

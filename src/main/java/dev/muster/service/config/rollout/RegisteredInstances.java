@@ -1,37 +1,71 @@
 package dev.muster.service.config.rollout;
 
-import dev.muster.config.controller.HealthGate;
-import dev.muster.config.controller.HealthGate.InstanceHealth;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.discovery.Registrant;
 import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Health;
-import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Supplies the health of a service's instances to the health gates of rollouts. */
-public final class RegisteredInstances implements HealthGate.Registry {
+/** Supplies a service's instances to the join with configuration clients. */
+public final class RegisteredInstances implements RegisteredInstance.Decoder {
+  /** The metadata entry in which an instance can name its configuration client. */
+  private static final String CLIENT_KEY = "muster.client";
+
+  private static final int CACHED_INSTANCES_MAX = 200_000;
+
+  /** Keyed by the identity of a service's node, so that only changed services are decoded. */
+  private static final Cache<Node, List<RegisteredInstance>> DECODED =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakKeys()
+          .maximumWeight(Heap.scaled(CACHED_INSTANCES_MAX))
+          .weigher((Node service, List<RegisteredInstance> instances) -> 1 + instances.size())
+          .build();
+
   @Override
-  public List<InstanceHealth> instances(State state, String namespace, String service) {
-    Node parent = state.tree().find(InstanceKey.servicePath(namespace, service));
-    return parent == null
-        ? List.of()
-        : Failover.OWN.instances(parent).entrySet().stream()
-            .map(child -> health(child.getKey(), child.getValue()))
-            .toList();
+  public List<RegisteredInstance> instances(String service, Node node) {
+    return DECODED.get(
+        node,
+        key ->
+            Failover.OWN.instances(node).entrySet().stream()
+                .map(child -> decode(service, child.getKey(), child.getValue()))
+                .toList());
   }
 
-  private static InstanceHealth health(String id, Node node) {
+  private static RegisteredInstance decode(String service, String id, Node node) {
+    Health health = InstanceStatus.health(node);
     Long since =
-        InstanceStatus.health(node) != Health.CRITICAL
+        health != Health.CRITICAL
             ? null
             : InstanceStatus.of(node).components().values().stream()
                 .filter(component -> component.health() == Health.CRITICAL)
                 .map(InstanceStatus.Component::sinceMillis)
                 .min(Long::compare)
                 .orElse(null);
-    return new InstanceHealth(id, StoredInstance.of(node).instance().address(), since);
+    Registrant registrant = Registrant.of(node);
+    String declared = declaredClient(node);
+    return new RegisteredInstance(
+        service,
+        id,
+        StoredInstance.scanAddress(node),
+        registrant == null ? null : registrant.address(),
+        declared == null && registrant != null ? registrant.client() : declared,
+        health.text(),
+        since,
+        node.stat().createdRevision());
+  }
+
+  /** Decodes the metadata only if it may have the entry. */
+  private static @Nullable String declaredClient(Node node) {
+    return node.data().utf8().contains(CLIENT_KEY)
+        ? StoredInstance.of(node).instance().metadata().get(CLIENT_KEY)
+        : null;
   }
 }

@@ -47,6 +47,9 @@ public interface Peers {
     /** How long ago each bridge was last level with the region that it follows. */
     REGION_LAG(24),
 
+    /** The configuration clients that a node is in contact with. */
+    PROCESSES(25),
+
     /** Membership requests for the leader. */
     MEMBERSHIP(28),
 

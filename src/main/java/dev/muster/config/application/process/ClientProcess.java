@@ -1,0 +1,37 @@
+package dev.muster.config.application.process;
+
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A configuration client, joined with its application and its registered instance.
+ *
+ * @param application the one that the client names, or else its instance's service
+ * @param records its own record, followed by that of its reads that name no application, if any
+ * @param instances several only if processes on one host share the client's name
+ */
+public record ClientProcess(
+    @Nullable String application,
+    List<ProcessRecord> records,
+    List<RegisteredInstance> instances,
+    boolean isEnded) {
+
+  public Identity identity() {
+    return records.get(0).identity();
+  }
+
+  public String client() {
+    return identity().client();
+  }
+
+  Stream<Reading> readings() {
+    return records.stream().flatMap(record -> record.readings().values().stream());
+  }
+
+  /** Returns the items that it reads, with repetitions. */
+  public Stream<String> items() {
+    return readings().flatMap(reading -> reading.revisions().keySet().stream());
+  }
+}

@@ -1,0 +1,193 @@
+package dev.muster.config.application.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.config.NodeCache;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the requests of a named client have shown about it. It is a node at {@code
+ * /muster/processes/{namespace}/{client} {application}}, which is written when the client starts or
+ * reads something new, and never for a repeated request. A client's reads that name no application
+ * have a record of their own, with an empty application.
+ *
+ * <p>The data has lines of URL-encoded fields: the identity, and then one line per reading.
+ *
+ * @param readings by {@link Reading#key}
+ * @param isPartial whether the client reads more than the record can hold
+ */
+public record ProcessRecord(Identity identity, Map<String, Reading> readings, boolean isPartial) {
+  /** The attribute that the leader sets once the process has ended. */
+  static final String ENDED = "ended";
+
+  /** Follows the client's name in a node's name. It cannot occur in a client's name. */
+  private static final char SEPARATOR = ' ';
+
+  private static final NodeCache<ProcessRecord> DECODED =
+      new NodeCache<>(Heap.scaled(ProcessLimits.PENDING_MAX), ProcessRecord::decode);
+
+  /** How a client behaves, which decides what counts as evidence about it. */
+  public enum Kind {
+    /** One of Muster's own clients. It has a unique name, watches, and reports results. */
+    OWN,
+    /** Another product's client. Its name may stand for several processes on one host. */
+    FOREIGN,
+    /** Like {@link #FOREIGN}, but it reads only when it starts or is told to refresh. */
+    READS_ONCE
+  }
+
+  /**
+   * Who a client is.
+   *
+   * @param application empty if the request names none
+   * @param address that of its first request; a client may reach the nodes through several proxies
+   */
+  public record Identity(
+      String client,
+      String application,
+      String address,
+      String protocol,
+      Kind kind) {
+
+    String nodeName() {
+      return client + SEPARATOR + Segments.encode(application);
+    }
+  }
+
+  static Path path(String namespace, Identity identity) {
+    return NamespaceNodes.processes(namespace).trustedChild(identity.nodeName());
+  }
+
+  static ProcessRecord of(Node node) {
+    return DECODED.get(node);
+  }
+
+  static boolean isEnded(Node node) {
+    return node.attributes().containsKey(ENDED);
+  }
+
+  /** Returns the nodes of a client's records. */
+  static Stream<Node> nodesOf(State state, String namespace, String client) {
+    Node all = state.tree().find(NamespaceNodes.processes(namespace));
+    return all == null
+        ? Stream.empty()
+        : all
+            .children()
+            .subMap(client + SEPARATOR, client + (char) (SEPARATOR + 1))
+            .values()
+            .stream();
+  }
+
+  /** Returns whether the record already has a reading, so that it need not be written. */
+  boolean covers(Reading reading) {
+    Reading known = readings.get(reading.key());
+    if (known == null) {
+      return isPartial;
+    }
+    // A client that never returns cannot renew its delivery records, so its revisions belong here.
+    return identity.kind == Kind.READS_ONCE
+        ? known.revisions().equals(reading.revisions())
+        : known.revisions().keySet().equals(reading.revisions().keySet());
+  }
+
+  /**
+   * Returns a copy with a reading.
+   *
+   * @param isStart whether the client has just loaded it. A new effective configuration then
+   *     replaces the others, because a restart under the same name may have changed the profiles. A
+   *     client that still watches another adds it again with its next poll
+   */
+  ProcessRecord with(Reading reading, boolean isStart) {
+    Map<String, Reading> all = new LinkedHashMap<>(readings);
+    if (isStart && reading.isEffective() && !all.containsKey(reading.key())) {
+      all.values().removeIf(Reading::isEffective);
+    }
+    all.put(reading.key(), reading);
+    return all.size() > ProcessLimits.READINGS_MAX
+        ? new ProcessRecord(identity, readings, true)
+        : new ProcessRecord(identity, all, isPartial);
+  }
+
+  /** Encodes as many readings as fit. */
+  Bytes encode() {
+    StringBuilder lines = new StringBuilder();
+    boolean isCut = isPartial;
+    for (Reading reading : readings.values()) {
+      List<String> fields = new ArrayList<>(List.of(reading.request()));
+      fields.add(Integer.toString(reading.labels().size()));
+      reading.labels().forEach((name, value) -> fields.addAll(List.of(name, value)));
+      reading.revisions().forEach((item, at) -> fields.addAll(List.of(item, at.toString())));
+      String line = line(fields);
+      if (lines.length() + line.length() > ProcessLimits.RECORD_BYTES_MAX) {
+        isCut = true;
+      } else {
+        lines.append(line);
+      }
+    }
+    return Bytes.utf8(
+        line(
+                List.of(
+                    identity.client,
+                    identity.application,
+                    identity.address,
+                    identity.protocol,
+                    identity.kind.name(),
+                    Boolean.toString(isCut)))
+            + lines);
+  }
+
+  private static ProcessRecord decode(Node node) {
+    List<List<String>> lines = node.data().utf8().lines().map(ProcessRecord::fields).toList();
+    Map<String, Reading> readings = new LinkedHashMap<>();
+    for (List<String> fields : lines.subList(1, lines.size())) {
+      int labelsEnd = 2 + 2 * Integer.parseInt(fields.get(1));
+      SortedMap<String, String> labels = new TreeMap<>();
+      SortedMap<String, Long> revisions = new TreeMap<>();
+      for (int i = 2; i < fields.size(); i += 2) {
+        if (i < labelsEnd) {
+          labels.put(fields.get(i), fields.get(i + 1));
+        } else {
+          revisions.put(fields.get(i), Long.parseLong(fields.get(i + 1)));
+        }
+      }
+      Reading reading = new Reading(fields.get(0), labels, revisions);
+      readings.put(reading.key(), reading);
+    }
+    List<String> head = lines.get(0);
+    return new ProcessRecord(
+        new Identity(
+            head.get(0),
+            head.get(1),
+            head.get(2),
+            head.get(3),
+            Kind.valueOf(head.get(4))),
+        readings,
+        Boolean.parseBoolean(head.get(5)));
+  }
+
+  private static String line(List<String> fields) {
+    return fields.stream()
+        .map(field -> URLEncoder.encode(field, UTF_8))
+        .collect(Collectors.joining(" ", "", "\n"));
+  }
+
+  private static List<String> fields(String line) {
+    return Stream.of(line.split(" ", -1)).map(field -> URLDecoder.decode(field, UTF_8)).toList();
+  }
+}

@@ -1,0 +1,234 @@
+package dev.muster.config.application.process;
+
+import dev.muster.concurrent.Scheduler;
+import java.time.Duration;
+import dev.muster.config.WriteResult;
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.change.ConfigWrites;
+import dev.muster.config.change.PlannedWrite;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/**
+ * Writes the {@link ProcessRecord}s of this node's clients, and their applications' reads, in
+ * batches. A request that tells nothing new costs two lookups. Non-blocking and thread-safe.
+ */
+public final class ProcessRecorder implements AutoCloseable {
+  private static final Duration FLUSH_INTERVAL = Duration.ofMillis(250);
+
+  /** The pause after the store has refused a write, for example because it is full. */
+  private static final long REFUSED_PAUSE_MILLIS = 10_000;
+
+  private final ReplicatedStore store;
+  private final Scheduler timer = new Scheduler("muster-processes");
+
+  /** Guarded by this, as are the fields below. */
+  private final Set<Sighting> pending = new LinkedHashSet<>();
+
+  private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
+  private long pausedUntilMillis = Long.MIN_VALUE;
+
+  /** The node names of the records whose clients have sent a request since the leader asked. */
+  private final Set<String> heard = ConcurrentHashMap.newKeySet();
+
+  private record Sighting(
+      String namespace, Identity identity, Reading reading, boolean isStart) {}
+
+  /** Creates a recorder that writes only when it is {@linkplain #flush flushed}. */
+  ProcessRecorder(ReplicatedStore store) {
+    this.store = store;
+  }
+
+  /** Creates a recorder that flushes itself until it is closed. */
+  public static ProcessRecorder open(ReplicatedStore store) {
+    ProcessRecorder recorder = new ProcessRecorder(store);
+    recorder.timer.repeat(
+        FLUSH_INTERVAL,
+        () -> {
+          var unused = recorder.flush();
+        });
+    return recorder;
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+  }
+
+  /**
+   * Records that a client has read something.
+   *
+   * @param isStart whether the client was sent the content, instead of confirming that it has it
+   */
+  public void record(String namespace, Identity identity, Reading reading, boolean isStart) {
+    State state = store.local();
+    if (!state.settings().has(Feature.PROCESSES)) {
+      return;
+    }
+    markHeard(identity);
+    Node node = state.tree().find(ProcessRecord.path(namespace, identity));
+    if (node == null || ProcessRecord.isEnded(node) || !ProcessRecord.of(node).covers(reading)) {
+      enqueue(List.of(new Sighting(namespace, identity, reading, isStart)));
+    }
+  }
+
+  /** Notes that a client still runs. Writes nothing. */
+  public void markHeard(Identity identity) {
+    if (heard.size() < Heap.scaled(ProcessLimits.PENDING_MAX)) {
+      heard.add(identity.nodeName());
+    }
+  }
+
+  /** Returns whether a client has a record that has not ended, or cannot get one yet. */
+  public boolean isKnown(String namespace, String client) {
+    State state = store.local();
+    return !state.settings().has(Feature.PROCESSES)
+        || ProcessRecord.nodesOf(state, namespace, client)
+            .anyMatch(node -> !ProcessRecord.isEnded(node));
+  }
+
+  /** Returns and forgets the names of the records whose clients have sent a request. */
+  Set<String> takeHeard() {
+    Set<String> names = new HashSet<>(heard);
+    heard.removeAll(names);
+    return names;
+  }
+
+  private synchronized void enqueue(List<Sighting> sightings) {
+    for (Sighting sighting : sightings) {
+      if (pending.size() < Heap.scaled(ProcessLimits.PENDING_MAX)) {
+        pending.remove(sighting); // The order decides which effective configuration stays.
+        pending.add(sighting);
+      }
+    }
+  }
+
+  /** Writes a batch for each namespace, unless the last ones are still being written. */
+  synchronized CompletableFuture<?> flush() {
+    if (!inFlight.isDone() || store.clock().monotonicMillis() < pausedUntilMillis) {
+      return inFlight;
+    }
+    Map<String, List<Sighting>> batches = new LinkedHashMap<>();
+    pending.removeIf(
+        each -> {
+          List<Sighting> batch = batches.computeIfAbsent(each.namespace, any -> new ArrayList<>());
+          return batch.size() < ProcessLimits.BATCH_MAX && batch.add(each);
+        });
+    inFlight =
+        CompletableFuture.allOf(
+            batches.values().stream().map(this::write).toArray(CompletableFuture[]::new));
+    return inFlight;
+  }
+
+  private CompletableFuture<?> write(List<Sighting> batch) {
+    List<Sighting> deferred = new ArrayList<>();
+    return ConfigWrites.runOnWorker(
+            store, ConfigWrites.ATTEMPTS_MAX, state -> plan(state, batch, deferred))
+        .handle(
+            (result, failure) -> {
+              ErrorCode code =
+                  result instanceof WriteResult.Rejected rejected ? rejected.code() : null;
+              enqueue(failure != null || code == ErrorCode.CONTENTION ? batch : deferred);
+              if (code == ErrorCode.DATA_BUDGET_EXCEEDED) {
+                pause();
+              }
+              return null;
+            });
+  }
+
+  private synchronized void pause() {
+    pausedUntilMillis = store.clock().monotonicMillis() + REFUSED_PAUSE_MILLIS;
+  }
+
+  /** Plans a batch's write, and leaves in {@code deferred} what does not fit in the transaction. */
+  private PlannedWrite plan(State state, List<Sighting> batch, List<Sighting> deferred) {
+    deferred.clear();
+    String namespace = batch.get(0).namespace;
+    if (!NamespaceNodes.exists(state, namespace)) {
+      throw WriteResult.Rejected.unknownNamespace(namespace).toException();
+    }
+    Map<Path, List<Sighting>> byPath = new LinkedHashMap<>();
+    for (Sighting each : batch) {
+      byPath
+          .computeIfAbsent(ProcessRecord.path(namespace, each.identity), any -> new ArrayList<>())
+          .add(each);
+    }
+    List<Change> changes = new ArrayList<>();
+    ReadWriter reads = new ReadWriter(store, state, namespace);
+    long freeBytes = Processes.freeBytes(state, store.capacityBytes());
+    long writtenBytes = 0;
+    for (Map.Entry<Path, List<Sighting>> entry : byPath.entrySet()) {
+      if (writtenBytes > Limits.ENTRY_BYTES_MAX / 2) {
+        deferred.addAll(entry.getValue());
+        continue;
+      }
+      for (Sighting each : entry.getValue()) {
+        if (!each.identity.application().isEmpty()) {
+          reads.add(each.identity.application(), each.reading);
+        }
+      }
+      Path path = entry.getKey();
+      Node node = state.tree().find(path);
+      Bytes data = merge(node, entry.getValue()).encode();
+      long growth =
+          data.length() - (node == null ? -Limits.NODE_OVERHEAD_BYTES : node.data().length());
+      boolean isSame = node != null && !ProcessRecord.isEnded(node) && node.data().equals(data);
+      if (!isSame && (growth <= 0 || freeBytes > 0)) {
+        freeBytes -= growth;
+        writtenBytes += data.length();
+        changes.add(new Change.Require(
+            node == null
+                ? new Guard.Absent(path)
+                : new Guard.Modified(path, node.stat().modifiedRevision())));
+        changes.add(new Change.Put(path, data, TreePMap.empty()));
+      }
+    }
+    if (!changes.isEmpty()) {
+      changes.add(
+          0, new Change.Ensure(NamespaceNodes.processes(namespace), NodeLifetime.container()));
+    }
+    changes.addAll(reads.changes());
+    if (changes.isEmpty()) {
+      throw new WriteResult.Rejected(ErrorCode.INAPPLICABLE_CHANGE, "There is nothing to record.")
+          .toException();
+    }
+    List<Guard> guards = List.of(new Guard.Exists(NamespaceNodes.path(namespace)));
+    return new PlannedWrite(guards, changes, done -> new WriteResult.Published(done.revision()));
+  }
+
+  /** A client that loads its configuration under the name of an ended process starts afresh. */
+  private static ProcessRecord merge(@Nullable Node node, List<Sighting> sightings) {
+    Sighting first = sightings.get(0);
+    ProcessRecord record =
+        node == null || (ProcessRecord.isEnded(node) && first.isStart)
+            ? new ProcessRecord(first.identity, Map.of(), false)
+            : ProcessRecord.of(node);
+    for (Sighting each : sightings) {
+      record = record.with(each.reading, each.isStart);
+    }
+    return record;
+  }
+}

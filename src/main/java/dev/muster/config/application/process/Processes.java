@@ -1,0 +1,204 @@
+package dev.muster.config.application.process;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The processes of a namespace, each {@linkplain InstanceJoin joined} with its instance. They are a
+ * function of the replicated state, so all nodes agree on them. Immutable.
+ */
+public final class Processes {
+  private static final int CACHED_NAMESPACES_MAX = 64;
+
+  /** The latest result for each namespace's node. */
+  private static final Cache<Node, Processes> CACHE =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakKeys()
+          .maximumSize(CACHED_NAMESPACES_MAX)
+          .build();
+
+  private final long revision;
+  private final InstanceJoin instances;
+  private final List<ClientProcess> all;
+  private final Map<String, List<ClientProcess>> byClient = new HashMap<>();
+  private final Map<String, List<ClientProcess>> byApplication = new HashMap<>();
+  private final Set<RegisteredInstance> joined = new HashSet<>();
+
+  private Processes(State state, String namespace, RegisteredInstance.Decoder decoder) {
+    this.revision = revision(state, namespace);
+    Map<String, List<RegisteredInstance>> services = new LinkedHashMap<>();
+    children(state, NamespaceNodes.services(namespace))
+        .forEach((name, node) -> services.put(name, decoder.instances(name, node)));
+    this.instances = new InstanceJoin(unjoined(state, namespace), services);
+    this.all = instances.join();
+    for (ClientProcess process : all) {
+      byClient.computeIfAbsent(process.client(), first -> new ArrayList<>(1)).add(process);
+      byApplication
+          .computeIfAbsent(
+              Objects.requireNonNullElse(process.application(), ""), first -> new ArrayList<>())
+          .add(process);
+      joined.addAll(process.instances());
+    }
+  }
+
+  /** Visits every process and instance after one of them has changed, so call it on a worker. */
+  public static Processes of(State state, String namespace, RegisteredInstance.Decoder decoder) {
+    Node key = NamespaceNodes.find(state, namespace);
+    Processes cached = key == null ? null : CACHE.getIfPresent(key);
+    if (cached != null && cached.revision == revision(state, namespace)) {
+      return cached;
+    }
+    Processes processes = new Processes(state, namespace, decoder);
+    if (key != null) {
+      CACHE.put(key, processes);
+    }
+    return processes;
+  }
+
+  private static long revision(State state, String namespace) {
+    return Math.max(
+        lastChange(state, NamespaceNodes.processes(namespace)),
+        lastChange(state, NamespaceNodes.services(namespace)));
+  }
+
+  /** Returns a revision that grows when a subtree is created, changed or deleted. */
+  public static long lastChange(State state, Path path) {
+    Node node = state.tree().find(path);
+    if (node != null) {
+      return node.stat().subtreeRevision();
+    }
+    Path parent = path.parent();
+    while (state.tree().find(parent) == null) {
+      parent = parent.parent();
+    }
+    return Objects.requireNonNull(state.tree().find(parent)).stat().childrenRevision();
+  }
+
+  static Map<String, Node> children(State state, Path path) {
+    Node node = state.tree().find(path);
+    return node == null ? Map.of() : node.children();
+  }
+
+  /** Returns a process per client and application, which includes its reads that name none. */
+  private static List<ClientProcess> unjoined(State state, String namespace) {
+    Map<String, List<Node>> nodesByClient = new LinkedHashMap<>();
+    for (Node node : children(state, NamespaceNodes.processes(namespace)).values()) {
+      nodesByClient
+          .computeIfAbsent(ProcessRecord.of(node).identity().client(), any -> new ArrayList<>(1))
+          .add(node);
+    }
+    List<ClientProcess> processes = new ArrayList<>();
+    for (List<Node> nodes : nodesByClient.values()) {
+      ProcessRecord first = ProcessRecord.of(nodes.get(0)); // An empty application sorts first.
+      boolean isShared = first.identity().application().isEmpty() && nodes.size() > 1;
+      for (Node node : nodes.subList(isShared ? 1 : 0, nodes.size())) {
+        ProcessRecord record = ProcessRecord.of(node);
+        String application = record.identity().application();
+        processes.add(
+            new ClientProcess(
+                application.isEmpty() ? null : application,
+                isShared ? List.of(record, first) : List.of(record),
+                List.of(),
+                ProcessRecord.isEnded(node)));
+      }
+    }
+    return processes;
+  }
+
+  /** Returns all processes, including those that have recently ended, sorted by client. */
+  public List<ClientProcess> all() {
+    return all;
+  }
+
+  /** Returns an application's processes, including those that have recently ended. */
+  public List<ClientProcess> ofApplication(String application) {
+    return byApplication.getOrDefault(application, List.of());
+  }
+
+  /** Returns the processes whose application is unknown. */
+  List<ClientProcess> unattributed() {
+    return ofApplication("");
+  }
+
+  /** Returns a client's processes: one for each application that it reads. */
+  public List<ClientProcess> ofClient(String client) {
+    return byClient.getOrDefault(client, List.of());
+  }
+
+  /** Returns the process in which a client reads an item, or else its first one, or null. */
+  public @Nullable ClientProcess find(String client, String item) {
+    List<ClientProcess> own = ofClient(client);
+    return Stream.concat(
+            own.stream().filter(process -> process.items().anyMatch(item::equals)), own.stream())
+        .findFirst()
+        .orElse(null);
+  }
+
+  public List<RegisteredInstance> instances(String service) {
+    return instances.ofService(service);
+  }
+
+  /** Returns the instances of a service that no process is joined with. */
+  List<RegisteredInstance> unjoined(String service) {
+    return instances(service).stream()
+        .filter(each -> !joined.contains(each))
+        .filter(each -> each.client() == null || ofClient(each.client()).isEmpty())
+        .toList();
+  }
+
+  /**
+   * Returns the instances at which a client runs for an application. If it has none, for example
+   * because its record is not written yet, these are the service's instances that its name points to and that no other process has.
+   */
+  public List<RegisteredInstance> instancesOf(String client, String application) {
+    List<RegisteredInstance> own =
+        ofClient(client).stream()
+            .flatMap(
+                process ->
+                    process.instances().stream()
+                        .filter(
+                            each ->
+                                application.equals(process.application())
+                                    || application.equalsIgnoreCase(each.service())))
+            .toList();
+    return own.isEmpty()
+        ? instances.named(client, application).stream()
+            .filter(each -> !joined.contains(each) || client.equals(each.client()))
+            .toList()
+        : own;
+  }
+
+  /** Returns the applications that a client runs or, if it has no record, the one in its name. */
+  public Set<String> applicationsOf(String client) {
+    Set<String> known =
+        ofClient(client).stream()
+            .map(ClientProcess::application)
+            .filter(Objects::nonNull)
+            .collect(Collectors.toSet());
+    String inName = InstanceJoin.applicationIn(client);
+    return known.isEmpty() && !inName.isEmpty() ? Set.of(inName) : known;
+  }
+
+  /** Returns what is left of the quota for process records. Without any, new ones are dropped. */
+  public static long freeBytes(State state, long capacityBytes) {
+    Node all = state.tree().find(NamespaceNodes.PROCESSES);
+    return capacityBytes / ProcessLimits.PROCESS_BUDGET_DIVISOR
+        - (all == null ? 0 : all.subtreeBytes());
+  }
+}

@@ -1,0 +1,83 @@
+package dev.muster.config.application.process;
+
+import dev.muster.store.core.Guard;
+import dev.muster.config.application.ObservedRead;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.pcollections.TreePMap;
+
+/** Collects one transaction's changes that create or renew {@link ObservedRead}s, within limits. */
+final class ReadWriter {
+  private final ReplicatedStore store;
+  private final State state;
+  private final String namespace;
+  private final List<Change> changes = new ArrayList<>();
+  private final Set<List<String>> visited = new HashSet<>();
+  private final Map<Path, Integer> createdByApplication = new HashMap<>();
+  private long freeBytes;
+  private long writtenBytes;
+
+  ReadWriter(ReplicatedStore store, State state, String namespace) {
+    this.store = store;
+    this.state = state;
+    this.namespace = namespace;
+    Node all = state.tree().find(ObservedRead.ALL);
+    this.freeBytes =
+        store.capacityBytes() / ProcessLimits.READ_BUDGET_DIVISOR
+            - (all == null ? 0 : all.subtreeBytes());
+  }
+
+  /** Adds a read, unless it was recorded recently. The leader adds what does not fit later. */
+  void add(String application, Reading reading) {
+    if (writtenBytes > Limits.ENTRY_BYTES_MAX / 4
+        || !visited.add(List.of(application, reading.request()))) {
+      return;
+    }
+    ObservedRead read = reading.read(namespace);
+    Path path = read.path(namespace, application);
+    Bytes data = read.encode();
+    long bytes = data.length() + 2L * Limits.NODE_OVERHEAD_BYTES;
+    Node existing = state.tree().find(path);
+    if (existing != null) {
+      if (store.clock().ageMillis(existing.stat().modifiedMillis())
+          >= ProcessLimits.READ_RENEWAL_MILLIS) {
+        changes.add(new Change.SetData(path, data));
+        writtenBytes += bytes;
+      }
+      return;
+    }
+    Node siblings = state.tree().find(path.parent());
+    int count =
+        (siblings == null ? 0 : siblings.children().size())
+            + createdByApplication.merge(path.parent(), 1, Integer::sum);
+    int applications =
+        Processes.children(state, ObservedRead.path(namespace)).size()
+            + createdByApplication.size();
+    if (count <= ProcessLimits.READS_PER_APPLICATION_MAX
+        && (siblings != null || applications <= ProcessLimits.READING_APPLICATIONS_MAX)
+        && bytes <= freeBytes) {
+      freeBytes -= bytes;
+      writtenBytes += bytes;
+      var lifetime = new NodeLifetime.Ttl(ProcessLimits.READ_RETENTION_MILLIS);
+      changes.add(new Change.Require(new Guard.Absent(path)));
+      changes.add(new Change.Ensure(path.parent(), NodeLifetime.container()));
+      changes.add(new Change.Create(path, data, TreePMap.empty(), lifetime, false));
+    }
+  }
+
+  List<Change> changes() {
+    return changes;
+  }
+}

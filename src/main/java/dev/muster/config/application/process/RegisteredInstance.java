@@ -1,0 +1,30 @@
+package dev.muster.config.application.process;
+
+import dev.muster.store.core.Node;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the join needs to know about a service's instance.
+ *
+ * @param registeredFrom the address that its registration came from, if known
+ * @param client the name of the client that registered it, if known
+ * @param criticalSinceMillis null unless its health is critical
+ */
+public record RegisteredInstance(
+    String service,
+    String id,
+    String address,
+    @Nullable String registeredFrom,
+    @Nullable String client,
+    String health,
+    @Nullable Long criticalSinceMillis,
+    long createdRevision) {
+
+  /** Decodes instances, whose format belongs to the discovery package. */
+  @FunctionalInterface
+  public interface Decoder {
+    /** Returns the instances of a service that run in this region. */
+    List<RegisteredInstance> instances(String service, Node node);
+  }
+}

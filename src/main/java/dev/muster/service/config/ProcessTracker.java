@@ -1,0 +1,98 @@
+package dev.muster.service.config;
+
+import dev.muster.config.application.process.ProcessLimits;
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.application.process.ProcessRecorder;
+import dev.muster.config.application.process.Reading;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.item.Configs;
+import dev.muster.service.Call;
+import dev.muster.store.core.Path;
+import dev.muster.subscription.Protocols;
+import dev.muster.subscription.WatchTargets;
+import jakarta.inject.Singleton;
+import java.util.Objects;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** Records the processes that authorized requests come from, and what they read. */
+@Singleton
+public class ProcessTracker {
+  /** The name of {@code muster compare}, which reads like any application without running it. */
+  private static final String COMPARISON = "muster-compare";
+
+  private final ProcessRecorder recorder;
+
+  ProcessTracker(ProcessRecorder recorder) {
+    this.recorder = recorder;
+  }
+
+  /** Records that the caller was sent an item. */
+  void itemRead(Call call, String namespace, String item, long revision) {
+    Identity identity = identify(call, call.application());
+    if (identity != null) {
+      recorder.record(namespace, identity, Reading.ofItem(item, revision), true);
+    }
+  }
+
+  /**
+   * Records that the caller has the layers of an effective configuration.
+   *
+   * @param wasSent false if the caller has confirmed them
+   */
+  void effectiveRead(Call call, ClientSpec client, SortedMap<String, Long> layers, boolean wasSent) {
+    Identity identity = identify(call, client.app());
+    if (identity != null) {
+      recorder.record(client.namespace(), identity, Reading.ofEffective(client, layers), wasSent);
+    }
+  }
+
+  /** Notes that a process of an application still runs, although its request has failed. */
+  void heardFrom(Call call, String application) {
+    Identity identity = identify(call, application);
+    if (identity != null) {
+      recorder.markHeard(identity);
+    }
+  }
+
+  /**
+   * Notes that the caller has some items. They are recorded only if it has no record, as after an
+   * upgrade or a start from its cache.
+   */
+  public void holds(Call call, WatchTargets targets) {
+    Identity identity = identify(call, call.application());
+    if (identity == null || targets.isPrefix() || targets.size() == 0) {
+      return;
+    }
+    recorder.markHeard(identity);
+    if (recorder.isKnown(Path.trusted(targets.path(0)).segment(1), identity.client())) {
+      return;
+    }
+    // One more than fit, so that the record shows that it is partial.
+    for (int i = 0; i < Math.min(targets.size(), ProcessLimits.READINGS_MAX + 1); i++) {
+      if (targets.revision(i) > 0) {
+        Path path = Path.trusted(targets.path(i));
+        Reading reading = Reading.ofItem(Configs.name(path), targets.revision(i));
+        recorder.record(path.segment(1), identity, reading, false);
+      }
+    }
+  }
+
+  /** Returns null if the caller is not a process. */
+  private static @Nullable Identity identify(Call call, @Nullable String application) {
+    String client = call.caller().clientId();
+    boolean isOwn = call.protocol().equals(Protocols.REST);
+    if (client == null || client.equals(COMPARISON) || (!isOwn && call.application() == null)) {
+      return null;
+    }
+    Kind foreign = call.protocol().equals(Protocols.SPRING) ? Kind.READS_ONCE : Kind.FOREIGN;
+    String named = Objects.requireNonNullElse(application, "");
+    return new Identity(
+        client,
+        ProcessLimits.isApplicationName(named) ? named : "",
+        call.caller().address(),
+        call.protocol(),
+        isOwn ? Kind.OWN : foreign);
+  }
+}
