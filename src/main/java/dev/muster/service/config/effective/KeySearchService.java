@@ -1,5 +1,6 @@
 package dev.muster.service.config.effective;
 
+import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.KeySearch;
 import dev.muster.error.ErrorCode;
@@ -18,7 +19,6 @@ import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,7 @@ public class KeySearchService {
         call,
         namespace,
         options,
-        (search, visibility) -> {
+        (state, search, visibility) -> {
           KeySearch.Page page = search.page(prefix, cursor.after(), cursor.limit());
           String next =
               page.more() ? cursor.next(page.keys().get(page.keys().size() - 1).key()) : null;
@@ -77,8 +77,9 @@ public class KeySearchService {
         call,
         namespace,
         options,
-        (search, visibility) -> {
-          KeySearch.Uses uses = search.uses(key);
+        (state, search, visibility) -> {
+          KeySearch.Uses uses =
+              search.uses(key, ApplicationIndex.of(state, namespace)::clientsReading);
           return new Keys(
               namespace,
               key,
@@ -92,11 +93,12 @@ public class KeySearchService {
         });
   }
 
+  private interface Finder {
+    Keys find(State state, KeySearch search, Visibility visibility);
+  }
+
   private Uni<Versioned<Keys>> search(
-      Call call,
-      String namespace,
-      ReadOptions options,
-      BiFunction<KeySearch, Visibility, Keys> finder) {
+      Call call, String namespace, ReadOptions options, Finder finder) {
     Function<State, Uni<? extends Versioned<Keys>>> search =
         state -> {
           NamespaceChecks.requireExists(state, namespace);
@@ -107,7 +109,7 @@ public class KeySearchService {
                   .only(item -> visibility.includesItem(namespace, item));
           return Workers.run(
               true,
-              () -> Versioned.at(state.revision(), finder.apply(keys, visibility)).largeIf(true));
+              () -> Versioned.at(state.revision(), finder.find(state, keys, visibility)).largeIf(true));
         };
     return call.list(Addresses.configs(NamespaceChecks.requireName(namespace)))
         .run(() -> searches.run(() -> queries.state(call, options).flatMap(search)));
