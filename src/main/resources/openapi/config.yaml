@@ -275,15 +275,66 @@ ItemChange:
   content: The new content; omit it when deleting
   delete: Previews the item's deletion, instead of new `content`
 
-Application:
-  name: The application's name, inferred from item names
-  profiles: The profiles that its items or the namespace's defaults mention
+Application, ApplicationDetail:
+  name: The application's name
+  status: "The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes"
+  loader: "The rules by which it finds its files: `spring`, `muster`, `items` if it reads single items, or `unknown`"
+  profiles: The profiles that its files distinguish or its processes request
   items: The names of the application's own items
+  counts: The number of its processes with each status
+
+ApplicationDetail:
+  files: All items that it reads with any profile or label, including shared and imported ones
+  processes: Its processes, those with the worst status first; at most 1,000
+  revision: The revision of this result, which is also its ETag
 
 ApplicationList:
-  applications: The applications that have items of their own
+  applications: The applications that have items of their own or have read any
 
-ApplicationList, Keys:
+ProcessCounts:
+  total: The number of processes
+  current: Those that run what is published
+  unknown: Those about which evidence is missing
+  needsRestart: Those that use some of what is published only after a restart
+  behind: Those that have not loaded what is published
+  rollingOut: Those that run a canary
+  rejecting: Those that have reported that they cannot use what they are served
+
+ApplicationProcess, ProcessItem:
+  status: "`current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting`"
+
+ApplicationProcess:
+  client: The name of its configuration client; absent for an instance without a known client
+  protocol: "How it reads its configuration: `rest`, `spring`, `consul`, `nacos` or `apollo`"
+  address: Its instance's address, or else the one that its client connected from
+  service: The service under which it has registered; absent if it has no instance
+  instance: The ID of its instance; absent if it has none
+  health: "Its instance's health: `passing`, `warning` or `critical`"
+  ended: Whether it has ended. Such a process is listed only because it rejected what is still published
+  profiles: The profiles that it requests
+  revision: The newest revision of any item that it uses; 0 if there is none
+  items: Its items that are not current, those with the worst status first
+
+ProcessItem:
+  name: The item's name
+  revision: The revision that the process last received; 0 if it has received none
+  published: The published revision; 0 if the item does not exist
+  failure: Why the process rejected the revision; absent if it did not
+
+RejectionList:
+  rejections: The rejected items, sorted by namespace and name; at most 1,000
+  total: The number of rejected items
+
+RejectedItem:
+  namespace: The item's namespace
+  item: The item's name
+  revision: The published revision, which processes reject
+  applications: The applications of these processes, as far as they are known
+  processCount: The number of processes that reject it
+  client: The first of them by name
+  failure: The reason that this client reported
+
+ApplicationList, ApplicationDetail, Keys:
   truncated: Whether the search stopped at a limit, so that results may be missing
 
 Keys:

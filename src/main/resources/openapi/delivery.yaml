@@ -212,6 +212,10 @@ ClientStatus, Listener, Subscriber:
   connected: Whether the client has a waiting request or an open stream now
   heardSecondsAgo: The seconds since a request of the client last arrived or ended
 
+ClientStatus, Listener:
+  application: The application that the client runs; absent if it is unknown or hidden from the caller
+  instance: The ID of the instance that the client has registered; absent if it has none, several or a hidden one
+
 Listener, Subscriber:
   kind: "How the client watches: `poll` or `stream`"
   userAgent: The client's `User-Agent` header

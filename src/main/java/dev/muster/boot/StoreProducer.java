@@ -1,8 +1,5 @@
 package dev.muster.boot;
 
-import dev.muster.config.application.process.Presence;
-import dev.muster.config.application.process.ProcessReaper;
-import dev.muster.config.application.process.RejectionMonitor;
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.boot.observe.BridgeMetrics;
@@ -18,6 +15,9 @@ import dev.muster.compat.consul.kv.SessionReaper;
 import dev.muster.compat.zookeeper.EnsembleConfig;
 import dev.muster.compat.zookeeper.ZnodeSessions;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.config.application.process.Presence;
+import dev.muster.config.application.process.ProcessReaper;
+import dev.muster.config.application.process.RejectionMonitor;
 import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.EvictingStore;

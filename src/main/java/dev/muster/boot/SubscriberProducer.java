@@ -1,8 +1,8 @@
 package dev.muster.boot;
 
+import dev.muster.audit.AuditLog;
 import dev.muster.config.application.process.Presence;
 import dev.muster.config.application.process.ProcessRecorder;
-import dev.muster.audit.AuditLog;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.item.Configs;
@@ -24,7 +24,10 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
 
-/** Creates the subscription registry, its cluster queries and the recorders of deliveries and processes. */
+/**
+ * Creates the subscription registry, its cluster queries and the recorders of deliveries and
+ * processes.
+ */
 class SubscriberProducer {
   /** How long unwritten delivery records may delay a shutdown. */
   private static final long FLUSH_MILLIS_MAX = 1_000;

@@ -14,7 +14,8 @@ import org.pcollections.PSortedMap;
  * @param library such as {@code Nacos-Java-Client/2.5.1}
  * @param client the name that a client of the REST API gave itself
  */
-public record Registrant(String protocol, @Nullable String address, @Nullable String library, @Nullable String client) {
+public record Registrant(
+    String protocol, @Nullable String address, @Nullable String library, @Nullable String client) {
   /** Holds the fields, separated by spaces. None of them can contain one. */
   private static final String ATTRIBUTE = "registrant";
 

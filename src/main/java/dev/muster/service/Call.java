@@ -182,7 +182,11 @@ public final class Call {
 
   /** Returns the caller as it is recorded with the instances that it registers. */
   public Registrant registrant() {
-    return new Registrant(protocol, caller.address(), Library.text(caller.userAgent()), protocol.equals(Protocols.REST) ? caller.clientId() : null);
+    return new Registrant(
+        protocol,
+        caller.address(),
+        Library.text(caller.userAgent()),
+        protocol.equals(Protocols.REST) ? caller.clientId() : null);
   }
 
   public @Nullable MemoryAccount memory() {

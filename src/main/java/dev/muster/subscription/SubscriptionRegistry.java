@@ -150,7 +150,9 @@ public final class SubscriptionRegistry implements AutoCloseable {
     return all.values();
   }
 
-  /** Returns the names of the clients that are waiting for a change to configuration on this node. */
+  /**
+   * Returns the names of the clients that are waiting for a change to configuration on this node.
+   */
   public Set<String> connectedNames() {
     Set<String> names = new HashSet<>();
     Consumer<ClientIdentity> add =

@@ -49,8 +49,7 @@ class SourceEventsTest extends SourceFixture {
     addWebhook(List.of());
     push(sixtyFiles("2"));
     var rollouts =
-        new RolloutProgress(
-            store, (state, namespace, service) -> List.of(), this::clock, entry -> {});
+        new RolloutProgress(store, (service, node) -> List.of(), this::clock, entry -> {});
     rollouts.begin(claimTerm());
     elapsedMillis += Duration.ofHours(1).toMillis();
     rollouts.tick(0);

@@ -15,6 +15,7 @@ import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.gitsource.SourceProgress.Phase;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Limits;
 import java.util.ArrayList;
@@ -46,7 +47,13 @@ class SourceReviewTest extends SourceFixture {
   }
 
   private void promote(String item) {
-    done(rollouts.promote(NS, item, Publication.ANONYMOUS, NONE, CanaryProgress::wasTried));
+    done(
+        rollouts.promote(
+            NS,
+            item,
+            Publication.ANONYMOUS,
+            NONE,
+            CanaryProgress.trialCheck(new RegisteredInstances())));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.muster.boot.observe;
 
+import dev.muster.config.application.process.RejectionMonitor;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.gitsource.Source;
 import dev.muster.outbox.Delivery.Status;
@@ -15,7 +16,10 @@ import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Exports the metrics of webhook deliveries, halted rollouts and failed Git sources. */
+/**
+ * Exports the metrics of webhook deliveries, halted rollouts, rejected items and failed Git
+ * sources.
+ */
 public final class NotificationMetrics {
   private NotificationMetrics() {}
 
@@ -23,6 +27,9 @@ public final class NotificationMetrics {
       MeterRegistry registry, ReplicatedStore store, Dispatcher dispatcher) {
     Gauge.builder("muster.rollouts.halted", () -> haltedRollouts(store.local()))
         .description("Rollouts that are halted")
+        .register(registry);
+    Gauge.builder("muster.config.rejected", () -> RejectionMonitor.count(store.local()))
+        .description("Published items that processes reject")
         .register(registry);
     Gauge.builder("muster.sources.failed", () -> failedSources(store.local()))
         .description("Git sources whose last sync failed")

@@ -1,6 +1,5 @@
 package dev.muster.config.application;
 
-import dev.muster.store.namespace.NamespaceNodes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.effective.layer.ClientSpec;
@@ -10,6 +9,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.hash.Sha256;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

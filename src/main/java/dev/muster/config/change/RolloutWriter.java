@@ -1,7 +1,5 @@
 package dev.muster.config.change;
 
-import dev.muster.store.core.Feature;
-import dev.muster.store.core.Node;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
@@ -23,7 +21,9 @@ import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;

@@ -1,8 +1,8 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.controller.HealthGate.Assessment;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.Result;
@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -90,21 +91,26 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
     results.forEach(
         (client, result) -> {
           for (String name :
-              applicationsOf(client, candidates.getOrDefault(client, Set.of()), itemsOfApplications.keySet(), processes)) {
+              applicationsOf(
+                  client,
+                  candidates.getOrDefault(client, Set.of()),
+                  itemsOfApplications.keySet(),
+                  processes)) {
             clients.computeIfAbsent(name, first -> new TreeMap<>()).put(client, result);
           }
         });
     List<ApplicationProgress> applications = new ArrayList<>();
     clients.forEach(
         (name, own) ->
-          applications.add(
-              new ApplicationProgress(
-                  name,
-                  itemsOfApplications.getOrDefault(name, Set.of()),
-                  own,
-                  processes.instances(name).size(),
-                  HealthGate.assess(rollout.first(), name, own.keySet(), processes, clock),
-                  !gate.isEmpty() && (name.equals(gate) || affected.registered().contains(name)))));
+            applications.add(
+                new ApplicationProgress(
+                    name,
+                    itemsOfApplications.getOrDefault(name, Set.of()),
+                    own,
+                    processes.instances(name).size(),
+                    HealthGate.assess(rollout.first(), name, own.keySet(), processes, clock),
+                    !gate.isEmpty()
+                        && (name.equals(gate) || affected.registered().contains(name)))));
     applications.removeIf(each -> each.name.equals(UNKNOWN) && each.clients.isEmpty());
     return new CanaryProgress(applications);
   }
@@ -146,8 +152,14 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
   }
 
   /** Returns whether the canary has reached a client, and nothing is {@link #untried}. */
-  public static boolean wasTried(State state, ChangeRollout rollout, RegisteredInstance.Decoder registry) {
+  public static boolean wasTried(
+      State state, ChangeRollout rollout, RegisteredInstance.Decoder registry) {
     return !canaryClients(state, rollout).isEmpty() && untried(state, rollout, registry).isEmpty();
+  }
+
+  /** Returns {@link #wasTried} as the test that a promotion takes. */
+  public static BiPredicate<State, ChangeRollout> trialCheck(RegisteredInstance.Decoder registry) {
+    return (state, rollout) -> wasTried(state, rollout, registry);
   }
 
   /**
@@ -155,7 +167,8 @@ public record CanaryProgress(List<ApplicationProgress> applications) {
    * canary. A registration alone does not show that a service reads a shared item from Muster, so
    * such a service is waited for only until the first client of any application has the canary.
    */
-  static SortedSet<String> untried(State state, ChangeRollout rollout, RegisteredInstance.Decoder registry) {
+  static SortedSet<String> untried(
+      State state, ChangeRollout rollout, RegisteredInstance.Decoder registry) {
     Processes processes = Processes.of(state, rollout.namespace(), registry);
     Map<String, Set<String>> running = runningReaders(processes, Set.copyOf(rollout.itemNames()));
     AffectedApplications affected = rollout.applications();

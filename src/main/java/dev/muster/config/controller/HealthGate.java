@@ -2,17 +2,13 @@ package dev.muster.config.controller;
 
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
-import java.util.Comparator;
-import java.util.TreeSet;
 import dev.muster.config.rollout.Rollout;
-import dev.muster.store.core.State;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeSet;
 
 /**
  * Assesses a canary by the health of the service instances that run it. This protects clients that

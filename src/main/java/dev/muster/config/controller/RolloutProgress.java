@@ -1,11 +1,11 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.ConfigEvents;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.Deliveries;
@@ -112,7 +112,10 @@ public final class RolloutProgress implements LeaderTask {
       if (inFlight.size() >= IN_FLIGHT_MAX) {
         scannedRevision = -1; // Continue on the next tick.
       } else if (!rollout.first().isHalted() && !inFlight.contains(rollout.path())) {
-        take(RolloutStep.next(state, rollout, registry, clock, store.capacityBytes()), state, rollout);
+        take(
+            RolloutStep.next(state, rollout, registry, clock, store.capacityBytes()),
+            state,
+            rollout);
       }
     }
   }

@@ -1,10 +1,10 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.controller.CanaryProgress.ApplicationProgress;
 import dev.muster.config.controller.CanaryProgress.CanaryFailure;
+import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan;
@@ -34,7 +34,11 @@ sealed interface RolloutStep {
 
   /** Decides the next step of a rollout that has not halted. */
   static RolloutStep next(
-      State state, ChangeRollout rollout, RegisteredInstance.Decoder registry, ClusterClock clock, long capacityBytes) {
+      State state,
+      ChangeRollout rollout,
+      RegisteredInstance.Decoder registry,
+      ClusterClock clock,
+      long capacityBytes) {
     RolloutPlan plan = rollout.plan();
     Update reported = haltOnReports(state, rollout);
     if (reported != null) {
@@ -115,7 +119,8 @@ sealed interface RolloutStep {
   }
 
   /** Takes a step that is due. A canary is not promoted past clients that have never tried it. */
-  private static RolloutStep advance(State state, ChangeRollout rollout, RegisteredInstance.Decoder registry, int percent) {
+  private static RolloutStep advance(
+      State state, ChangeRollout rollout, RegisteredInstance.Decoder registry, int percent) {
     RolloutPlan plan = rollout.plan();
     Rejected rejection = ChangeRule.rejection(state, rollout.namespace(), plan);
     SortedSet<String> untried = CanaryProgress.untried(state, rollout, registry);

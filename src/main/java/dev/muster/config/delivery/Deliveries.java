@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * /muster/deliveries/{namespace}/{item}/{node}/p{number}}, with one line per {@link
  * DeliveryRecord}.
  *
- * <p>Records are retained for a day, even if the client is gone, unless the {@link DeliveryQuota} runs short. A page's expiry creates a
- * revision, so watchers are notified.
+ * <p>Records are retained for a day, even if the client is gone, unless the {@link DeliveryQuota}
+ * runs short. A page's expiry creates a revision, so watchers are notified.
  */
 public final class Deliveries {
   public static final Path ALL = Path.of("/muster/deliveries");
@@ -147,7 +147,9 @@ public final class Deliveries {
         .toList();
   }
 
-  /** Returns whether a client has reported that a revision failed, even if it has since succeeded. */
+  /**
+   * Returns whether a client has reported that a revision failed, even if it has since succeeded.
+   */
   public static boolean hasFailure(State state, String namespace, String item, long revision) {
     return pages(state, namespace, item, revision).stream()
         .flatMap(page -> page.failures().stream())

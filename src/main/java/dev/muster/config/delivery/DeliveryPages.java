@@ -1,6 +1,5 @@
 package dev.muster.config.delivery;
 
-import dev.muster.config.item.Configs;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
@@ -9,6 +8,7 @@ import dev.muster.config.change.Preconditions;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;

@@ -240,11 +240,11 @@ public final class KeySearch {
     try {
       effective = merge(configs.layers(state, client, read));
     } catch (EffectiveException e) {
-      return read.items.stream().allMatch(visible)
+      return isVisible(app, read.items)
           ? new AffectedApplication(app, profile, null, null, null, List.of(), e.detail())
           : null;
     }
-    if (!read.items.stream().allMatch(visible)) {
+    if (!isVisible(app, read.items)) {
       return null;
     }
     Setting winner = effective.properties().get(key);
@@ -257,6 +257,15 @@ public final class KeySearch {
     Property property = winner.property();
     return new AffectedApplication(
         app, profile, winner.layer().item(), property.line(), property.value(), through, null);
+  }
+
+  /**
+   * Returns whether a configuration reads only visible items. One of them, or a visible folder,
+   * must also have the application's name, which shared items alone do not disclose.
+   */
+  private boolean isVisible(String app, List<String> items) {
+    return items.stream().allMatch(visible)
+        && (visible.test(app) || items.stream().anyMatch(item -> item.contains(app)));
   }
 
   /** Collects the items that a configuration reads, and withholds secrets. */

@@ -1,12 +1,12 @@
 package dev.muster.config.rollout;
 
-import java.util.Objects;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -29,7 +29,7 @@ public record AffectedApplications(Map<String, Set<String>> readers, Set<String>
   Bytes encode() {
     Bytes plain = encode(false);
     Bytes data = plain.length() > Limits.NODE_DATA_BYTES_MAX ? encode(true) : plain;
-    dev.muster.error.Limits.requireAtMost(
+    Limits.requireAtMost(
         "rollout.applications", data.length(), Limits.NODE_DATA_BYTES_MAX, "bytes");
     return data;
   }
@@ -52,8 +52,13 @@ public record AffectedApplications(Map<String, Set<String>> readers, Set<String>
     Map<String, Set<String>> readers = new HashMap<>();
     lines.stream()
         .skip(1)
-        .forEach(line -> readers.put(line.get(0),
-   line.size() == 3 && line.get(1).isEmpty() ? Objects.requireNonNull(readers.get(line.get(2))) : Set.copyOf(line.subList(1, line.size()))));
+        .forEach(
+            line ->
+                readers.put(
+                    line.get(0),
+                    line.size() == 3 && line.get(1).isEmpty()
+                        ? Objects.requireNonNull(readers.get(line.get(2)))
+                        : Set.copyOf(line.subList(1, line.size()))));
     Set<String> registered = new HashSet<>(lines.isEmpty() ? List.of() : lines.get(0));
     registered.remove("");
     return new AffectedApplications(readers, registered);

@@ -1,8 +1,5 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.service.Caller;
-import dev.muster.subscription.ClientIdentity;
-import java.util.Objects;
 import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
@@ -14,7 +11,9 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.service.Action;
+import dev.muster.service.Caller;
 import dev.muster.service.access.SignInService;
+import dev.muster.subscription.ClientIdentity;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -22,6 +21,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Serves Nacos' HTTP APIs under {@code /nacos}, including the login that gRPC clients use. */

@@ -1,11 +1,9 @@
 package dev.muster.service.config;
 
-import dev.muster.config.effective.layer.ClientSpec;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.SharedPaths;
 import dev.muster.config.delivery.Watchlist;
+import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
 import dev.muster.service.Call;
 import dev.muster.service.ReaderTracker;
@@ -18,6 +16,8 @@ import dev.muster.subscription.SubscriptionRegistry;
 import dev.muster.subscription.WatchKind;
 import dev.muster.subscription.WatchTargets;
 import jakarta.inject.Singleton;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,10 @@ public class DeliveryTracker {
   private final SharedPaths sharedPaths = new SharedPaths();
 
   DeliveryTracker(
-      SubscriptionRegistry registry, DeliveryRecorder deliveries, ReaderTracker readers, ProcessTracker processes) {
+      SubscriptionRegistry registry,
+      DeliveryRecorder deliveries,
+      ReaderTracker readers,
+      ProcessTracker processes) {
     this.processes = processes;
     this.registry = registry;
     this.deliveries = deliveries;

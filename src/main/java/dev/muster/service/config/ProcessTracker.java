@@ -41,7 +41,8 @@ public class ProcessTracker {
    *
    * @param wasSent false if the caller has confirmed them
    */
-  void effectiveRead(Call call, ClientSpec client, SortedMap<String, Long> layers, boolean wasSent) {
+  void effectiveRead(
+      Call call, ClientSpec client, SortedMap<String, Long> layers, boolean wasSent) {
     Identity identity = identify(call, client.app());
     if (identity != null) {
       recorder.record(client.namespace(), identity, Reading.ofEffective(client, layers), wasSent);
@@ -60,7 +61,7 @@ public class ProcessTracker {
    * Notes that the caller has some items. They are recorded only if it has no record, as after an
    * upgrade or a start from its cache.
    */
-  public void holds(Call call, WatchTargets targets) {
+  void holds(Call call, WatchTargets targets) {
     Identity identity = identify(call, call.application());
     if (identity == null || targets.isPrefix() || targets.size() == 0) {
       return;
@@ -76,6 +77,14 @@ public class ProcessTracker {
         Reading reading = Reading.ofItem(Configs.name(path), targets.revision(i));
         recorder.record(path.segment(1), identity, reading, false);
       }
+    }
+  }
+
+  /** Records that the caller has reported on an item, which it may have read in any way. */
+  public void reported(Call call, ItemKey key, long revision) {
+    Identity identity = identify(call, null);
+    if (identity != null) {
+      recorder.recordReport(key.namespace(), identity, key.name(), revision);
     }
   }
 

@@ -164,7 +164,8 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   private void report(EffectiveConfig config, @Nullable String rejection) {
     List<Layer> running = acceptedLayers();
-    // If only a deletion was rejected, no layer is new. The strongest stable one carries the report.
+    // If only a deletion was rejected, no layer is new. The strongest stable one carries the
+    // report.
     Layer carrier =
         running.containsAll(config.layers())
             ? config.layers().stream()

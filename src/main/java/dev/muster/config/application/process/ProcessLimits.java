@@ -25,7 +25,9 @@ public final class ProcessLimits {
 
   public static final int READS_PER_APPLICATION_MAX = 512;
 
-  /** The applications of a namespace that have reads. It leaves room in the index for the others. */
+  /**
+   * The applications of a namespace that have reads. It leaves room in the index for the others.
+   */
   public static final int READING_APPLICATIONS_MAX = 10_000;
 
   /** How long a read is remembered after the last process that makes it has ended. */
@@ -44,6 +46,9 @@ public final class ProcessLimits {
 
   /** How long an ended process is remembered. It exceeds the longest pause of a crash loop. */
   public static final long ENDED_RETENTION_MILLIS = TimeUnit.MINUTES.toMillis(15);
+
+  /** The processes that one response lists, and likewise the rejected items. */
+  public static final int LISTED_MAX = 1_000;
 
   private static final int APPLICATION_CHARS_MAX = 255;
 

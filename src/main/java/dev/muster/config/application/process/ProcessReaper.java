@@ -192,7 +192,9 @@ public final class ProcessReaper implements LeaderTask {
     long silentMillis = termMillis - last.termMillis;
     Kind kind = process.identity().kind();
     // A watch does not show which of a client's applications it is for, so their polls must.
-    if (kind == Kind.OWN && found.isComplete() && processes.ofClient(process.client()).size() == 1) {
+    if (kind == Kind.OWN
+        && found.isComplete()
+        && processes.ofClient(process.client()).size() == 1) {
       return silentMillis >= ProcessLimits.OWN_SILENCE_MILLIS;
     }
     // If the application's processes register, then this one would have by now.
@@ -222,8 +224,7 @@ public final class ProcessReaper implements LeaderTask {
       if (runs == ProcessRecord.isEnded(node)) {
         change =
             new Change.SetAttributes(
-                path,
-                runs ? TreePMap.empty() : TreePMap.singleton(ProcessRecord.ENDED, "true"));
+                path, runs ? TreePMap.empty() : TreePMap.singleton(ProcessRecord.ENDED, "true"));
       } else if (!runs && (isShort || ageMillis(node) >= ProcessLimits.ENDED_RETENTION_MILLIS)) {
         change = new Change.Delete(path);
       }

@@ -59,11 +59,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
    * @param address that of its first request; a client may reach the nodes through several proxies
    */
   public record Identity(
-      String client,
-      String application,
-      String address,
-      String protocol,
-      Kind kind) {
+      String client, String application, String address, String protocol, Kind kind) {
 
     String nodeName() {
       return client + SEPARATOR + Segments.encode(application);
@@ -92,6 +88,10 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
             .subMap(client + SEPARATOR, client + (char) (SEPARATOR + 1))
             .values()
             .stream();
+  }
+
+  boolean reads(String item) {
+    return readings.values().stream().anyMatch(reading -> reading.revisions().containsKey(item));
   }
 
   /** Returns whether the record already has a reading, so that it need not be written. */
@@ -171,12 +171,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
     }
     List<String> head = lines.get(0);
     return new ProcessRecord(
-        new Identity(
-            head.get(0),
-            head.get(1),
-            head.get(2),
-            head.get(3),
-            Kind.valueOf(head.get(4))),
+        new Identity(head.get(0), head.get(1), head.get(2), head.get(3), Kind.valueOf(head.get(4))),
         readings,
         Boolean.parseBoolean(head.get(5)));
   }

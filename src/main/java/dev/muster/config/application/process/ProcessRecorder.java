@@ -1,7 +1,6 @@
 package dev.muster.config.application.process;
 
 import dev.muster.concurrent.Scheduler;
-import java.time.Duration;
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.change.ConfigWrites;
@@ -19,6 +18,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -39,6 +38,8 @@ import org.pcollections.TreePMap;
 public final class ProcessRecorder implements AutoCloseable {
   private static final Duration FLUSH_INTERVAL = Duration.ofMillis(250);
 
+  private static final long REPORT_DELAY_MILLIS = 1_500;
+
   /** The pause after the store has refused a write, for example because it is full. */
   private static final long REFUSED_PAUSE_MILLIS = 10_000;
 
@@ -48,14 +49,16 @@ public final class ProcessRecorder implements AutoCloseable {
   /** Guarded by this, as are the fields below. */
   private final Set<Sighting> pending = new LinkedHashSet<>();
 
+  /** The reports that no read has covered so far, and when each is due. */
+  private final Map<Sighting, Long> reports = new LinkedHashMap<>();
+
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
   private long pausedUntilMillis = Long.MIN_VALUE;
 
   /** The node names of the records whose clients have sent a request since the leader asked. */
   private final Set<String> heard = ConcurrentHashMap.newKeySet();
 
-  private record Sighting(
-      String namespace, Identity identity, Reading reading, boolean isStart) {}
+  private record Sighting(String namespace, Identity identity, Reading reading, boolean isStart) {}
 
   /** Creates a recorder that writes only when it is {@linkplain #flush flushed}. */
   ProcessRecorder(ReplicatedStore store) {
@@ -95,6 +98,32 @@ public final class ProcessRecorder implements AutoCloseable {
     }
   }
 
+  /**
+   * Records that a client has reported on an item, unless one of its reads covers the item. That
+   * read may still be queued, even on another node, so the decision is delayed.
+   */
+  public void recordReport(String namespace, Identity identity, String item, long revision) {
+    markHeard(identity);
+    var sighting = new Sighting(namespace, identity, Reading.ofItem(item, revision), false);
+    if (!isCovered(sighting)) {
+      long dueMillis = store.clock().monotonicMillis() + REPORT_DELAY_MILLIS;
+      synchronized (this) {
+        if (reports.size() < Heap.scaled(ProcessLimits.PENDING_MAX)) {
+          reports.putIfAbsent(sighting, dueMillis);
+        }
+      }
+    }
+  }
+
+  private boolean isCovered(Sighting report) {
+    String item = report.reading.revisions().firstKey();
+    State state = store.local();
+    return !state.settings().has(Feature.PROCESSES)
+        || ProcessRecord.nodesOf(state, report.namespace, report.identity.client())
+            .map(ProcessRecord::of)
+            .anyMatch(record -> record.isPartial() || record.reads(item));
+  }
+
   /** Notes that a client still runs. Writes nothing. */
   public void markHeard(Identity identity) {
     if (heard.size() < Heap.scaled(ProcessLimits.PENDING_MAX)) {
@@ -131,6 +160,14 @@ public final class ProcessRecorder implements AutoCloseable {
     if (!inFlight.isDone() || store.clock().monotonicMillis() < pausedUntilMillis) {
       return inFlight;
     }
+    long now = store.clock().monotonicMillis();
+    List<Sighting> due =
+        reports.entrySet().stream()
+            .takeWhile(report -> report.getValue() <= now)
+            .map(Map.Entry::getKey)
+            .toList();
+    due.forEach(reports::remove);
+    enqueue(due.stream().filter(report -> !isCovered(report)).toList());
     Map<String, List<Sighting>> batches = new LinkedHashMap<>();
     pending.removeIf(
         each -> {
@@ -199,10 +236,11 @@ public final class ProcessRecorder implements AutoCloseable {
       if (!isSame && (growth <= 0 || freeBytes > 0)) {
         freeBytes -= growth;
         writtenBytes += data.length();
-        changes.add(new Change.Require(
-            node == null
-                ? new Guard.Absent(path)
-                : new Guard.Modified(path, node.stat().modifiedRevision())));
+        changes.add(
+            new Change.Require(
+                node == null
+                    ? new Guard.Absent(path)
+                    : new Guard.Modified(path, node.stat().modifiedRevision())));
         changes.add(new Change.Put(path, data, TreePMap.empty()));
       }
     }

@@ -48,11 +48,13 @@ public final class ProcessStatuses {
   /**
    * What a process has of an item.
    *
-   * @param revision 0 if it has not received the item
+   * @param revision the last one that it received, or 0
+   * @param inUse the last revision that it did not reject or put off until a restart, or 0
    */
   public record ItemStatus(
       String item,
       long revision,
+      long inUse,
       long published,
       @Nullable String failure,
       Status status) {}
@@ -119,7 +121,8 @@ public final class ProcessStatuses {
     Status worst =
         rows.stream().map(ProcessStatus::status).reduce(Status::worse).orElse(Status.UNKNOWN);
     Node rollouts = state.tree().find(Rollouts.path(namespace));
-    return rollouts != null && files.stream().anyMatch(item -> Rollouts.find(rollouts, item) != null)
+    return rollouts != null
+            && files.stream().anyMatch(item -> Rollouts.find(rollouts, item) != null)
         ? worst.worse(Status.ROLLING_OUT)
         : worst;
   }
@@ -184,7 +187,7 @@ public final class ProcessStatuses {
             Rollout canary = canary(item);
             Status status =
                 canary != null && canary.isDeletion() ? Status.ROLLING_OUT : Status.BEHIND;
-            items.put(item, new ItemStatus(item, 0, published(item), null, status));
+            items.put(item, new ItemStatus(item, 0, 0, published(item), null, status));
           }
         }
       }
@@ -241,7 +244,15 @@ public final class ProcessStatuses {
       status = Status.CURRENT;
     }
     String failure = last != null && result == Result.FAILED ? last.failure() : null;
-    return new ItemStatus(item, revision, published, failure, status);
+    long inUse =
+        recipient == null || last == null
+            ? revision
+            : recipient.records().stream()
+                .filter(each -> each.result() == Result.APPLIED || each.result() == Result.RECEIVED)
+                .mapToLong(DeliveryRecord::revision)
+                .findFirst()
+                .orElse(0);
+    return new ItemStatus(item, revision, inUse, published, failure, status);
   }
 
   /** A client that compares contents does not load a release that repeats what it has. */

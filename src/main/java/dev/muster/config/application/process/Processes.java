@@ -164,7 +164,8 @@ public final class Processes {
 
   /**
    * Returns the instances at which a client runs for an application. If it has none, for example
-   * because its record is not written yet, these are the service's instances that its name points to and that no other process has.
+   * because its record is not written yet, these are the service's instances that its name points
+   * to and that no other process has.
    */
   public List<RegisteredInstance> instancesOf(String client, String application) {
     List<RegisteredInstance> own =

@@ -1,9 +1,9 @@
 package dev.muster.config.application.process;
 
-import dev.muster.store.core.Guard;
 import dev.muster.config.application.ObservedRead;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;

@@ -1,4 +1,6 @@
-/** The processes that run applications: who they are, what they run, and whether they have ended. */
+/**
+ * The processes that run applications: who they are, what they run, and whether they have ended.
+ */
 @NullMarked
 package dev.muster.config.application.process;
 

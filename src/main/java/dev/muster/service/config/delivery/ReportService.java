@@ -1,7 +1,5 @@
 package dev.muster.service.config.delivery;
 
-import dev.muster.service.config.ProcessTracker;
-import dev.muster.subscription.WatchTargets;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
@@ -16,6 +14,7 @@ import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.ProcessTracker;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -146,7 +145,7 @@ public class ReportService {
                         key.namespace(), key.name(), client, revision, failure),
             outcome -> {
               long written = WriteResults.written(outcome).revision();
-              processes.holds(call, WatchTargets.item(key.path().toString(), revision));
+              processes.reported(call, key, revision);
               return Versioned.at(written, new ReportRecorded(key.name(), client, revision));
             });
   }

@@ -1,7 +1,6 @@
 package dev.muster.service.config.effective;
 
 import dev.muster.access.permission.Verb;
-import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.Layer;
@@ -43,8 +42,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**

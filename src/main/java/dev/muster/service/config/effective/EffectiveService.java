@@ -1,8 +1,6 @@
 package dev.muster.service.config.effective;
 
 import dev.muster.config.WriteResult;
-import dev.muster.config.application.Application;
-import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
@@ -32,11 +30,8 @@ import dev.muster.service.config.SecretAccess;
 import dev.muster.service.config.Tracking;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
-import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import io.smallrye.mutiny.Uni;
@@ -68,8 +63,6 @@ public class EffectiveService {
   public record Resolved<R>(R configuration, boolean canary) {}
 
   public record Previewed(EffectiveConfig effective, Configuration details) {}
-
-  public record ApplicationList(List<Application> applications, boolean truncated, long revision) {}
 
   /**
    * Returns the effective configuration to serve to the caller. Needs read permission on each
@@ -126,25 +119,6 @@ public class EffectiveService {
     return call.perform(Action.BROWSE, Addresses.configs(namespace))
         .run(() -> queries.readOnWorker(call, options, search))
         .map(Versioned::get);
-  }
-
-  public Uni<Versioned<ApplicationList>> applications(
-      Call call, String namespace, ReadOptions options) {
-    Path folder = NamespaceNodes.configs(NamespaceChecks.requireName(namespace));
-    StateQuery<ApplicationList> query =
-        state -> {
-          NamespaceChecks.requireExists(state, namespace);
-          long version = state.tree().subtreeRevision(folder);
-          return Observation.of(
-                  version,
-                  () -> {
-                    ApplicationIndex index = ApplicationIndex.of(state, namespace);
-                    return new ApplicationList(index.applications(), index.isTruncated(), version);
-                  })
-              .slowIf(true);
-        };
-    return call.perform(Action.READ, Addresses.configs(namespace))
-        .run(() -> queries.poll(call, options, WatchPoint.subtree(folder), query));
   }
 
   /**

@@ -109,7 +109,9 @@ public class KeySearchService {
                   .only(item -> visibility.includesItem(namespace, item));
           return Workers.run(
               true,
-              () -> Versioned.at(state.revision(), finder.find(state, keys, visibility)).largeIf(true));
+              () ->
+                  Versioned.at(state.revision(), finder.find(state, keys, visibility))
+                      .largeIf(true));
         };
     return call.list(Addresses.configs(NamespaceChecks.requireName(namespace)))
         .run(() -> searches.run(() -> queries.state(call, options).flatMap(search)));

@@ -232,7 +232,7 @@ public class RolloutService {
                     key.name(),
                     call.publication(),
                     precondition,
-                    CanaryProgress::wasTried));
+                    CanaryProgress.trialCheck(new RegisteredInstances())));
   }
 
   /** Returns all clients to the published content. */

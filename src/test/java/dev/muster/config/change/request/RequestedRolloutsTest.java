@@ -169,7 +169,10 @@ class RequestedRolloutsTest {
         rollouts
             .updatePlan("n", "x", plan -> plan.withAudience(plan.audience().withPercent(50)), NONE)
             .join());
-    WriteResult promotion = rollouts.promote("n", "x", ANN, NONE, CanaryProgress::wasTried).join();
+    WriteResult promotion =
+        rollouts
+            .promote("n", "x", ANN, NONE, CanaryProgress.trialCheck(new RegisteredInstances()))
+            .join();
     assertRejected(ErrorCode.REVIEW_NEEDED, promotion);
     assertTrue(((WriteResult.Rejected) promotion).detail().contains("cannot be promoted early"));
     assertEquals(5, plan().audience().percent());
@@ -194,7 +197,9 @@ class RequestedRolloutsTest {
     Actor ann = new Actor("ann", any -> {});
     requests.rebase("n", number, ann).join();
     assertInstanceOf(WriteResult.RequestUpdated.class, publish(number));
-    rollouts.promote("n", "x", ANN, NONE, CanaryProgress::wasTried).join();
+    rollouts
+        .promote("n", "x", ANN, NONE, CanaryProgress.trialCheck(new RegisteredInstances()))
+        .join();
     assertEquals(
         "team-web", ItemMetadata.of(Configs.find(store.local(), "n", "x").attributes()).owner());
   }

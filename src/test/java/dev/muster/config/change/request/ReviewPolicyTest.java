@@ -19,6 +19,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
@@ -76,7 +77,9 @@ class ReviewPolicyTest extends ChangeRequestFixture {
         "wider rollout", () -> rolloutWriter.updatePlan("n", "rolled", any -> plan(all), NONE));
     writes.put(
         "promotion",
-        () -> rolloutWriter.promote("n", "rolled", ANN, NONE, CanaryProgress::wasTried));
+        () ->
+            rolloutWriter.promote(
+                "n", "rolled", ANN, NONE, CanaryProgress.trialCheck(new RegisteredInstances())));
     writes.put("namespace", () -> new Namespaces(target).delete("n", true, NONE));
     return writes;
   }

@@ -1,0 +1,138 @@
+package dev.muster.service.config.application;
+
+import dev.muster.config.application.Application;
+import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.application.process.ProcessLimits;
+import dev.muster.config.application.process.ProcessStatuses;
+import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Visibility;
+import dev.muster.service.config.application.ApplicationService.ApplicationDetail;
+import dev.muster.service.config.application.ApplicationService.ApplicationList;
+import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.core.State;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The applications of a namespace in one state, as far as a caller may see them. A status also
+ * covers the hidden items and instances, so that a missing permission never makes it better. Use it
+ * on a worker.
+ */
+final class ApplicationView {
+  private final String namespace;
+  private final Visibility items;
+  private final Visibility services;
+  private final ApplicationIndex index;
+  private final ProcessStatuses statuses;
+
+  ApplicationView(Call call, State state, String namespace, EffectiveConfigs configs) {
+    this.namespace = namespace;
+    this.items = call.visibility(Addresses.configs(namespace));
+    this.services = call.visibility(Addresses.services(namespace));
+    this.index = ApplicationIndex.of(state, namespace);
+    Processes processes = Processes.of(state, namespace, new RegisteredInstances());
+    this.statuses = new ProcessStatuses(state, namespace, processes, configs);
+  }
+
+  ApplicationList list(long revision) {
+    return new ApplicationList(
+        index.applications().stream().filter(this::isVisible).map(this::summarize).toList(),
+        index.isTruncated(),
+        revision,
+        filtered());
+  }
+
+  private ApplicationService.Application summarize(Application application) {
+    List<ProcessStatus> rows = statuses.of(application.name(), application.items());
+    List<ProcessStatus> visible = visible(rows);
+    return new ApplicationService.Application(
+        application.name(),
+        statuses.overall(rows, application.files()).text(),
+        loader(application),
+        profiles(application, visible),
+        visibleItems(application.items()),
+        ProcessCounts.of(visible));
+  }
+
+  /** Returns null if there is no such application, or if the caller may not see it. */
+  @Nullable ApplicationDetail find(String name, long revision) {
+    Application application = index.find(name);
+    if (application == null || !isVisible(application)) {
+      return null;
+    }
+    List<ProcessStatus> rows = statuses.of(name, application.items());
+    List<ProcessStatus> visible = visible(rows);
+    return new ApplicationDetail(
+        name,
+        statuses.overall(rows, application.files()).text(),
+        loader(application),
+        profiles(application, visible),
+        visibleItems(application.items()),
+        visibleItems(application.files()),
+        ProcessCounts.of(visible),
+        visible.stream()
+            .sorted(Comparator.comparing(ProcessStatus::status).reversed())
+            .limit(ProcessLimits.LISTED_MAX)
+            .map(row -> ApplicationProcess.of(row, this::seesItem, this::seesService))
+            .toList(),
+        index.isTruncated(),
+        revision,
+        filtered());
+  }
+
+  /** A shared file does not reveal the applications that read it. */
+  private boolean isVisible(Application application) {
+    return !items.isFiltered()
+        || application.items().stream().anyMatch(this::seesItem)
+        || seesService(application.name());
+  }
+
+  /** A client shows if the caller may read one of its items, as in that item's reports. */
+  private List<ProcessStatus> visible(List<ProcessStatus> rows) {
+    return rows.stream()
+        .filter(
+            row ->
+                (row.instance() != null && seesService(row.instance().service()))
+                    || (row.process() != null
+                        && (!items.isFiltered() || row.process().items().anyMatch(this::seesItem))))
+        .toList();
+  }
+
+  /** Leaves out the profiles that only hidden files may mention. */
+  private List<String> profiles(Application application, List<ProcessStatus> rows) {
+    List<String> files = visibleItems(application.files());
+    return application.profiles().stream()
+        .filter(
+            profile ->
+                files.size() == application.files().size()
+                    || files.stream().anyMatch(file -> file.contains("-" + profile + "."))
+                    || rows.stream().anyMatch(row -> row.profiles().contains(profile)))
+        .toList();
+  }
+
+  private static String loader(Application application) {
+    return application.loader().name().toLowerCase(Locale.ROOT);
+  }
+
+  private List<String> visibleItems(List<String> names) {
+    return items.isFiltered() ? names.stream().filter(this::seesItem).toList() : names;
+  }
+
+  private boolean seesItem(String item) {
+    return items.includesItem(namespace, item);
+  }
+
+  private boolean seesService(String service) {
+    return services.includesService(namespace, service);
+  }
+
+  private @Nullable Boolean filtered() {
+    return items.isFiltered() ? items.flag() : services.flag();
+  }
+}
