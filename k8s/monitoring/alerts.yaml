@@ -87,6 +87,12 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "A canary rollout has halted. GET /api/v1/rollouts?state=halted shows which, and why."
+        - alert: MusterConfigRejected
+          expr: max by (namespace, job) (muster_config_rejected) > 0
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: "Processes reject a published item, and may not start with it. GET /api/v1/rejections shows which, and why."
         - alert: MusterSourceFailing
           expr: max by (namespace, job) (muster_sources_failed) > 0
           for: 5m

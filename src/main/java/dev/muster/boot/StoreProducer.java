@@ -15,6 +15,9 @@ import dev.muster.compat.consul.kv.SessionReaper;
 import dev.muster.compat.zookeeper.EnsembleConfig;
 import dev.muster.compat.zookeeper.ZnodeSessions;
 import dev.muster.concurrent.Scheduler;
+import dev.muster.config.application.process.Presence;
+import dev.muster.config.application.process.ProcessReaper;
+import dev.muster.config.application.process.RejectionMonitor;
 import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.EvictingStore;
@@ -136,6 +139,11 @@ class StoreProducer {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(entry);
                       }),
+                  new ProcessReaper(
+                      taskStore,
+                      new RegisteredInstances(),
+                      () -> Presence.collect(store, raft.peers())),
+                  new RejectionMonitor(taskStore, new RegisteredInstances()),
                   new SourceScheduler(taskStore, new Secrets(masterKeys), git),
                   new BridgeScheduler(taskStore, bridgeConnector, instanceLimits),
                   new FollowScheduler(

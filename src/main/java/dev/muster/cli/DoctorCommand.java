@@ -29,6 +29,7 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
                     .param("digest", true)
                     .timeout(Duration.ofMinutes(1))));
     checkSources(api, checks);
+    checkRejections(api, checks);
     terminal.result(checks, Terminal.table(checks, "check", "status", "advice"));
     return checks.findValuesAsText("status").contains("fail") ? Cli.EXIT_CHECK_FAILED : 0;
   }
@@ -144,6 +145,30 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
           "The Git sync fails in " + failed + ". GET /api/v1/sources?failed=true shows why.");
     } catch (CliException unlisted) {
       add(checks, "sources", false, "warn", "Not checked: " + unlisted.getMessage());
+    }
+  }
+
+  /** Warns if the list is unavailable or incomplete, as with an older server or a narrow token. */
+  private static void checkRejections(ApiClient api, ArrayNode checks) {
+    try {
+      JsonNode list = api.json(new ApiRequest("GET", "rejections"));
+      List<String> items =
+          list.path("rejections")
+              .valueStream()
+              .map(each -> each.path("namespace").asText() + "/" + each.path("item").asText())
+              .toList();
+      if (items.isEmpty() && list.path("filtered").asBoolean()) {
+        add(checks, "applications", false, "warn", "Checked only the items that you may read.");
+      } else {
+        add(
+            checks,
+            "applications",
+            items.isEmpty(),
+            "fail",
+            "Processes reject the published " + items + ". GET /api/v1/rejections shows why.");
+      }
+    } catch (CliException unlisted) {
+      add(checks, "applications", false, "warn", "Not checked: " + unlisted.getMessage());
     }
   }
 

@@ -99,6 +99,7 @@ public enum ErrorCode {
   NOT_FOUND(404, "No such resource"),
   UNKNOWN_NAMESPACE(404, "Unknown namespace"),
   UNKNOWN_ITEM(404, "Unknown item"),
+  UNKNOWN_APPLICATION(404, "Unknown application"),
   UNKNOWN_RELEASE(404, "Unknown release"),
   UNKNOWN_PROPERTY(404, "Unknown property"),
   UNKNOWN_SCHEMA(404, "Unknown schema"),

@@ -36,6 +36,7 @@ public final class Call {
   private @Nullable Address auditSubject;
   private @Nullable MemoryAccount memory;
   private String protocol = Protocols.REST;
+  private @Nullable String application;
   private String declaredAuthor = "";
   private String message = "";
   private List<Fence> fences = List.of();
@@ -43,6 +44,7 @@ public final class Call {
   private volatile @Nullable ServiceOperation operation;
   private volatile @Nullable AuditedOperation auditRecord;
   private volatile boolean revealedSecret;
+  private volatile boolean filtered;
   private volatile Duration waited = Duration.ZERO;
 
   public Call(Policy policy, Caller caller) {
@@ -73,6 +75,22 @@ public final class Call {
     Caller before = caller;
     caller = new Caller(before.identity(), before.address(), before.userAgent(), clientId, labels);
     return this;
+  }
+
+  /**
+   * Marks the caller as a running process. Adapters of other products' protocols call this; a
+   * client of the REST API is a process if it has a name.
+   *
+   * @param applicationName empty if the request names none
+   */
+  public Call fromProcessOf(String applicationName) {
+    application = applicationName;
+    return this;
+  }
+
+  /** Returns the argument of {@link #fromProcessOf}, or null. */
+  public @Nullable String application() {
+    return application;
   }
 
   /** Sets the protocol that the request arrived through. The default is the REST API. */
@@ -164,7 +182,11 @@ public final class Call {
 
   /** Returns the caller as it is recorded with the instances that it registers. */
   public Registrant registrant() {
-    return new Registrant(protocol, caller.address(), Library.text(caller.userAgent()));
+    return new Registrant(
+        protocol,
+        caller.address(),
+        Library.text(caller.userAgent()),
+        protocol.equals(Protocols.REST) ? caller.clientId() : null);
   }
 
   public @Nullable MemoryAccount memory() {
@@ -183,19 +205,77 @@ public final class Call {
     return started;
   }
 
+  /**
+   * Starts reading a list, which needs {@code read} on the collection or on anything in it. The
+   * work must filter the list by {@link #visibility}.
+   */
+  public ServiceOperation list(Address collection) {
+    return perform(Action.READ).requiringWithin(Verb.READ, collection);
+  }
+
+  /**
+   * Returns what the caller may read of a collection, and marks the response if that is not all of
+   * it. A long poll must call this whenever it builds a response, because roles can change while it
+   * waits.
+   */
+  public Visibility visibility(Address collection) {
+    return visibility(Verb.READ, collection);
+  }
+
+  /** Like {@link #visibility(Address)}, for another verb or, if it is null, for any. */
+  public Visibility visibility(@Nullable Verb verb, Address collection) {
+    if (!waited.isZero()) {
+      reauthorize();
+    }
+    Identity identity = caller.identity();
+    Visibility visibility =
+        identity == Identity.ANYONE
+            ? Visibility.ALL
+            : Visibility.of(policy.effectivePermissions(identity), verb, collection);
+    if (visibility.isFiltered()) {
+      filtered = true;
+    }
+    return visibility;
+  }
+
+  /** Returns whether the result leaves out what the caller may not see. */
+  public boolean isFiltered() {
+    return filtered;
+  }
+
   public boolean isAllowed(@Nullable Verb verb, Address resource) {
     return policy.allows(caller.identity(), new Permission(verb, checkedAs.apply(resource)));
   }
 
+  /** Returns whether the verb is allowed on the resource or on anything below it. */
+  public boolean isAllowedWithin(Verb verb, Address resource) {
+    return policy.allows(caller.identity(), new Permission(verb, checkedAs.apply(resource), true));
+  }
+
   public void require(@Nullable Verb verb, Address resource) {
-    policy.require(caller.identity(), new Permission(verb, checkedAs.apply(resource)));
+    require(new Permission(verb, resource));
+  }
+
+  void require(Permission needed) {
+    policy.require(
+        caller.identity(),
+        new Permission(needed.verb(), checkedAs.apply(needed.resource()), needed.orBelow()));
+  }
+
+  /**
+   * Requires a verb on an item that the request did not name. If the caller has no permission on
+   * the item, the denial names the namespace's items instead.
+   */
+  public void requireOnUnnamedItem(Verb verb, String namespace, String item) {
+    Address address = Addresses.item(namespace, item);
+    require(verb, isAllowed(null, address) ? address : Addresses.configs(namespace));
   }
 
   /**
    * Returns a check that throws unless the caller may publish the namespace's item of that name.
    */
   public Consumer<String> publishAuthorizer(String namespace) {
-    return item -> require(Verb.PUBLISH, Addresses.item(namespace, item));
+    return item -> requireOnUnnamedItem(Verb.PUBLISH, namespace, item);
   }
 
   /** Checks credentials and permissions again. Either may be revoked while a call waits. */

@@ -74,7 +74,11 @@ abstract class CanaryFixture extends SourceFixture {
   void promote() {
     done(
         rollouts.promote(
-            NS, rollout().first().item(), Publication.ANONYMOUS, NONE, CanaryProgress::wasTried));
+            NS,
+            rollout().first().item(),
+            Publication.ANONYMOUS,
+            NONE,
+            CanaryProgress.trialCheck(new RegisteredInstances())));
   }
 
   void abort() {

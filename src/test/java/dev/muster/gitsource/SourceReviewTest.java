@@ -15,6 +15,7 @@ import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.gitsource.SourceProgress.Phase;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Limits;
 import java.util.ArrayList;
@@ -46,7 +47,13 @@ class SourceReviewTest extends SourceFixture {
   }
 
   private void promote(String item) {
-    done(rollouts.promote(NS, item, Publication.ANONYMOUS, NONE, CanaryProgress::wasTried));
+    done(
+        rollouts.promote(
+            NS,
+            item,
+            Publication.ANONYMOUS,
+            NONE,
+            CanaryProgress.trialCheck(new RegisteredInstances())));
   }
 
   @Test
@@ -212,7 +219,7 @@ class SourceReviewTest extends SourceFixture {
     assertEquals(Phase.HALTED, progress().phase());
     String revert = push("a.txt", "1", "b.txt", "1");
     assertEquals(revert, progress().current().id());
-    assertEquals(List.of(), Rollouts.page(store.local(), NS, "", 10).entries());
+    assertEquals(List.of(), Rollouts.page(store.local(), NS, "", 10, item -> true).entries());
   }
 
   /** Pushes a commit whose request fits in the data budget, but whose publication does not. */

@@ -9,6 +9,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.hash.Sha256;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * The data has one line per field: a list of URL-encoded names, separated by spaces.
  */
 public sealed interface ObservedRead {
-  Path ALL = Path.of("/muster/reads");
+  Path ALL = NamespaceNodes.READS;
 
   /** The application reads an item as it is, as Nacos, Apollo and Consul clients do. */
   record Item(String name) implements ObservedRead {
@@ -66,7 +67,11 @@ public sealed interface ObservedRead {
   }
 
   static ObservedRead decode(String namespace, Node node) {
-    List<List<String>> fields = node.data().utf8().lines().map(ObservedRead::names).toList();
+    return decode(namespace, node.data().utf8());
+  }
+
+  static ObservedRead decode(String namespace, String text) {
+    List<List<String>> fields = text.lines().map(ObservedRead::names).toList();
     String kind = fields.get(0).get(0);
     String name = fields.get(1).get(0);
     return kind.equals("item")

@@ -34,6 +34,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
 import jakarta.inject.Singleton;
@@ -235,9 +236,10 @@ public class Namespaces {
    * for one revision, {@code HistoryReaper} removes them afterwards. Until then they are hidden,
    * and the name cannot be reused.
    *
-   * <p>If the rest is still too large, change requests, coordination objects and services are
-   * deleted first, in batches. The items always go in one revision, so that no client reads a part
-   * of them. If they exceed {@link Limits#SUBTREE_DELETE_NODES_MAX}, nothing is deleted.
+   * <p>If the rest is still too large, the records of processes, change requests, coordination
+   * objects and services are deleted first, in batches. The items always go in one revision, so
+   * that no client reads a part of them. If they exceed {@link Limits#SUBTREE_DELETE_NODES_MAX},
+   * nothing is deleted.
    *
    * @param force whether to delete the contents too. Otherwise the namespace must be empty and have
    *     no restorable items
@@ -322,6 +324,8 @@ public class Namespaces {
                 DataKeys.of(name),
                 source(name),
                 webhooks(name),
+                NamespaceNodes.processes(name),
+                NamespaceNodes.reads(name),
                 ChangeRequest.path(name)));
     long nodes =
         Stream.concat(
@@ -358,7 +362,12 @@ public class Namespaces {
    */
   private static List<Change> nextBatch(State state, String name, long excess) {
     List<Path> branches =
-        Stream.of(ChangeRequest.path(name), coordination(name), services(name))
+        Stream.of(
+                NamespaceNodes.processes(name),
+                NamespaceNodes.reads(name),
+                ChangeRequest.path(name),
+                coordination(name),
+                services(name))
             .filter(branch -> countChildren(state, branch) > 0)
             .toList();
     long removable = branches.stream().mapToLong(branch -> countNodes(state, branch) - 1).sum();

@@ -11,7 +11,9 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.service.Action;
+import dev.muster.service.Caller;
 import dev.muster.service.access.SignInService;
+import dev.muster.subscription.ClientIdentity;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -19,6 +21,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Serves Nacos' HTTP APIs under {@code /nacos}, including the login that gRPC clients use. */
@@ -90,6 +93,23 @@ class NacosAdapter extends HttpAdapter {
           .call()
           .withUserAgent(
               Character.isDigit(version.charAt(0)) ? "Nacos-Client/" + version : version);
+    }
+    if (exchange.context().request().path().contains("/cs/")) {
+      identifyConfigClient(exchange);
+    }
+  }
+
+  /** Names a client library like one that connects by gRPC. Other callers stay anonymous. */
+  private static void identifyConfigClient(Exchange exchange) {
+    Caller caller = exchange.call().caller();
+    String application = NacosClients.application(exchange.header("Client-AppName"));
+    String name =
+        Objects.requireNonNullElse(
+            caller.clientId(), NacosClients.name(application, caller.address()));
+    boolean isLibrary =
+        caller.userAgent().startsWith("Nacos-") || !exchange.header("Client-Version").isEmpty();
+    if ((isLibrary || caller.clientId() != null) && ClientIdentity.isName(name)) {
+      exchange.call().fromProcessOf(application).fromClient(name, caller.labels());
     }
   }
 

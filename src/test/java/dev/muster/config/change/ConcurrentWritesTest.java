@@ -27,6 +27,7 @@ import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -144,12 +145,22 @@ class ConcurrentWritesTest {
     concurrentWrites.add(() -> startRollout("3"));
     WriteResult rejected =
         new RolloutWriter(interleaving)
-            .promote("n", "x", Publication.ANONYMOUS, NO_PRECONDITION, CanaryProgress::wasTried)
+            .promote(
+                "n",
+                "x",
+                Publication.ANONYMOUS,
+                NO_PRECONDITION,
+                CanaryProgress.trialCheck(new RegisteredInstances()))
             .join();
     assertEquals(ErrorCode.REVISION_CONFLICT, errorCode(rejected));
     assertEquals(Bytes.utf8("1"), item("x").data());
     new RolloutWriter(interleaving)
-        .promote("n", "x", Publication.ANONYMOUS, NO_PRECONDITION, CanaryProgress::wasTried)
+        .promote(
+            "n",
+            "x",
+            Publication.ANONYMOUS,
+            NO_PRECONDITION,
+            CanaryProgress.trialCheck(new RegisteredInstances()))
         .join();
     assertEquals(Bytes.utf8("3"), item("x").data());
     assertNull(Rollouts.find(store.local(), "n", "x"));

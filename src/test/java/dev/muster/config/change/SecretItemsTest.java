@@ -34,6 +34,7 @@ import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -190,7 +191,14 @@ class SecretItemsTest {
     Recipient recipient = new Recipient("c1", "", Map.of());
     Node selected = Rollouts.select(store.local(), "n", "db.yaml", item, recipient);
     assertEquals("password: " + PASSWORD, decrypt("db.yaml", Content.of(selected)));
-    rollouts.promote("n", "db.yaml", Publication.ANONYMOUS, ANY, CanaryProgress::wasTried).join();
+    rollouts
+        .promote(
+            "n",
+            "db.yaml",
+            Publication.ANONYMOUS,
+            ANY,
+            CanaryProgress.trialCheck(new RegisteredInstances()))
+        .join();
     assertEquals("password: " + PASSWORD, decrypt("db.yaml"));
   }
 

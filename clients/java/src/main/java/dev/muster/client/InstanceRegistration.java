@@ -25,6 +25,7 @@ final class InstanceRegistration implements Registration {
   private final String service;
   private final Instance instance;
   private final String path;
+  private final String clientName;
   private final CallExecutor calls;
   private final Timer timer;
   private final RandomGenerator random;
@@ -61,6 +62,7 @@ final class InstanceRegistration implements Registration {
       String namespace,
       String service,
       Instance instance,
+      String clientName,
       CallExecutor calls,
       Timer timer,
       RandomGenerator random,
@@ -69,6 +71,7 @@ final class InstanceRegistration implements Registration {
     this.service = service;
     this.instance = instance;
     this.path = ApiPaths.instance(namespace, service, instance.id());
+    this.clientName = clientName;
     this.calls = calls;
     this.timer = timer;
     this.random = random;
@@ -127,7 +130,7 @@ final class InstanceRegistration implements Registration {
     isRoutine = false;
     Health sentHealth = healthState.health();
     try {
-      Call call = isRenewal ? renewalCall() : jsonPut(path, InstanceJson.encode(instance));
+      Call call = isRenewal ? renewalCall() : registrationCall();
       // The future includes the response handler, so that a deregistration waits for it too.
       inFlight =
           calls
@@ -138,6 +141,11 @@ final class InstanceRegistration implements Registration {
     } catch (RuntimeException e) {
       retry(Futures.toMusterException(e));
     }
+  }
+
+  /** The name lets the server join the instance with the configuration that this client reads. */
+  private Call registrationCall() {
+    return jsonPut(path, InstanceJson.encode(instance)).withHeader("Muster-Client", clientName);
   }
 
   private Call renewalCall() {

@@ -27,6 +27,7 @@ final class InstanceRegistrations {
             context.namespace(),
             service,
             instance,
+            context.clientName(),
             context.calls(),
             context.timer(),
             context.random(),

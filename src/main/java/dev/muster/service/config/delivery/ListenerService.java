@@ -1,6 +1,9 @@
 package dev.muster.service.config.delivery;
 
 import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.ParseExecutor;
+import dev.muster.config.application.process.Processes;
 import dev.muster.config.item.Configs;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -8,7 +11,10 @@ import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
 import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.application.ProcessLink;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -26,11 +32,18 @@ import dev.muster.subscription.ListenerCounts.Target;
 import dev.muster.subscription.ListenerStatus;
 import dev.muster.subscription.Protocols;
 import dev.muster.subscription.SubscriberStatus;
+import dev.muster.subscription.SubscriptionListing;
+import dev.muster.subscription.WatchScope;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the clients that watch items or services, across all nodes. */
@@ -40,6 +53,8 @@ public class ListenerService {
   private static final String PREFIX_MARK = "*";
 
   private static final String ITEM_MARK = "=";
+
+  private static final Address CLIENTS = Address.of("clients");
 
   private final ReplicatedStore store;
   private final ClusterSubscriptions cluster;
@@ -52,6 +67,8 @@ public class ListenerService {
   /** A client that watches an item or a prefix. {@code told} is the last revision sent. */
   public record Listener(
       @Nullable String client,
+      @Nullable String application,
+      @Nullable String instance,
       String kind,
       String address,
       String userAgent,
@@ -63,11 +80,13 @@ public class ListenerService {
       long heardSecondsAgo,
       boolean behind,
       @Nullable String prefix) {
-    static Listener of(ListenerStatus listener, String path, String folder) {
+    static Listener of(ListenerStatus listener, ProcessLink link, String path, String folder) {
       SubscriberStatus status = listener.status();
       String prefix = listener.prefix(path);
       return new Listener(
           status.identity().client(),
+          link.application(),
+          link.instance(),
           status.kind().text(),
           status.identity().address(),
           status.identity().agent(),
@@ -107,7 +126,11 @@ public class ListenerService {
   }
 
   public record WatchedItemPage(
-      List<WatchedItem> items, @Nullable String next, int notKept, Set<String> silentNodes) {}
+      List<WatchedItem> items,
+      @Nullable String next,
+      int notKept,
+      Set<String> silentNodes,
+      @Nullable Boolean filtered) {}
 
   public record ClientSubscription(
       String namespace,
@@ -145,6 +168,8 @@ public class ListenerService {
    */
   public record ClientStatus(
       @Nullable String client,
+      @Nullable String application,
+      @Nullable String instance,
       String address,
       String agent,
       @Nullable String protocol,
@@ -156,10 +181,12 @@ public class ListenerService {
       int follows,
       int behind,
       List<ClientSubscription> some) {
-    static ClientStatus of(ClientSummary client, State state) {
+    static ClientStatus of(ClientSummary client, ProcessLink link, State state) {
       String protocol = client.identity().protocol();
       return new ClientStatus(
           client.identity().client(),
+          link.application(),
+          link.instance(),
           client.identity().address(),
           client.identity().agent(),
           protocol.equals(Protocols.UNKNOWN) ? null : protocol,
@@ -175,7 +202,11 @@ public class ListenerService {
   }
 
   public record ClientList(
-      List<ClientStatus> clients, int total, int notKept, Set<String> silentNodes) {}
+      List<ClientStatus> clients,
+      int total,
+      int notKept,
+      Set<String> silentNodes,
+      @Nullable Boolean filtered) {}
 
   /** Lists an item's listeners, most out of date first. */
   public Uni<Versioned<ListenerList>> listeners(Call call, ItemKey key, int limit) {
@@ -184,36 +215,61 @@ public class ListenerService {
         .submit(
             () -> {
               NamespaceChecks.requireExists(store.local(), key.namespace());
-              return cluster.listeners(path, limit);
+              return cluster
+                  .listeners(path, limit)
+                  .thenCompose(found -> ParseExecutor.run(true, () -> describe(call, key, found)));
             },
-            found -> {
-              State state = store.local();
-              return Versioned.at(
-                  state.revision(),
-                  new ListenerList(
-                      key.name(),
-                      Configs.revision(state, path),
-                      found.entries().stream()
-                          .map(
-                              listener ->
-                                  Listener.of(listener, path.toString(), folder(key.namespace())))
-                          .toList(),
-                      found.total(),
-                      found.behind(),
-                      found.untracked(),
-                      found.silentNodes()));
-            });
+            list -> list);
+  }
+
+  /** Joins processes, so call it on a worker. */
+  private Versioned<ListenerList> describe(
+      Call call, ItemKey key, SubscriptionListing<ListenerStatus> found) {
+    State state = store.local();
+    String namespace = key.namespace();
+    Processes processes = Processes.of(state, namespace, new RegisteredInstances());
+    List<Listener> listeners = new ArrayList<>();
+    for (ListenerStatus listener : found.entries()) {
+      String client = listener.status().identity().client();
+      ProcessLink link =
+          ProcessLink.of(
+              client == null ? null : processes.find(client, key.name()),
+              address -> call.isAllowed(Verb.READ, address),
+              namespace);
+      listeners.add(Listener.of(listener, link, key.path().toString(), folder(namespace)));
+    }
+    return Versioned.at(
+        state.revision(),
+        new ListenerList(
+            key.name(),
+            Configs.revision(state, key.path()),
+            listeners,
+            found.total(),
+            found.behind(),
+            found.untracked(),
+            found.silentNodes()));
   }
 
   public Uni<Versioned<WatchedItemPage>> watchedItems(
       Call call, String namespace, String prefix, Cursor cursor) {
     NamespaceChecks.requireName(namespace);
-    return call.perform(Action.READ, Addresses.itemPrefix(namespace, prefix))
+    Address folder = Addresses.itemPrefix(namespace, prefix);
+    Visibility visibility = call.visibility(folder);
+    Predicate<Target> visible =
+        target ->
+            visibility.includes(
+                target.isPrefix()
+                    ? Addresses.itemPrefix(namespace, target.name())
+                    : Addresses.item(namespace, target.name()));
+    return call.list(folder)
         .submit(
             () -> {
               NamespaceChecks.requireExists(store.local(), namespace);
-              return cluster.listenerCounts(
-                  new PageRequest(folder(namespace), prefix, after(cursor), cursor.limit()));
+              var request =
+                  new PageRequest(folder(namespace), prefix, after(cursor), cursor.limit());
+              return visibility.isFiltered()
+                  ? cluster.listenerCounts(request, visible)
+                  : cluster.listenerCounts(request);
             },
             page ->
                 Versioned.at(
@@ -222,27 +278,57 @@ public class ListenerService {
                         page.counts().stream().map(WatchedItem::of).toList(),
                         next(cursor, page),
                         page.untracked(),
-                        page.silentNodes())));
+                        page.silentNodes(),
+                        visibility.flag())));
   }
 
-  /** Lists the clients of configuration and discovery, most out of date first. */
+  /**
+   * Lists the clients of configuration and discovery, most out of date first. Without permission on
+   * the whole list, the caller sees only the use of the items and services that it may read.
+   */
   public Uni<Versioned<ClientList>> clients(
       Call call, @Nullable String search, boolean behind, int limit) {
-    return call.perform(Action.READ, Address.of("clients"))
+    boolean isScoped =
+        !call.isAllowed(Verb.READ, CLIENTS)
+            && call.isAllowedWithin(Verb.READ, Addresses.NAMESPACES);
+    Visibility visibility = isScoped ? call.visibility(Address.ALL) : Visibility.ALL;
+    var filter = new ClientFilter(search, behind, limit, new WatchScope(visibility.granted()));
+    return (isScoped ? call.list(Addresses.NAMESPACES) : call.perform(Action.READ, CLIENTS))
         .submit(
-            () -> cluster.clients(new ClientFilter(search, behind, limit)),
-            found -> {
-              State state = store.local();
-              return Versioned.at(
-                  state.revision(),
-                  new ClientList(
-                      found.entries().stream()
-                          .map(client -> ClientStatus.of(client, state))
-                          .toList(),
-                      found.total(),
-                      found.untracked(),
-                      found.silentNodes()));
-            });
+            () ->
+                cluster
+                    .clients(filter)
+                    .thenCompose(
+                        found -> ParseExecutor.run(true, () -> describe(found, visibility))),
+            list -> list);
+  }
+
+  /** Joins processes, so call it on a worker. */
+  private Versioned<ClientList> describe(
+      SubscriptionListing<ClientSummary> found, Visibility visibility) {
+    State state = store.local();
+    Map<String, Processes> byNamespace = new HashMap<>();
+    Function<String, Processes> join = name -> Processes.of(state, name, new RegisteredInstances());
+    List<ClientStatus> clients = new ArrayList<>();
+    for (ClientSummary client : found.entries()) {
+      String name = client.identity().client();
+      ProcessLink link = ProcessLink.NONE;
+      for (Watch watch : client.sample()) {
+        String[] segments = watch.path().split("/", 4); // /branch/namespace/name
+        if (name != null && link.equals(ProcessLink.NONE)) {
+          link =
+              ProcessLink.of(
+                  byNamespace.computeIfAbsent(segments[2], join).find(name, segments[3]),
+                  visibility::includes,
+                  segments[2]);
+        }
+      }
+      clients.add(ClientStatus.of(client, link, state));
+    }
+    return Versioned.at(
+        state.revision(),
+        new ClientList(
+            clients, found.total(), found.untracked(), found.silentNodes(), visibility.flag()));
   }
 
   private static String folder(String namespace) {

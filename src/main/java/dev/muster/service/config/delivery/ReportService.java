@@ -14,6 +14,7 @@ import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.ProcessTracker;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
@@ -40,8 +41,10 @@ import org.jspecify.annotations.Nullable;
 public class ReportService {
   private final DeliveryRecorder deliveries;
   private final BlockingQueries queries;
+  private final ProcessTracker processes;
 
-  ReportService(DeliveryRecorder deliveries, BlockingQueries queries) {
+  ReportService(DeliveryRecorder deliveries, BlockingQueries queries, ProcessTracker processes) {
+    this.processes = processes;
     this.deliveries = deliveries;
     this.queries = queries;
   }
@@ -140,10 +143,11 @@ public class ReportService {
                     ? deliveries.recordNeedsRestart(key.namespace(), key.name(), client, revision)
                     : deliveries.recordReport(
                         key.namespace(), key.name(), client, revision, failure),
-            outcome ->
-                Versioned.at(
-                    WriteResults.written(outcome).revision(),
-                    new ReportRecorded(key.name(), client, revision)));
+            outcome -> {
+              long written = WriteResults.written(outcome).revision();
+              processes.reported(call, key, revision);
+              return Versioned.at(written, new ReportRecorded(key.name(), client, revision));
+            });
   }
 
   public Uni<Versioned<ReportPage>> list(

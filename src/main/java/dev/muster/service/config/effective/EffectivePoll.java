@@ -1,7 +1,6 @@
 package dev.muster.service.config.effective;
 
 import dev.muster.access.permission.Verb;
-import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.Layer;
@@ -43,8 +42,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,9 +197,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
           renderer.render(
               hasSecret(layers) ? null : key, () -> EffectiveConfig.of(layers, query.resolve()));
       if (tracked) {
-        layers
-            .revisions()
-            .forEach((item, revision) -> tracker.delivered(call, namespace, item, 0, revision));
+        tracker.delivered(call, query.client(), layers.revisions());
       }
       return new Resolved<>(rendered, !canaries.isEmpty());
     } catch (EffectiveException e) {
@@ -215,6 +210,9 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   }
 
   private MusterException failure(State state, MusterException problem) {
+    if (tracked) {
+      tracker.refused(call, query.client());
+    }
     reportFailingCanaries(
         state,
         problem.code(),
@@ -256,12 +254,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   /** Registers the client as a listener of the layers that it has confirmed. */
   private synchronized void subscribe(Layers layers) {
-    if (subscription == null && !layers.layers().isEmpty()) {
-      SortedMap<Path, Long> revisions = new TreeMap<>();
-      layers
-          .revisions()
-          .forEach((item, revision) -> revisions.put(Configs.path(namespace, item), revision));
-      subscription = tracker.poll(call, view, tracker.share(Watchlist.of(revisions)));
+    if (subscription == null) {
+      subscription = tracker.poll(call, view, query.client(), layers.revisions());
     }
   }
 

@@ -32,6 +32,7 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.selector.Selector;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
@@ -249,7 +250,12 @@ class ChangePipelineTest extends PipelineFixture {
             .request());
     assertNotNull(rollout("a"));
     new RolloutWriter(store)
-        .promote("n", "a", Publication.ANONYMOUS, ANY, CanaryProgress::wasTried)
+        .promote(
+            "n",
+            "a",
+            Publication.ANONYMOUS,
+            ANY,
+            CanaryProgress.trialCheck(new RegisteredInstances()))
         .join();
 
     for (long origin = 1; origin <= 2; origin++) {

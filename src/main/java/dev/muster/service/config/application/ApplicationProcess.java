@@ -1,0 +1,66 @@
+package dev.muster.service.config.application;
+
+import dev.muster.config.application.process.ClientProcess;
+import dev.muster.config.application.process.ProcessStatuses.ItemStatus;
+import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
+import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.application.process.Status;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A configuration client, a registered instance, or both.
+ *
+ * @param revision the newest revision of any item that it uses, or 0
+ * @param items those that are not current, worst first
+ */
+public record ApplicationProcess(
+    String status,
+    @Nullable String client,
+    @Nullable String protocol,
+    @Nullable String address,
+    @Nullable String service,
+    @Nullable String instance,
+    @Nullable String health,
+    boolean ended,
+    List<String> profiles,
+    long revision,
+    List<ProcessItem> items) {
+
+  /** The revision of an item that a process has last received, and the published one. */
+  public record ProcessItem(
+      String name, String status, long revision, long published, @Nullable String failure) {
+    static ProcessItem of(ItemStatus item) {
+      return new ProcessItem(
+          item.item(), item.status().text(), item.revision(), item.published(), item.failure());
+    }
+  }
+
+  static ApplicationProcess of(
+      ProcessStatus row, Predicate<String> seesItem, Predicate<String> seesService) {
+    ClientProcess process = row.process();
+    RegisteredInstance instance =
+        row.instance() != null && seesService.test(row.instance().service())
+            ? row.instance()
+            : null;
+    String connection = process == null ? null : process.identity().address();
+    return new ApplicationProcess(
+        row.status().text(),
+        process == null ? null : process.client(),
+        process == null ? null : process.identity().protocol(),
+        instance == null ? connection : instance.address(),
+        instance == null ? null : instance.service(),
+        instance == null ? null : instance.id(),
+        instance == null ? null : instance.health(),
+        process != null && process.isEnded(),
+        row.profiles(),
+        row.items().stream().mapToLong(ItemStatus::inUse).max().orElse(0),
+        row.items().stream()
+            .filter(item -> item.status() != Status.CURRENT && seesItem.test(item.item()))
+            .sorted(Comparator.comparing(ItemStatus::status).reversed())
+            .map(ProcessItem::of)
+            .toList());
+  }
+}
