@@ -244,6 +244,7 @@ EffectiveProperty:
   raw: The value as written; absent if it equals `value`
   references: The keys that were looked up to resolve the value, in order
   overrides: The definitions in lower layers that this one overrides, nearest first
+  path: The names and list indexes that lead to the value; absent unless a name contains a dot
   writtenKey: The key as written, for example with a `%prod.` prefix; absent if it equals `key`
   secret: True if any part of the value comes from a secret; otherwise absent
 

@@ -88,14 +88,16 @@ final class EffectiveSource implements SyncSource {
     var kind =
         ValueKind.valueOf(
             property.path("kind").asText().toUpperCase(Locale.ROOT).replace('-', '_'));
-    return property.has("raw")
-        ? new Property(
-            key,
-            property.path("raw").asText(),
-            kind == ValueKind.STRING ? kind : ValueKind.REFERENCE,
-            0,
-            0)
-        : new Property(key, property.path("value").asText(), kind, 0, 0);
+    boolean hasReferences = property.has("raw");
+    return new Property(
+        key,
+        property.path(hasReferences ? "raw" : "value").asText(),
+        hasReferences && kind != ValueKind.STRING ? ValueKind.REFERENCE : kind,
+        0,
+        0,
+        property.has("path")
+            ? property.path("path").valueStream().map(JsonNode::asText).toList()
+            : null);
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.muster.format;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A flattened key and its value.
  *
@@ -7,8 +10,14 @@ package dev.muster.format;
  * @param value the value as text; empty for null and for empty collections
  * @param line 1-based; 0 if unknown
  * @param column 1-based; 0 if unknown
+ * @param path the key's segments if one is a name with dots; null if splitting the key gives them
  */
-public record Property(String key, String value, ValueKind kind, int line, int column) {
+public record Property(
+    String key, String value, ValueKind kind, int line, int column, @Nullable List<String> path) {
+  public Property(String key, String value, ValueKind kind, int line, int column) {
+    this(key, value, kind, line, column, null);
+  }
+
   /** The type of a value in its source format. */
   public enum ValueKind {
     STRING,
@@ -36,7 +45,11 @@ public record Property(String key, String value, ValueKind kind, int line, int c
 
   /** Returns a copy with a string value. */
   public Property withText(String text) {
-    return new Property(key, text, ValueKind.STRING, line, column);
+    return withValue(text, ValueKind.STRING);
+  }
+
+  public Property withValue(String text, ValueKind type) {
+    return new Property(key, text, type, line, column, path);
   }
 
   /** Compares the type and value, ignoring the key and source position. */

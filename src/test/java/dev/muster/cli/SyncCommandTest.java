@@ -146,6 +146,16 @@ class SyncCommandTest extends CliFixture {
   }
 
   @Test
+  void theTypedFormKeepsNamesWithDotsAndOverriddenTypes() throws IOException {
+    put("application.json", "{\"shop.example\": {\"open\": true}}");
+    put("web.properties", "shop.example.open=false");
+    ok("sync", out(), "--once", "--app", "web", "--as", "typed");
+    assertEquals(
+        "{\"shop.example\":{\"open\":false}}",
+        ApiClient.JSON.readTree(read("out/application.json")).toString());
+  }
+
+  @Test
   void referencesSeeTheEnvironmentOrAreLeftToTheApplication() throws IOException {
     put(
         "pay.yaml",

@@ -85,24 +85,26 @@ public final class PropertyText {
 
   /** Writes nested YAML. If a key has both a value and children, the children keep dotted names. */
   public static byte[] yaml(SortedMap<String, Property> properties) {
-    String text = properties.isEmpty() ? "{}\n" : Emitter.yaml(nest(properties), "", "\n");
+    String text = properties.isEmpty() ? "{}\n" : Emitter.yaml(nest(properties, false), "", "\n");
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
   /** Writes JSON that is nested like {@link #yaml}. Numbers must be in JSON's syntax. */
   public static byte[] nestedJson(SortedMap<String, Property> properties) {
-    return Emitter.json(nest(properties)).getBytes(StandardCharsets.UTF_8);
+    return Emitter.json(nest(properties, false)).getBytes(StandardCharsets.UTF_8);
   }
 
   /**
    * Writes nested JSON in which numbers and booleans keep their type, even in a notation that JSON
-   * lacks, such as {@code True} or {@code .5}. Integers with leading zeros stay strings.
+   * lacks, such as {@code True} or {@code .5}. Integers with leading zeros stay strings. A name
+   * with dots stays one member.
    */
   static byte[] typedJson(SortedMap<String, Property> properties) {
     SortedMap<String, Property> literals = new TreeMap<>(properties);
     literals.replaceAll(
-        (key, property) -> new Property(key, jsonLiteral(property), property.kind(), 0, 0));
-    return (Emitter.json(nest(literals), "", "  ", "\n") + "\n").getBytes(StandardCharsets.UTF_8);
+        (key, property) -> property.withValue(jsonLiteral(property), property.kind()));
+    return (Emitter.json(nest(literals, true), "", "  ", "\n") + "\n")
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   private static String jsonLiteral(Property property) {
@@ -129,12 +131,13 @@ public final class PropertyText {
             Objects.requireNonNullElse(parts.group("exponent"), ""));
   }
 
-  private static Mapping nest(SortedMap<String, Property> properties) {
+  private static Mapping nest(SortedMap<String, Property> properties, boolean usesPaths) {
     Branch root = new Branch();
     properties.forEach(
         (key, property) -> {
           Branch branch = root;
-          for (String segment : splitKey(key)) {
+          List<String> path = usesPaths ? property.path() : null;
+          for (String segment : splitKey(key, path)) {
             branch = branch.children.computeIfAbsent(segment, name -> new Branch());
           }
           branch.value = property;
@@ -143,8 +146,8 @@ public final class PropertyText {
   }
 
   /** Splits a key, unless the result would exceed the parser's depth limit. */
-  private static List<String> splitKey(String key) {
-    List<String> segments = PropertyKey.split(key);
+  private static List<String> splitKey(String key, @Nullable List<String> path) {
+    List<String> segments = path == null ? PropertyKey.split(key) : path;
     return segments.size() > FormatLimits.DEPTH_MAX ? List.of(key) : segments;
   }
 
@@ -160,7 +163,8 @@ public final class PropertyText {
 
     /** Adds this subtree to a mapping, under one name or under several dotted names. */
     private void addTo(Map<String, Value.Member> members, String name) {
-      boolean isNested = value == null && isSingleValue();
+      // A name with dots may be taken by the dotted name of another subtree.
+      boolean isNested = value == null && isSingleValue() && !members.containsKey(name);
       if (value != null || isNested) {
         Value element = element();
         members.put(name, new Value.Member(element.span(), element));

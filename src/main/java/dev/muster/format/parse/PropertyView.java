@@ -14,8 +14,11 @@ import dev.muster.format.Value.Sequence;
 import dev.muster.format.Values;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Flattens a structured document into properties, by the rules of Spring Boot's YAML loader.
@@ -48,11 +51,13 @@ public final class PropertyView {
   private final Map<String, Property> properties = new LinkedHashMap<>();
   private final Document document;
   private final boolean followsQuarkus;
+  private final boolean keepsPaths;
   private long keyChars;
 
-  private PropertyView(Document document, boolean followsQuarkus) {
+  private PropertyView(Document document, boolean isEffective) {
     this.document = document;
-    this.followsQuarkus = followsQuarkus;
+    this.followsQuarkus = isEffective && document.format() == Format.YAML;
+    this.keepsPaths = isEffective && document.format() != Format.PROPERTIES;
   }
 
   /**
@@ -68,21 +73,23 @@ public final class PropertyView {
    * Returns the same properties as {@link #of}, by the keys that an application looks up. These
    * differ in YAML only: the key {@code ~} stands for its parent, a name keeps its leading zeros,
    * and a quoted name with dots keeps its quotes below {@code quarkus.*}, as in {@code
-   * quarkus.log.category."io.vertx".level}.
+   * quarkus.log.category."io.vertx".level}. A property below a name with dots has a {@link
+   * Property#path}.
    */
   public static Map<String, Property> byEffectiveKey(Document document) {
-    return new PropertyView(document, document.format() == Format.YAML).flatten();
+    return new PropertyView(document, true).flatten();
   }
 
   private Map<String, Property> flatten() {
     Value root = document.root();
     if (root instanceof Scalar ? !Values.isNull(root) : Values.hasChildren(root)) {
-      add("", "", root, root.span());
+      add("", "", null, root, root.span());
     }
     return Collections.unmodifiableMap(properties);
   }
 
-  private void add(String key, String effective, Value value, Span span) {
+  private void add(
+      String key, String effective, @Nullable List<String> path, Value value, Span span) {
     if (value instanceof Mapping mapping && !mapping.members().isEmpty()) {
       mapping
           .members()
@@ -91,16 +98,55 @@ public final class PropertyView {
                   add(
                       PropertyKey.join(key, name),
                       join(effective, name, member.name()),
+                      memberPath(effective, path, name, member.name()),
                       member.value(),
                       member.name()));
     } else if (value instanceof Sequence sequence && !sequence.items().isEmpty()) {
       for (int i = 0; i < sequence.items().size(); i++) {
         Value item = sequence.items().get(i);
-        add(key + "[" + i + "]", effective + "[" + i + "]", item, item.span());
+        String index = "[" + i + "]";
+        add(
+            key + index,
+            effective + index,
+            path == null ? null : concat(path, List.of(index)),
+            item,
+            item.span());
       }
     } else {
-      put(key, effective.equals(key) ? key : effective, preserveSpelling(value), span);
+      put(key, effective.equals(key) ? key : effective, path, preserveSpelling(value), span);
     }
+  }
+
+  /**
+   * Returns a member's path, or null while no name in it has dots. In YAML only a quoted name
+   * counts, because {@code server.port: 1} is the usual short form of a nested key. A profile
+   * prefix is not part of the path.
+   */
+  private @Nullable List<String> memberPath(
+      String parent, @Nullable List<String> parentPath, String name, Span span) {
+    boolean isWhole =
+        keepsPaths
+            && name.indexOf('.') >= 0
+            && !(parent.isEmpty() && name.startsWith("%"))
+            && (!followsQuarkus || isQuoted(name, span));
+    if (name.isEmpty() || (parentPath == null && !isWhole)) {
+      return parentPath;
+    }
+    List<String> before = parentPath;
+    if (before == null) {
+      before = parent.isEmpty() ? List.of() : PropertyKey.split(parent);
+      before = before.subList(parent.startsWith("%") ? 1 : 0, before.size());
+    }
+    return concat(before, isWhole ? List.of(name) : PropertyKey.split(name));
+  }
+
+  private static List<String> concat(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+
+  private boolean isQuoted(String name, Span span) {
+    String written = sourceText(span);
+    return written.equals('"' + name + '"') || written.equals("'" + name + "'");
   }
 
   private String join(String parent, String name, Span span) {
@@ -111,9 +157,8 @@ public final class PropertyView {
       return parent;
     }
     String written = sourceText(span);
-    boolean isQuoted = written.equals('"' + name + '"') || written.equals("'" + name + "'");
-    if (isQuoted
-        && name.contains(".")
+    if (name.contains(".")
+        && isQuoted(name, span)
         && !name.contains("\"")
         && QUARKUS.matcher(parent).lookingAt()) {
       return parent + ".\"" + name + '"';
@@ -142,14 +187,16 @@ public final class PropertyView {
         : value;
   }
 
-  private void put(String key, String effective, Value value, Span span) {
+  private void put(
+      String key, String effective, @Nullable List<String> path, Value value, Span span) {
     keyChars += key.length();
     if (keyChars > FormatLimits.KEY_CHARS_MAX) {
       throw new FormatException(span, "The keys of the properties are too long.");
     }
     properties.remove(effective); // The later spelling wins and also determines the order.
     String text = value instanceof Scalar scalar ? scalar.text() : "";
-    properties.put(effective, new Property(key, text, kind(value), span.line(), span.column()));
+    properties.put(
+        effective, new Property(key, text, kind(value), span.line(), span.column(), path));
   }
 
   private static ValueKind kind(Value value) {

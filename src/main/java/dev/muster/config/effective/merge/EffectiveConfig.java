@@ -64,6 +64,7 @@ public record EffectiveConfig(
   public static EffectiveConfig of(Layers layers, boolean resolve) {
     NavigableMap<String, Definition> merged = Merge.of(layers.layers());
     ReferenceResolver references = new ReferenceResolver(merged::get);
+    DottedNames names = new DottedNames(merged.values());
     SortedMap<String, Setting> settings = new TreeMap<>();
     List<Unresolved> unresolved = new ArrayList<>();
     merged.forEach(
@@ -79,7 +80,12 @@ public record EffectiveConfig(
               key,
               new Setting(
                   new Property(
-                      key, resolved.value(), resolved.kind(), written.line(), written.column()),
+                      key,
+                      resolved.value(),
+                      resolved.kind(),
+                      written.line(),
+                      written.column(),
+                      names.pathOf(key, definition)),
                   layer,
                   isLiteral ? null : written.value(),
                   resolved.keys(),

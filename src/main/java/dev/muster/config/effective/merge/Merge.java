@@ -3,6 +3,7 @@ package dev.muster.config.effective.merge;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.config.effective.layer.Layer;
+import dev.muster.format.Format;
 import dev.muster.format.Property;
 import dev.muster.format.Property.ValueKind;
 import dev.muster.format.PropertyKey;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -41,6 +43,31 @@ public final class Merge {
         all.add(lower);
       }
       return all;
+    }
+
+    Format format() {
+      Format declared = Format.ofContentType(layer.contentType());
+      return declared.isStructured() ? declared : Format.ofName(layer.item()).orElse(declared);
+    }
+
+    /**
+     * Returns the type of this definition's resolved value. A properties file has only strings, so
+     * its value takes the type of the number or boolean that it overrides, if it is one too.
+     */
+    ValueKind kindOf(String value, ValueKind written) {
+      if (written != ValueKind.STRING || below == null || format() != Format.PROPERTIES) {
+        return written;
+      }
+      Definition typed = below;
+      while (typed.below != null && typed.format() == Format.PROPERTIES) {
+        typed = typed.below;
+      }
+      ValueKind literal = ValueKind.ofLiteral(value.toLowerCase(Locale.ROOT));
+      return switch (typed.property.kind()) {
+        case BOOLEAN -> literal == ValueKind.BOOLEAN ? literal : written;
+        case INTEGER, DECIMAL -> literal == ValueKind.BOOLEAN ? written : literal;
+        default -> written;
+      };
     }
 
     private boolean isEmptySection() {

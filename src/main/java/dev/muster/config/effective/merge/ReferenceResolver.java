@@ -40,7 +40,11 @@ public final class ReferenceResolver {
     static Resolved literal(Definition definition) {
       Property property = definition.property();
       return new Resolved(
-          property.value(), property.kind(), List.of(), List.of(), definition.layer().isSecret());
+          property.value(),
+          definition.kindOf(property.value(), property.kind()),
+          List.of(),
+          List.of(),
+          definition.layer().isSecret());
     }
   }
 
@@ -92,7 +96,7 @@ public final class ReferenceResolver {
     values.replaceAll(
         (key, written) -> {
           Resolved result = resolver.resolve(key, new Definition(layers.get(0), written, null));
-          return new Property(key, result.value(), result.kind(), written.line(), written.column());
+          return written.withValue(result.value(), result.kind());
         });
     return values;
   }
@@ -134,7 +138,7 @@ public final class ReferenceResolver {
       result =
           new Resolved(
               out.toString(),
-              kind(property, template),
+              definition.kindOf(out.toString(), kind(property, template)),
               List.copyOf(keys),
               List.copyOf(unresolved),
               definition.layer().isSecret()

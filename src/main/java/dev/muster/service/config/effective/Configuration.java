@@ -61,6 +61,7 @@ public record Configuration(
       List<String> references,
       List<Overridden> overrides,
       @Nullable String writtenKey,
+      @Nullable List<String> path,
       @Nullable Boolean secret) {
     static EffectiveProperty of(Setting setting, long storeRevision) {
       return new EffectiveProperty(
@@ -74,6 +75,7 @@ public record Configuration(
           setting.references(),
           setting.overrides(),
           setting.writtenKey(),
+          setting.property().path(),
           setting.isSecret() ? true : null);
     }
   }

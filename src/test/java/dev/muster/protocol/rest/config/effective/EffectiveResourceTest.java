@@ -236,6 +236,32 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
   }
 
   @Test
+  void theTypedFormKeepsNamesWithDots() {
+    put(
+        "application.json",
+        """
+        {"shop.example": 1, "shop": 2, "hosts": {"a.b": {"port": 1, "ids": [{"c.d": 1}]}}}""");
+    put("x.yaml", "{server.port: 1, 'y.z': 1, '%default': {'p.q': 1}, '%prod': {'r.s': 1}}");
+    put("x-prod.properties", "hosts.a.b.port=2\nhosts.a.b.name=n\nhosts.e.f=g");
+    assertEquals(
+        """
+        {"hosts":{"a.b":{"ids":[{"c.d":1}],"name":"n","port":2},"e":{"f":"g"}},\
+        "r.s":1,"server":{"port":1},"shop":2,"shop.example":1,"y.z":1}""",
+        get("x", "?as=typed&profile=prod").extract().asString().replaceAll("\\s", ""));
+  }
+
+  @Test
+  void aPropertiesValueTakesTheTypeThatItOverrides() {
+    put("application.yaml", "{open: true, n: 1, d: 1, pin: 1, off: true, s: a, r: 1}");
+    put("x.properties", "open=maybe\nn=2\nd=2.5\npin=007\noff=0\ns=true\nr=${none:3}\nz=4");
+    put("x-prod.properties", "open=false\ncopy=${open}");
+    assertEquals(
+        """
+        {"copy":false,"d":2.5,"n":2,"off":"0","open":false,"pin":"007","r":3,"s":"true","z":"4"}""",
+        get("x", "?as=typed&profile=prod").extract().asString().replaceAll("\\s", ""));
+  }
+
+  @Test
   void theEnvFormNeedsAPrefixForAReservedVariable() {
     put("x.yaml", "path: /uploads");
     assertEquals("A_PATH=/uploads\n", get("x", "?as=env&envPrefix=A_").extract().asString());
