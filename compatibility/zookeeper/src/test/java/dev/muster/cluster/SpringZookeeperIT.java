@@ -10,6 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.x.discovery.ServiceDiscovery;
+import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
+import org.apache.curator.x.discovery.ServiceInstance;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -79,6 +85,49 @@ class SpringZookeeperIT {
         Stream.generate(() -> balancer.choose("pay").getUri())
             .limit(30)
             .collect(Collectors.groupingBy(uri -> uri, Collectors.counting())));
+  }
+
+  @Test
+  void springGetsTheMetadataOfOtherProtocolsAndPlainCuratorStillReads() throws Exception {
+    REST.putJson(
+            muster,
+            SERVICES + "stock/instances/s1",
+            Map.of(
+                "address",
+                "127.0.0.1",
+                "port",
+                81,
+                "ttlSeconds",
+                600,
+                "zone",
+                "a",
+                "metadata",
+                Map.of("team", "shop")))
+        .expect(201);
+    assertEquals(
+        Map.of("team", "shop", "zone", "a", "instance_status", "UP"),
+        app.getBean(DiscoveryClient.class).getInstances("stock").get(0).getMetadata());
+
+    try (CuratorFramework client =
+            CuratorFrameworkFactory.newClient(
+                "127.0.0.1:" + cluster.leader().zooKeeperPort(), new RetryOneTime(100));
+        ServiceDiscovery<String> plain =
+            ServiceDiscoveryBuilder.builder(String.class)
+                .client(client)
+                .basePath("/services/shop")
+                .build()) {
+      client.start();
+      plain.start();
+      assertNull(plain.queryForInstance("stock", "s1").getPayload());
+      plain.registerService(
+          ServiceInstance.<String>builder()
+              .name("plain")
+              .address("127.0.0.1")
+              .port(82)
+              .payload("own")
+              .build());
+      assertNull(plain.queryForInstance("stock", "s1").getPayload());
+    }
   }
 
   @Test

@@ -25,6 +25,7 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.Session;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
 import dev.muster.store.watch.Scope;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -155,6 +157,15 @@ public final class CuratorInstances {
    * and weight rules determine {@code enabled}, so they count toward the version too.
    */
   public static Node render(State state, Path path, Node node) {
+    return render(state, path, node, () -> false);
+  }
+
+  /** Like {@link #render(State, Path, Node)}, with the payload that a session's client can read. */
+  public static Node render(State state, Path path, Node node, long sessionId) {
+    return render(state, path, node, () -> isSpring(state, sessionId));
+  }
+
+  private static Node render(State state, Path path, Node node, BooleanSupplier isForSpring) {
     if (!InstanceKey.isInstance(path)) {
       return ZnodeVisibility.isService(path) ? renderedService(node).orElse(node) : node;
     }
@@ -171,7 +182,7 @@ public final class CuratorInstances {
             ? settings.stat()
             : stat;
     return Node.assemble(
-        data(state, path, node, isEnabled),
+        data(state, path, node, isEnabled, isForSpring),
         node.attributes(),
         new Stat(
             stat.createdRevision(),
@@ -188,6 +199,33 @@ public final class CuratorInstances {
             stat.childrenCreated(),
             stat.lifetime()),
         node.children());
+  }
+
+  /**
+   * Returns whether a session has registered instances, all with Spring's payload. Curator casts a
+   * payload to the reader's class, so only such a client is known to accept Spring's.
+   */
+  private static boolean isSpring(State state, long sessionId) {
+    Session session = state.sessions().get(sessionId);
+    if (session == null) {
+      return false;
+    }
+    boolean hasRegistered = false;
+    for (Path path : session.ephemerals()) {
+      Node node = InstanceKey.isInstance(path) ? state.tree().find(path) : null;
+      if (node != null) {
+        String original = StoredInstance.of(node).originalPayload();
+        if (original == null || !hasSpringPayload(parse(original))) {
+          return false;
+        }
+        hasRegistered = true;
+      }
+    }
+    return hasRegistered;
+  }
+
+  private static boolean hasSpringPayload(JsonNode json) {
+    return json.path(PAYLOAD).path("@class").asText().equals(SPRING_PAYLOAD);
   }
 
   /**
@@ -282,9 +320,12 @@ public final class CuratorInstances {
   }
 
   /** Encodes an instance. The result is cached if the node is the one in the state. */
-  private static Bytes data(State state, Path path, Node node, boolean isEnabled) {
-    Supplier<Bytes> encode = () -> Bytes.utf8(write(path, node, isEnabled));
-    String format = isEnabled ? "curator" : "curator disabled";
+  private static Bytes data(
+      State state, Path path, Node node, boolean isEnabled, BooleanSupplier isForSpring) {
+    boolean addsPayload =
+        StoredInstance.of(node).originalPayload() == null && isForSpring.getAsBoolean();
+    Supplier<Bytes> encode = () -> Bytes.utf8(write(path, node, isEnabled, addsPayload));
+    String format = (addsPayload ? "spring curator" : "curator") + (isEnabled ? "" : " disabled");
     return ServiceView.at(state, path.parent().parent().name(), path.parent().name())
         .instance(path.name())
         .filter(view -> view.stat().equals(node.stat()))
@@ -292,12 +333,15 @@ public final class CuratorInstances {
         .orElseGet(encode);
   }
 
-  private static String write(Path path, Node node, boolean isEnabled) {
+  private static String write(Path path, Node node, boolean isEnabled, boolean addsPayload) {
     String original = StoredInstance.of(node).originalPayload();
     if (original == null) {
-      return translate(path, node, StoredInstance.of(node).instance())
-          .put(ENABLED, isEnabled)
-          .toString();
+      Instance instance = StoredInstance.of(node).instance();
+      ObjectNode json = translate(path, node, instance).put(ENABLED, isEnabled);
+      if (addsPayload) {
+        json.set(PAYLOAD, springPayload(path, instance, isEnabled));
+      }
+      return json.toString();
     }
     ObjectNode json = parse(original);
     // An instance that disabled itself stays disabled, whatever the rules say.
@@ -305,7 +349,7 @@ public final class CuratorInstances {
       return original;
     }
     if (isUpForSpring(json)
-        && json.path(PAYLOAD).path("@class").asText().equals(SPRING_PAYLOAD)
+        && hasSpringPayload(json)
         && json.get(PAYLOAD) instanceof ObjectNode payload) {
       ObjectNode metadata =
           payload.get("metadata") instanceof ObjectNode existing
@@ -329,6 +373,25 @@ public final class CuratorInstances {
         .put("registrationTimeUTC", node.stat().createdMillis())
         .put("serviceType", node.stat().lifetime().isEphemeral() ? "DYNAMIC" : "PERMANENT")
         .set("uriSpec", uriSpec(instance));
+  }
+
+  /** Spring's load balancers read the zone and the version from the metadata. */
+  private static ObjectNode springPayload(Path path, Instance instance, boolean isEnabled) {
+    ObjectNode payload =
+        JSON.createObjectNode()
+            .put("@class", SPRING_PAYLOAD)
+            .put("id", path.name())
+            .put("name", path.parent().name());
+    ObjectNode metadata = payload.putObject("metadata");
+    if (instance.zone() != null) {
+      metadata.put("zone", instance.zone());
+    }
+    if (instance.version() != null) {
+      metadata.put("version", instance.version());
+    }
+    instance.metadata().forEach(metadata::put);
+    metadata.put(SPRING_STATUS, isEnabled ? "UP" : "OUT_OF_SERVICE");
+    return payload;
   }
 
   /** Returns the URI as a specification without variables. Like Spring, it prefers the TLS port. */
