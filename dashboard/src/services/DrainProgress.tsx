@@ -9,8 +9,8 @@ import { subscriberKey } from "./traffic";
 const SHOWN_MAX = 20;
 
 /**
- * Shows which subscribers have confirmed that they saw the drain. The instance is safe to stop once
- * all have.
+ * Shows which subscribers have confirmed that they saw the drain, and which other clients may still
+ * have the instance. It is safe to stop once none is left.
  */
 export function DrainProgress({ name, id }: { name: ServiceName; id: string }) {
   const query = useDrain(name, id);
@@ -23,17 +23,19 @@ export function DrainProgress({ name, id }: { name: ServiceName; id: string }) {
 
 function Confirmations({ drain, all }: { drain: Drain; all: Subscribers }) {
   const missing = drain.unconfirmedTotal ?? 0;
-  const total = Math.max(all.total, missing);
+  const unconfirmed = drain.unconfirmed ?? [];
+  // Clients that only read are not in the list of subscribers.
+  const readers = unconfirmed.filter(({ kind }) => kind === "read").length;
+  const total = Math.max(all.total + readers, missing);
   if (drain.drained) {
     return (
       <Alert component="p" isInline variant="success" title="Drained: safe to stop">
         {total === 0
-          ? "This service has no subscribers."
+          ? "This service has no subscribers, and no recent reader has the instance."
           : `${total === 1 ? "The only subscriber has" : `All ${formatNumber(total)} subscribers have`} confirmed the drain.`}
       </Alert>
     );
   }
-  const unconfirmed = drain.unconfirmed ?? [];
   const waiting = new Set(unconfirmed.map(subscriberKey));
   const confirmed = all.subscribers.filter((each) => !waiting.has(subscriberKey(each)));
   return (
@@ -51,6 +53,7 @@ function Confirmations({ drain, all }: { drain: Drain; all: Subscribers }) {
           <li key={subscriberKey(each)}>
             <span className="services-waiting">waiting for</span>{" "}
             <SubscriberName subscriber={each} />
+            {each.kind === "read" && ` (${each.query}, last read ${each.heardSecondsAgo} s ago)`}
           </li>
         ))}
         {missing > SHOWN_MAX && <li>and {formatNumber(missing - SHOWN_MAX)} more</li>}

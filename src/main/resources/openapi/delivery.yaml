@@ -213,7 +213,7 @@ ClientStatus, Listener, Subscriber:
   heardSecondsAgo: The seconds since a request of the client last arrived or ended
 
 Listener, Subscriber:
-  kind: "How the client watches: `poll` or `stream`"
+  kind: "How the client watches: `poll` or `stream`. A drain also lists clients that only `read`, with their protocol as the `query`"
   userAgent: The client's `User-Agent` header
   query: Distinguishes the client's subscriptions to the same resource, for example by their filters
   confirmed: The revision that the client has confirmed it has; absent if it has confirmed none

@@ -8,6 +8,7 @@ import dev.muster.protocol.dns.DnsSettings;
 import dev.muster.service.discovery.PublicCatalog;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.SubscriptionRegistry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
@@ -41,6 +42,7 @@ class DnsProducer {
       Vertx vertx,
       ReplicatedStore store,
       BlockingQueries queries,
+      SubscriptionRegistry readers,
       MeterRegistry registry) {
 
     if (!dns.enabled()) {
@@ -61,7 +63,7 @@ class DnsProducer {
       return new OptionalDnsServer(
           new DnsServer(
               vertx,
-              new PublicCatalog(store, queries),
+              new PublicCatalog(store, queries, readers),
               settings,
               () -> ThreadLocalRandom.current().nextDouble(),
               new DnsMetrics(registry)),

@@ -12,6 +12,7 @@ import dev.muster.service.Policy;
 import dev.muster.service.access.AuthenticationService;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.session.Sessions;
+import dev.muster.subscription.InstanceCaching;
 import dev.muster.subscription.SubscriptionRegistry;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -108,6 +109,10 @@ class ZooKeeperProducer {
     if (server == null) {
       return;
     }
+    server.onInstancesListed(
+        (client, service, revision) ->
+            subscriptions.recordInstancesSent(
+                client, service, revision, InstanceCaching.ON_DEMAND));
     MusterConfig.ZooKeeper zooKeeperConfig = config.zookeeper();
     boolean isListening =
         awaitListening(

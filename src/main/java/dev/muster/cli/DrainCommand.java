@@ -61,7 +61,13 @@ final class DrainCommand implements Callable<Integer> {
                 .formatted(
                     instance,
                     status.path("silentNodes"),
-                    Terminal.table(status.path("unconfirmed"), "client", "address", "node"))
+                    Terminal.table(
+                        status.path("unconfirmed"),
+                        "client",
+                        "address",
+                        "userAgent",
+                        "query",
+                        "node"))
             : "The drain was cancelled.");
     return Cli.EXIT_CHECK_FAILED;
   }

@@ -2,23 +2,28 @@ package dev.muster.service;
 
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.ClientSummary.TargetType;
+import dev.muster.subscription.InstanceCaching;
 import dev.muster.subscription.Protocols;
 import dev.muster.subscription.Subscription;
 import dev.muster.subscription.SubscriptionRegistry;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records the reads of other products' clients, many of which never subscribe, so that the client
- * list shows them. Plain reads of the REST API are not recorded.
+ * list shows them and drains wait for them. Plain reads of the REST API are not recorded.
  */
 @Singleton
 public class ReaderTracker {
+  private final ReplicatedStore store;
   private final SubscriptionRegistry registry;
 
-  ReaderTracker(SubscriptionRegistry registry) {
+  ReaderTracker(ReplicatedStore store, SubscriptionRegistry registry) {
+    this.store = store;
     this.registry = registry;
   }
 
@@ -32,9 +37,33 @@ public class ReaderTracker {
 
   /** Records that a client was sent a service, or all services if it is null. */
   public void serviceRead(Call call, String namespace, @Nullable String service, long revision) {
+    registry.recordRead(call.client(), TargetType.SERVICE, path(namespace, service), revision);
+  }
+
+  /** Makes drains wait for a client that gets the instances of a service, or of all if null. */
+  public void instancesSent(Call call, String namespace, @Nullable String service, long revision) {
+    instancesSent(call, path(namespace, service), revision);
+  }
+
+  private void instancesSent(Call call, String path, long revision) {
+    registry.recordInstancesSent(call.client(), path, revision, InstanceCaching.POLLING);
+  }
+
+  private static String path(String namespace, @Nullable String service) {
     String name = service == null ? SubscriptionRegistry.ALL_SERVICES : service;
-    String path = InstanceKey.SERVICES + "/" + namespace + "/" + name;
-    registry.recordRead(call.client(), TargetType.SERVICE, path, revision);
+    return InstanceKey.SERVICES + "/" + namespace + "/" + name;
+  }
+
+  /** Like {@link #track} for a service's instances, and makes drains wait for the client. */
+  public <T> Uni<Versioned<T>> trackInstances(
+      Call call, String path, boolean waits, Supplier<Uni<Versioned<T>>> read) {
+    if (!isTracked(call)) {
+      return read.get();
+    }
+    // A drain that starts while the response is built must already find the client.
+    instancesSent(call, path, store.local().revision());
+    return track(call, TargetType.SERVICE, path, waits, read.get())
+        .invoke(sent -> instancesSent(call, path, sent.revision()));
   }
 
   /**

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The recent reads on this node of clients that do not confirm revisions, such as those of Eureka
- * and Spring Cloud Config. They are only listed: drains do not wait for them. Repeating a read
- * costs two map lookups and takes no lock. Thread-safe.
+ * and Spring Cloud Config. They are only listed: drains use {@link ServiceReaders}. Repeating a
+ * read costs two map lookups and takes no lock. Thread-safe.
  */
 final class ReaderTable {
   /** Requests that are closer together belong to one round, even if they go to different nodes. */

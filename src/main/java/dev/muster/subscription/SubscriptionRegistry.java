@@ -38,6 +38,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
   final ListenerTable listeners;
   final ReaderTable readers;
   volatile Supplier<List<ClientIdentity>> connections = List::of;
+  private final ServiceReaders serviceReaders;
   private final ReplicatedStore store;
   private final String node;
   private final ItemRevisions items;
@@ -66,6 +67,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
     this.startedAtMillis = clockMillis.getAsLong();
     this.listeners = new ListenerTable(clockMillis);
     this.readers = new ReaderTable(clockMillis, listeners::addArrival);
+    this.serviceReaders = new ServiceReaders(clockMillis);
     this.untracked = new UntrackedRequests(clockMillis);
   }
 
@@ -86,6 +88,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
     }
     listeners.expire();
     readers.expire();
+    serviceReaders.expire();
   }
 
   private void readStartRevision() {
@@ -111,7 +114,12 @@ public final class SubscriptionRegistry implements AutoCloseable {
       @Nullable Long clientRevision) {
     String shortQuery = ClientIdentity.shorten(query);
     long revision = clientRevision == null ? SubscriberStatus.NONE : clientRevision;
-    return update(service, table -> table.subscribe(identity, kind, shortQuery, revision));
+    Subscription subscription =
+        update(service, table -> table.subscribe(identity, kind, shortQuery, revision));
+    if (clientRevision != null) {
+      serviceReaders.removeSubscribed(identity, service.toString());
+    }
+    return subscription;
   }
 
   /** Registers a request that watches configuration. Call it before responding. */
@@ -126,6 +134,18 @@ public final class SubscriptionRegistry implements AutoCloseable {
     if (read != null) {
       read.markSent(revision);
     }
+  }
+
+  /**
+   * Makes drains wait for a client that gets a service's instances and will not confirm them. Call
+   * it before responding.
+   *
+   * @param service its path, which may end in {@link #ALL_SERVICES}
+   * @param revision the response is not older than this
+   */
+  public void recordInstancesSent(
+      ClientIdentity identity, String service, long revision, InstanceCaching caching) {
+    serviceReaders.add(identity, service, revision, caching);
   }
 
   /** Like {@link #recordRead}, for a long poll. The caller must close the subscription. */
@@ -219,8 +239,9 @@ public final class SubscriptionRegistry implements AutoCloseable {
   }
 
   /**
-   * Lists the subscribers that may hold data older than the check's revision, as soon as there are
-   * none or at the timeout. Applies that revision first, so that new subscribers get nothing older.
+   * Lists the subscribers and readers that may hold data older than the check's revision, as soon
+   * as all subscribers have confirmed or at the timeout. Applies that revision first, so that new
+   * subscribers get nothing older.
    */
   CompletableFuture<SubscriptionListing<SubscriberStatus>> unconfirmed(
       ClusterSubscriptions.DrainCheck check, long waitMillis) {
@@ -244,6 +265,7 @@ public final class SubscriptionRegistry implements AutoCloseable {
             done ->
                 table(check.service())
                     .list(isUnconfirmed, SubscriberLimits.UNCONFIRMED_LISTED_MAX, node))
+        .thenApply(subscribers -> serviceReaders.addUnconfirmed(subscribers, check, node))
         .whenComplete((listing, failure) -> drainChecks.decrementAndGet());
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.subscription;
 
+import static dev.muster.subscription.InstanceCaching.POLLING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,6 +61,72 @@ class ReadersTest {
     first.close();
     second.close();
     store.close();
+  }
+
+  /** Returns the protocols of the readers that a drain at a revision waits for. */
+  private List<String> awaited(long revision) {
+    var check = new ClusterSubscriptions.DrainCheck(Path.of("/services/shop/Cart"), 1, revision);
+    var result = cluster.awaitConfirmations(check, 0, () -> false).join();
+    assertEquals(result.unconfirmed().size(), result.unconfirmedTotal());
+    return result.unconfirmed().stream().map(SubscriberStatus::query).sorted().toList();
+  }
+
+  /** Returns the revision of a drain, on nodes that have run long enough to know their clients. */
+  private long drainRevision() {
+    advance(SubscriberLimits.RETENTION_MILLIS);
+    var put = new Change.Put(Path.of("/drain"), Bytes.EMPTY, TreePMap.empty());
+    store.submit(new Command.Transact(List.of(), List.of(put))).join();
+    return store.local().revision();
+  }
+
+  @Test
+  void aDrainWaitsUntilAReadersOlderResponsesAreOutOfUse() {
+    long drain = drainRevision();
+    second.recordInstancesSent(EUREKA, ALL, drain - 1, POLLING);
+    first.recordInstancesSent(CONSUL, "/services/shop/pay", drain - 1, POLLING);
+    first.recordInstancesSent(CONSUL, "/services/other/*", drain - 1, POLLING);
+    assertEquals(List.of("eureka"), awaited(drain));
+    // This may be another process at the same address.
+    advance(10_000);
+    second.recordInstancesSent(EUREKA, ALL, drain, POLLING);
+    advance(24_999);
+    assertEquals(List.of("eureka"), awaited(drain));
+    advance(1);
+    assertEquals(List.of(), awaited(drain));
+  }
+
+  @Test
+  void aDrainWaitsForAPollingReaderUntilItIsOverdue() {
+    long drain = drainRevision();
+    first.recordInstancesSent(EUREKA, ALL, drain - 1, POLLING);
+    advance(120_000);
+    first.recordInstancesSent(EUREKA, ALL, drain - 1, POLLING);
+    first.recordInstancesSent(CONSUL, "/services/shop/cart", drain - 1, POLLING);
+    var dns = new ClientIdentity(null, "", "", "dns");
+    first.recordInstancesSent(dns, "/services/shop/Cart", drain - 1, InstanceCaching.afterTtl(5));
+    advance(39_999);
+    assertEquals(List.of("consul", "dns", "eureka"), awaited(drain));
+    advance(1);
+    assertEquals(List.of("consul", "eureka"), awaited(drain));
+    advance(25_000);
+    assertEquals(List.of("eureka"), awaited(drain));
+    advance(175_000);
+    assertEquals(List.of(), awaited(drain));
+  }
+
+  @Test
+  void aSubscriptionConfirmsOnlyForTheReadThatStartedIt() {
+    long drain = drainRevision();
+    Path cart = Path.of("/services/shop/Cart");
+    first.recordInstancesSent(CONSUL, cart.toString(), drain - 1, POLLING);
+    first.watchService(cart, CONSUL, WatchKind.POLL, "", drain).close();
+    assertEquals(List.of(), awaited(drain));
+    for (int i = 0; i < 2; i++) {
+      advance(10_000);
+      first.recordInstancesSent(CONSUL, cart.toString(), drain - 1, POLLING);
+    }
+    first.watchService(cart, CONSUL, WatchKind.POLL, "", drain).close();
+    assertEquals(List.of("consul"), awaited(drain));
   }
 
   @ParameterizedTest

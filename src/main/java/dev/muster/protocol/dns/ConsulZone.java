@@ -149,6 +149,7 @@ final class ConsulZone implements AuthoritativeZone {
 
   private LookupResult service(Snapshot snapshot, ConsulName query, Name name, int type) {
     List<ServiceView> services = services(snapshot, query);
+    services.forEach(service -> snapshot.markAnswered(service, settings.ttlSeconds()));
     Function<List<Target>, Answer> prepare = all -> prepare(all, query.tag(), type);
     if (services.size() == 1) {
       ServiceView service = services.get(0);

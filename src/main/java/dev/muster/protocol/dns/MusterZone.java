@@ -126,6 +126,7 @@ final class MusterZone implements AuthoritativeZone {
     if (service == null || resolved.query.emptyNonTerminal()) {
       return type == Type.ANY ? minimalAny(name) : LookupResult.NO_DATA;
     }
+    snapshot.markAnswered(service, settings.ttlSeconds());
     return serviceRecords(resolved, service, name, type);
   }
 

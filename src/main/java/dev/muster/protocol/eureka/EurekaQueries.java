@@ -52,6 +52,14 @@ class EurekaQueries {
           .weigher((String namespace, EurekaRegistry registry) -> (int) registry.bytes())
           .build();
 
+  /**
+   * A response.
+   *
+   * @param version that of the listed instances, or null for a single instance, which clients do
+   *     not route by
+   */
+  private record Body(byte[] bytes, @Nullable Long version) {}
+
   EurekaQueries(
       CatalogService catalog, ResponseCache responses, ReaderTracker readers, ClusterClock clock) {
     this.catalog = catalog;
@@ -102,7 +110,9 @@ class EurekaQueries {
                 ErrorCode.UNKNOWN_SERVICE, "The application has no instances.");
           }
           Object source = named.size() == 1 ? named.get(0).identity() : services.identity();
-          return cached(exchange, source, () -> EurekaDocuments.application(app, list(named)));
+          return new Body(
+              cached(exchange, source, () -> EurekaDocuments.application(app, list(named))),
+              services.version());
         });
   }
 
@@ -124,6 +134,7 @@ class EurekaQueries {
                 .findFirst()
                 .map(EurekaDocuments::instance)
                 .map(EurekaEncoding.accepted(exchange)::fromJson)
+                .map(bytes -> new Body(bytes, null))
                 .orElseThrow(EurekaRegistrations::unknownInstance));
   }
 
@@ -187,13 +198,15 @@ class EurekaQueries {
                   exchange.namespace(), namespace -> new EurekaRegistry(clock::millis, bytesMax));
           registry.refresh(services);
           registries.put(exchange.namespace(), registry); // Updates its weight.
-          return body.apply(registry, EurekaEncoding.accepted(exchange));
+          // A large registry lags behind the catalog, so the catalog's version would be too new.
+          long version = registry.snapshot().version();
+          return new Body(body.apply(registry, EurekaEncoding.accepted(exchange)), version);
         });
   }
 
   /** Reads one application, or all if {@code app} is null. */
   private Uni<HttpResult> read(
-      Exchange exchange, @Nullable String app, Function<ServiceSet, byte[]> body) {
+      Exchange exchange, @Nullable String app, Function<ServiceSet, Body> body) {
     String type = EurekaEncoding.accepted(exchange).mediaType;
     return catalog
         .services(
@@ -210,7 +223,11 @@ class EurekaQueries {
               String service = app == null ? null : InstanceMapping.service(app);
               readers.serviceRead(
                   exchange.call(), exchange.namespace(), service, result.revision());
-              return HttpResult.of(200).withContent(type, Bytes.wrap(result.get()));
+              Long version = result.get().version();
+              if (version != null) {
+                readers.instancesSent(exchange.call(), exchange.namespace(), service, version);
+              }
+              return HttpResult.of(200).withContent(type, Bytes.wrap(result.get().bytes()));
             });
   }
 }

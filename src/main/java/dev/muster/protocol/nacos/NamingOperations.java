@@ -88,7 +88,7 @@ class NamingOperations {
   /**
    * Returns the matching instances as a JSON array, which is encoded once for all subscribers.
    *
-   * @param subscription identifies a subscription that drains wait for; null for a one-off read
+   * @param subscription identifies a subscription, which confirms drains; null for a one-off read
    */
   Uni<Versioned<byte[]>> hosts(
       Call call, InstanceQuery query, ReadOptions options, @Nullable String subscription) {

@@ -3,6 +3,7 @@ package dev.muster.protocol.zookeeper;
 import dev.muster.compat.zookeeper.ZnodeService;
 import dev.muster.compat.zookeeper.read.ConsistentView;
 import dev.muster.protocol.http.ResponseCache;
+import dev.muster.protocol.zookeeper.ZooKeeperServer.InstanceListener;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import io.micrometer.core.instrument.Timer;
 import java.util.Map;
@@ -22,6 +23,7 @@ final class ServerContext {
   private final Set<ZooKeeperClientConnection> connections = ConcurrentHashMap.newKeySet();
 
   private volatile boolean isReadOnly;
+  private volatile InstanceListener instanceListener = (client, service, revision) -> {};
 
   /** The current connection of each session on this node. */
   private final Map<Long, ZooKeeperClientConnection> connectionsBySession =
@@ -74,6 +76,14 @@ final class ServerContext {
 
   void setReadOnly(boolean readOnly) {
     isReadOnly = readOnly;
+  }
+
+  InstanceListener instanceListener() {
+    return instanceListener;
+  }
+
+  void setInstanceListener(InstanceListener listener) {
+    instanceListener = listener;
   }
 
   Set<ZooKeeperClientConnection> connections() {

@@ -5,6 +5,9 @@ import dev.muster.compat.zookeeper.model.ZnodeCaller;
 import dev.muster.compat.zookeeper.model.ZnodeSession;
 import dev.muster.compat.zookeeper.read.WatchEvent;
 import dev.muster.compat.zookeeper.read.ZnodeClient;
+import dev.muster.store.core.Path;
+import dev.muster.subscription.ClientIdentity;
+import dev.muster.subscription.Protocols;
 import io.netty.channel.Channel;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
@@ -329,6 +332,15 @@ final class ZooKeeperClientConnection implements ZnodeClient {
   void onDrained() {
     flush();
     processFrames();
+  }
+
+  ClientIdentity identity() {
+    return new ClientIdentity(null, address(), "", Protocols.ZOOKEEPER);
+  }
+
+  @Override
+  public void onInstancesListed(Path service, long revision) {
+    server.instanceListener().onListed(identity(), service.toString(), revision);
   }
 
   @Override

@@ -9,7 +9,6 @@ import dev.muster.store.memory.ClientMemory.Use;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.memory.SocketBudget;
 import dev.muster.subscription.ClientIdentity;
-import dev.muster.subscription.Protocols;
 import io.micrometer.core.instrument.Timer;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
@@ -110,8 +109,18 @@ public final class ZooKeeperServer implements AutoCloseable {
   public List<ClientIdentity> clients() {
     return serverContext.connections().stream()
         .filter(connection -> connection.session() != null)
-        .map(connection -> new ClientIdentity(null, connection.address(), "", Protocols.ZOOKEEPER))
+        .map(ZooKeeperClientConnection::identity)
         .toList();
+  }
+
+  /** Learns that a client lists a service's instances, as of a revision. Must not block. */
+  public interface InstanceListener {
+    void onListed(ClientIdentity client, String servicePath, long revision);
+  }
+
+  /** Sets the listener. Call it before listening. */
+  public void onInstancesListed(InstanceListener listener) {
+    serverContext.setInstanceListener(listener);
   }
 
   /** Returns the number of requests since startup or the last reset, such as by {@code srst}. */

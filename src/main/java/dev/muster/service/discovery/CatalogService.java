@@ -25,7 +25,6 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.watch.Scope;
-import dev.muster.subscription.ClientSummary.TargetType;
 import dev.muster.subscription.Subscription;
 import dev.muster.subscription.SubscriptionRegistry;
 import dev.muster.subscription.WatchKind;
@@ -35,6 +34,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,8 +142,8 @@ public class CatalogService {
    * Reads a service's instances. An unknown service is empty, because a consumer may start before
    * its provider.
    *
-   * @param view distinguishes a subscriber's queries of this service; null for a one-off read,
-   *     which drains do not wait for
+   * @param view distinguishes a subscriber's queries of this service; null for a read that confirms
+   *     nothing
    */
   public <T> Uni<Versioned<T>> instances(
       Call call,
@@ -161,11 +161,12 @@ public class CatalogService {
         .run(
             () -> {
               Subscription subscription = track(call, path, options, view);
-              var read = queries.poll(call, options, WatchPoint.subtree(path), subscription, query);
+              Supplier<Uni<Versioned<T>>> read =
+                  () -> queries.poll(call, options, WatchPoint.subtree(path), subscription, query);
               boolean waits = !options.timeout().isZero();
               return view == null
-                  ? readers.track(call, TargetType.SERVICE, path.toString(), waits, read)
-                  : read;
+                  ? readers.trackInstances(call, path.toString(), waits, read)
+                  : read.get();
             });
   }
 

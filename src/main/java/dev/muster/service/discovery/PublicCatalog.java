@@ -1,11 +1,15 @@
 package dev.muster.service.discovery;
 
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.ClientIdentity;
+import dev.muster.subscription.InstanceCaching;
+import dev.muster.subscription.SubscriptionRegistry;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Set;
@@ -17,10 +21,17 @@ import java.util.function.Function;
  * has no credentials. Other adapters use {@link CatalogService}.
  */
 public final class PublicCatalog {
+  /** Resolvers hide the clients, and a datagram's source proves nothing, so all count as one. */
+  private static final ClientIdentity DNS_CLIENTS =
+      new ClientIdentity("dns-clients", "", "", "dns");
+
   private final ReplicatedStore store;
+  private final SubscriptionRegistry readers;
   private final BlockingQueries queries;
 
-  public PublicCatalog(ReplicatedStore store, BlockingQueries queries) {
+  public PublicCatalog(
+      ReplicatedStore store, BlockingQueries queries, SubscriptionRegistry readers) {
+    this.readers = readers;
     this.queries = queries;
     this.store = store;
   }
@@ -44,20 +55,31 @@ public final class PublicCatalog {
   }
 
   public Snapshot snapshot() {
-    return new Snapshot(store.local());
+    return new Snapshot(store.local(), readers);
   }
 
   /** Reads the newest catalog on a worker. See {@link BlockingQueries#buildShared}. */
   public <T> Uni<T> buildShared(Object key, Function<Snapshot, T> build) {
-    return queries.buildShared(key, state -> build.apply(new Snapshot(state)));
+    return queries.buildShared(key, state -> build.apply(new Snapshot(state, readers)));
   }
 
   /** The catalog at one revision. Names are sorted. */
   public static final class Snapshot {
     private final State state;
+    private final SubscriptionRegistry readers;
 
-    private Snapshot(State state) {
+    private Snapshot(State state, SubscriptionRegistry readers) {
       this.state = state;
+      this.readers = readers;
+    }
+
+    /** Makes drains wait until an answer with a service's instances has left the caches. */
+    public void markAnswered(ServiceView service, int ttlSeconds) {
+      readers.recordInstancesSent(
+          DNS_CLIENTS,
+          InstanceKey.SERVICES + "/" + service.namespace() + "/" + service.name(),
+          revision(),
+          InstanceCaching.afterTtl(ttlSeconds));
     }
 
     public long revision() {

@@ -31,7 +31,7 @@ public class SubscriberService {
 
   public record Subscriber(
       @Nullable String client,
-      @Schema(enumeration = {"poll", "stream"}) String kind,
+      @Schema(enumeration = {"poll", "stream", "read"}) String kind,
       String address,
       String userAgent,
       String query,

@@ -28,6 +28,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -285,8 +286,15 @@ class AdapterContractTest {
   @MethodSource("routing")
   void excludesDrainingInstances(ContractProtocol protocol) throws Exception {
     ProtocolClient client = clientOfTwoInstances(protocol);
-    admin("PUT", base + "/services/cart/instances/i2/drain", "");
+    JsonPath drain = admin("PUT", base + "/services/cart/instances/i2/drain", "");
     assertEquals(Set.of("127.0.0.1"), client.routableAddresses("cart"));
+    // The client had the instance. A REST client says so by its name, and is then a subscriber.
+    assertEquals(false, drain.get("drained"), drain.prettify());
+    boolean isRest = protocol == ContractProtocol.REST;
+    assertEquals(List.of(isRest ? "poll" : "read"), drain.getList("unconfirmed.kind"));
+    if (!isRest) {
+      assertEquals(protocol.name().toLowerCase(Locale.ROOT), drain.get("unconfirmed[0].query"));
+    }
   }
 
   @ParameterizedTest

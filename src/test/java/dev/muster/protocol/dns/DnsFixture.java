@@ -24,6 +24,7 @@ import dev.muster.store.leader.MemoryHeartbeats;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.session.Sessions;
+import dev.muster.subscription.SubscriptionRegistry;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,10 @@ final class DnsFixture implements AutoCloseable {
   final LocalStore store = new LocalStore();
   // Only waiting polls need Vert.x.
   final PublicCatalog catalog =
-      new PublicCatalog(store, new BlockingQueries(store, new WaitingCalls(), null));
+      new PublicCatalog(
+          store,
+          new BlockingQueries(store, new WaitingCalls(), null),
+          new SubscriptionRegistry(store, "n1", (state, item) -> 0, () -> 0));
   private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   private final InstanceRegistry registry =
       new InstanceRegistry(

@@ -26,7 +26,6 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.subscription.ClientSummary.TargetType;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -36,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves Consul's agent and catalog APIs, which address instances by node and id alone. */
@@ -99,12 +99,13 @@ public class AgentService {
     return call.perform(Action.READ, Addresses.service(namespace, service))
         .run(
             () -> {
-              var read = poll(call, namespace, Set.of(Verb.READ), options, render);
+              Supplier<Uni<Versioned<T>>> read =
+                  () -> poll(call, namespace, Set.of(Verb.READ), options, render);
               String path = InstanceKey.namespacePath(namespace) + "/" + service;
               boolean waits = !options.timeout().isZero();
               return DiscoveryLimits.isName(service)
-                  ? readers.track(call, TargetType.SERVICE, path, waits, read)
-                  : read;
+                  ? readers.trackInstances(call, path, waits, read)
+                  : read.get();
             });
   }
 

@@ -21,7 +21,7 @@ public final class ZnodeVisibility {
     return !path.isRoot() && (INTERNAL.contains(path.segment(0)) || isServiceMetadata(path));
   }
 
-  static boolean isService(Path path) {
+  public static boolean isService(Path path) {
     return path.depth() == InstanceKey.SERVICE_DEPTH && path.isAtOrUnder(InstanceKey.SERVICES);
   }
 

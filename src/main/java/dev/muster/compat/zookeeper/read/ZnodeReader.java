@@ -110,6 +110,9 @@ public final class ZnodeReader {
     if (watch && watches != null) {
       watches.children.add(text, client, WatchMode.ONCE);
     }
+    if (ZnodeVisibility.isService(path)) {
+      client.onInstancesListed(path, state.revision());
+    }
     Object source =
         node.children().size() >= SHARED_CHILDREN_MIN
                 && ZnodeVisibility.showsAllChildren(path, caller)
@@ -174,7 +177,8 @@ public final class ZnodeReader {
     if (!caller.isPermittedBy(Acl.of(node), aclPermissions)) {
       throw caller.denyByNode(Action.READ, path);
     }
-    return ZnodeQuotas.withUsage(state, caller, path, CuratorInstances.render(state, path, node));
+    return ZnodeQuotas.withUsage(
+        state, caller, path, CuratorInstances.render(state, path, node, client.sessionId()));
   }
 
   private void watchData(String path, boolean watch) {

@@ -50,7 +50,7 @@ class CatalogQueries {
    * Queries the instances of the service in the path, with that service's index. As in Consul, the
    * name is matched without regard to case.
    *
-   * @param tracked whether a drain waits until this blocking client has seen it
+   * @param tracked whether a blocking query's index confirms a drain
    */
   Uni<HttpResult> queryService(
       Exchange exchange,
