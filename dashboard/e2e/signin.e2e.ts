@@ -51,6 +51,7 @@ test("a token signs in, shows only permitted pages and stops working when delete
     "Migration",
     "Regions",
     "Coordination",
+    "Clients",
     "Events",
   ]);
 

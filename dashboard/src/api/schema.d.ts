@@ -1589,7 +1589,7 @@ export interface paths {
         put?: never;
         /**
          * Roll back everything that one revision published, or preview that
-         * @description Restores each item's previous release in one transaction, and deletes the items that the revision created. Fails if an item has changed since. Requires `read` and `publish` permission on all items of the namespace.
+         * @description Restores each item's previous release in one transaction, and deletes the items that the revision created. Fails if an item has changed since. Requires `read` and `publish` permission on each of these items.
          */
         post: operations["rollBackChange"];
         delete?: never;
@@ -2411,18 +2411,24 @@ export interface components {
             port: number;
         };
         AllRequestsPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
             /** @description The change requests on this page, each with its namespace */
             requests: components["schemas"]["NamespacedRequest"][];
         };
         AllRolloutsPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
             /** @description The rollouts on this page, each with its namespace */
             rollouts: components["schemas"]["NamespacedRollout"][];
         };
         AllServicesPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
             /** @description The services on this page, with their instance counts */
@@ -2434,8 +2440,10 @@ export interface components {
             total: number;
         };
         Application: {
+            files: string[];
             /** @description The names of the application's own items */
             items: string[];
+            loader: components["schemas"]["Loader"];
             /** @description The application's name, inferred from item names */
             name: string;
             /** @description The profiles that its items or the namespace's defaults mention */
@@ -2627,6 +2635,8 @@ export interface components {
         BarrierPage: {
             /** @description The raised barriers on this page */
             barriers: components["schemas"]["BarrierStatus"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
@@ -3181,6 +3191,8 @@ export interface components {
         ClientList: {
             /** @description The clients, furthest behind first, up to `limit` */
             clients: components["schemas"]["ClientStatus"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /**
              * Format: int32
              * @description The number of requests that are not tracked because a node's subscriber registry was full
@@ -3644,6 +3656,8 @@ export interface components {
         CounterPage: {
             /** @description The counters on this page */
             counters: components["schemas"]["CounterValue"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
@@ -3757,6 +3771,8 @@ export interface components {
         DoubleBarrierPage: {
             /** @description The double barriers on this page that are in use */
             doubleBarriers: components["schemas"]["DoubleBarrierSummary"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
@@ -3855,6 +3871,8 @@ export interface components {
             line: number;
             /** @description The definitions in lower layers that this one overrides, nearest first */
             overrides: components["schemas"]["Overridden"][];
+            /** @description The names and list indexes that lead to the value; absent unless a name contains a dot */
+            path?: string[];
             /** @description The value as written; absent if it equals `value` */
             raw?: string;
             /** @description The keys that were looked up to resolve the value, in order */
@@ -3896,6 +3914,8 @@ export interface components {
         ElectionPage: {
             /** @description The elections on this page that are in use or configured */
             elections: components["schemas"]["SyncSummary"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
             /**
@@ -4127,6 +4147,8 @@ export interface components {
             session: string;
         };
         GroupPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The groups on this page */
             groups: components["schemas"]["GroupSummary"][];
             /** @description The `cursor` for the next page; absent on the last page */
@@ -4224,6 +4246,8 @@ export interface components {
             releasesMax?: number;
         };
         HistoryPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The latest release of each item on this page */
             items: components["schemas"]["HistorySummary"][];
             /** @description The namespace's name */
@@ -4669,6 +4693,8 @@ export interface components {
             namespace: string;
         };
         ItemPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The items on this page; a filtered page before the last may be empty */
             items: components["schemas"]["Item"][];
             /** @description The namespace's name */
@@ -4773,6 +4799,8 @@ export interface components {
             affected?: components["schemas"]["AffectedApplication"][];
             /** @description Each item and line that sets the key; only with `key=` */
             definitions?: components["schemas"]["Place"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The key that was searched for; absent when keys are listed */
             key?: string;
             /** @description The keys on this page; absent with `key=` */
@@ -4849,7 +4877,7 @@ export interface components {
              * @description The seconds since a request of the client last arrived or ended
              */
             heardSecondsAgo: number;
-            /** @description How the client watches: `poll` or `stream` */
+            /** @description How the client watches: `poll` or `stream`. A drain also lists clients that only `read`, with their protocol as the `query` */
             kind: string;
             /** @description The node that the client last contacted */
             node: string;
@@ -4893,6 +4921,8 @@ export interface components {
              */
             total: number;
         };
+        /** @enum {string} */
+        Loader: "SPRING" | "MUSTER" | "ITEMS" | "UNKNOWN";
         Lock: {
             /** @description Whether at least one session holds it */
             held: boolean;
@@ -4995,6 +5025,8 @@ export interface components {
             token: number;
         };
         LockPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The locks on this page that are in use or configured */
             locks: components["schemas"]["SyncSummary"][];
             /** @description The `cursor` for the next page; absent on the last page */
@@ -5220,6 +5252,8 @@ export interface components {
             created: string;
             /** @description A free-text description of the namespace */
             description: string;
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The periods during which items cannot change */
             freezes: components["schemas"]["Freeze"][];
             /** @description How many releases of each item are retained, and for how long */
@@ -5339,6 +5373,8 @@ export interface components {
             revision: number;
         };
         NamespacePage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The namespaces on this page */
             namespaces: components["schemas"]["Namespace"][];
             /** @description The `cursor` for the next page; absent on the last page */
@@ -5374,6 +5410,8 @@ export interface components {
         NodeChildren: {
             /** @description The direct children on this page, sorted by name */
             children: components["schemas"]["NodeSummary"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
             /** @description The node's absolute path */
@@ -5901,6 +5939,8 @@ export interface components {
             size: number;
         };
         QueuePage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
             /** @description The queues on this page */
@@ -5959,6 +5999,8 @@ export interface components {
         RecentChangePage: {
             /** @description The releases on this page, newest first; a page before the last may be empty */
             changes: components["schemas"]["RecentChange"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
         };
@@ -6244,6 +6286,8 @@ export interface components {
             unified?: string;
         };
         RequestPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The namespace's name */
             namespace: string;
             /**
@@ -6443,6 +6487,8 @@ export interface components {
             why?: string;
         };
         RolloutPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The namespace's name */
             namespace: string;
             /** @description The `cursor` for the next page; absent on the last page */
@@ -6518,6 +6564,8 @@ export interface components {
             why?: string;
         };
         SchemaPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The namespace's name */
             namespace: string;
             /** @description The `cursor` for the next page; absent on the last page */
@@ -6566,6 +6614,8 @@ export interface components {
             target: string;
         };
         SearchPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The instances whose address matches */
             instances: components["schemas"]["InstanceMatch"][];
             /** @description The items whose name or content matches */
@@ -6622,6 +6672,8 @@ export interface components {
             permits?: number;
         };
         SemaphorePage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
             /** @description The semaphores on this page */
@@ -6820,6 +6872,8 @@ export interface components {
             zone?: string;
         };
         ServicePage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
             /** @description The services on this page, with their instance counts */
@@ -7107,6 +7161,8 @@ export interface components {
             since: string;
         };
         SourcePage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The `cursor` for the next page; absent on the last page */
             next?: string;
             /** @description The sources on this page, sorted by namespace */
@@ -7173,10 +7229,10 @@ export interface components {
              */
             heardSecondsAgo: number;
             /**
-             * @description How the client watches: `poll` or `stream`
+             * @description How the client watches: `poll` or `stream`. A drain also lists clients that only `read`, with their protocol as the `query`
              * @enum {string}
              */
-            kind: "poll" | "stream";
+            kind: "poll" | "stream" | "read";
             /** @description The node that the client last contacted */
             node: string;
             /** @description Distinguishes the client's subscriptions to the same resource, for example by their filters */
@@ -7512,6 +7568,8 @@ export interface components {
             prefix?: boolean;
         };
         WatchedItemPage: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /** @description The watched items and prefixes on this page */
             items: components["schemas"]["WatchedItem"][];
             /** @description The `cursor` for the next page; absent on the last page */

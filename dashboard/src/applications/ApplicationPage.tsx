@@ -25,6 +25,8 @@ export function ApplicationPage() {
             name,
             profiles: [],
             items: [],
+            files: [],
+            loader: "UNKNOWN" as const,
           };
           const props = { namespace, application };
           return (

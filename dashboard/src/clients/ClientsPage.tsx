@@ -19,7 +19,7 @@ export function ClientsPage() {
   const behind = only === "behind";
   const clients = useClients(useDebounced(search, DEBOUNCE_MILLIS), behind);
   return (
-    <Screen title="Clients">
+    <Screen lists="/clients" title="Clients">
       <div className="clients-bar">
         <SearchField
           label="Search by name, address, protocol or library"

@@ -1,6 +1,7 @@
 import { Button, SearchInput, ToggleGroup, ToggleGroupItem } from "@patternfly/react-core";
 import { useState, type ComponentType } from "react";
 import { useParams } from "react-router";
+import { resourceIn } from "../api/permissions";
 import { apiUrl } from "../api/http";
 import { SearchField } from "../ui/SearchField";
 import { NamespaceStatus } from "../ui/NamespaceStatus";
@@ -54,6 +55,7 @@ export function ConfigsPage() {
 
   return (
     <Screen
+      lists={resourceIn(namespace, "configs", folder)}
       title={folder.slice(folder.lastIndexOf("/") + 1) || "Configs"}
       breadcrumbs={breadcrumbsOf(namespace, folder)}
       labels={

@@ -23,13 +23,14 @@ const LISTING = "coordination-listing";
 /** Lists the coordination primitives of a namespace, with a tab for each kind. */
 export function CoordinationPage() {
   const { namespace = "", kind: kindParam } = useParams();
-  const { can, canWithin } = usePermissions();
-  const readable = ALL_KINDS.filter((each) => can("read", resourceIn(namespace, each)));
+  const { canWithin } = usePermissions();
+  const readable = ALL_KINDS.filter((each) => canWithin("read", resourceIn(namespace, each)));
   const kind = isKind(kindParam) ? kindParam : (readable[0] ?? "locks");
   const [creating, setCreating] = useState(false);
   const { singular: one } = KINDS[kind];
   return (
     <Screen
+      lists={resourceIn(namespace, kind)}
       title="Coordination"
       actions={
         isCreatable(kind) &&

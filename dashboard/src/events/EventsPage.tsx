@@ -13,7 +13,7 @@ export function EventsPage() {
   const canAudit = useCan("admin", "/audit");
   const readable = useReadableNamespaces();
   return (
-    <Screen title="Events">
+    <Screen lists="/namespaces" title="Events">
       <UrlTabs
         label="Events"
         tabs={[

@@ -10,10 +10,12 @@ const PAGE_SIZE = 100;
 
 /** The namespaces whose changes the user may list, or undefined if there is no restriction. */
 export function useReadableNamespaces(): readonly string[] | undefined {
-  const { can } = usePermissions();
+  const { can, canWithin } = usePermissions();
   const { data = [] } = useNamespaces();
   if (can("read", "/namespaces")) return undefined;
-  return data.map(({ name }) => name).filter((name) => can("read", resourceIn(name, "configs")));
+  return data
+    .map(({ name }) => name)
+    .filter((name) => canWithin("read", resourceIn(name, "configs")));
 }
 
 export interface ChangeFilter {

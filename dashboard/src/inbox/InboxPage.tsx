@@ -41,7 +41,7 @@ const COLUMNS: readonly Column<InboxEntry>[] = [
 export function InboxPage() {
   const inbox = useInbox(useStored(AUTHOR));
   return (
-    <Screen title="Inbox">
+    <Screen lists="/namespaces" title="Inbox">
       <Loaded query={inbox}>
         {({ toReview, toPublish, own, truncated }) => (
           <Stack hasGutter>

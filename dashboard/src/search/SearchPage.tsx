@@ -26,7 +26,7 @@ export function SearchPage() {
   const namespaces = useNamespaces().data ?? [];
   const text = useDebounced(typed.trim(), DEBOUNCE_MILLIS);
   return (
-    <Screen title="Search">
+    <Screen lists="/namespaces" title="Search">
       <div className="search-bar">
         <SearchField label="Search keys, values and addresses" value={typed} onChange={setTyped} />
         <FormSelect

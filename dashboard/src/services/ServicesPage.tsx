@@ -1,5 +1,6 @@
 import { Label } from "@patternfly/react-core";
 import { useParams } from "react-router";
+import { resourceIn } from "../api/permissions";
 import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
 import { useHosts, useZones } from "./api";
@@ -16,7 +17,7 @@ export function ServicesPage() {
   const protectedCount = zones.data?.filter((zone) => zone.protected !== undefined).length ?? 0;
   const maintenanceCount = hosts.data?.length ?? 0;
   return (
-    <Screen title="Services">
+    <Screen lists={resourceIn(namespace, "services")} title="Services">
       <UrlTabs
         label="Services, zones and hosts"
         tabs={[

@@ -10,7 +10,7 @@ export interface NavEntry {
   readonly keywords: string;
   /** The permission that the page requires: a verb and a resource. */
   readonly needs?: `${Verb} /${string}`;
-  /** Resource types, such as `configs`. The page requires read permission within one of them. */
+  /** Resource types, such as `configs`. Read permission within one of them is enough for the page. */
   readonly readsAnyOf?: readonly string[];
 }
 
@@ -51,7 +51,7 @@ const NAVIGATION: NavGroups = [
         name: "Change requests",
         path: "/ns/:namespace/changes",
         keywords: "review approvals publish schedule freeze",
-        needs: "read /namespaces/:namespace/configs",
+        readsAnyOf: ["configs"],
       },
       {
         name: "Git source",
@@ -69,7 +69,7 @@ const NAVIGATION: NavGroups = [
         name: "Services",
         path: "/ns/:namespace/services",
         keywords: "instances discovery health",
-        needs: "read /namespaces/:namespace/services",
+        readsAnyOf: ["services"],
       },
       {
         name: "Migration",
@@ -111,6 +111,7 @@ const NAVIGATION: NavGroups = [
         path: "/clients",
         keywords: "watchers pollers listeners readers protocols libraries",
         needs: "read /clients",
+        readsAnyOf: ["configs", "services"],
       },
       { name: "Tree", path: "/tree", keywords: "zookeeper nodes data", needs: "read /" },
       {
@@ -141,10 +142,8 @@ export function useNavGroups(namespace: string): NavGroups {
   );
   const { can, canWithin } = usePermissions();
   const isAllowed = ({ needs, readsAnyOf }: NavEntry) => {
-    if (readsAnyOf) {
-      return readsAnyOf.some((part) => canWithin("read", resourceIn(namespace, part)));
-    }
-    if (needs === undefined) return true;
+    if (readsAnyOf?.some((part) => canWithin("read", resourceIn(namespace, part)))) return true;
+    if (needs === undefined) return readsAnyOf === undefined;
     const [verb, resource] = needs.split(" ") as [Verb, string];
     return can(verb, resource.replace(":namespace", namespace));
   };

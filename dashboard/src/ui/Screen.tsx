@@ -8,6 +8,7 @@ import {
 } from "@patternfly/react-core";
 import { useEffect, type ReactNode } from "react";
 import { Link } from "react-router";
+import { FilteredNote } from "./FilteredNote";
 
 /** The layout of a page: breadcrumbs, title, actions and content. */
 export function Screen({
@@ -15,6 +16,7 @@ export function Screen({
   breadcrumbs = [],
   labels,
   actions,
+  lists,
   children,
 }: {
   title: string;
@@ -23,6 +25,8 @@ export function Screen({
   /** Shown beside the title. */
   labels?: ReactNode;
   actions?: ReactNode;
+  /** The address of the collection that the page lists, which the user's grants may filter. */
+  lists?: string;
   children: ReactNode;
 }) {
   useEffect(() => {
@@ -55,6 +59,7 @@ export function Screen({
           {labels && <FlexItem>{labels}</FlexItem>}
           {actions && <FlexItem align={{ default: "alignRight" }}>{actions}</FlexItem>}
         </Flex>
+        {lists !== undefined && <FilteredNote collection={lists} />}
       </PageSection>
       <PageSection hasBodyWrapper={false} isFilled>
         {children}

@@ -32,6 +32,7 @@ export function NamespacesPage() {
   const close = () => setDialog(undefined);
   return (
     <Screen
+      lists="/namespaces"
       title="Namespaces"
       actions={
         canCreate &&

@@ -1,6 +1,7 @@
 import { Switch } from "@patternfly/react-core";
 import { useMemo } from "react";
 import { Link, useParams } from "react-router";
+import { resourceIn } from "../../api/permissions";
 import { requestAddress } from "../../ui/addresses";
 import { Loaded } from "../../ui/Loaded";
 import { formatNumber } from "../../ui/numbers";
@@ -66,6 +67,7 @@ export function RequestsPage() {
   );
   return (
     <Screen
+      lists={resourceIn(namespace, "configs")}
       title="Change requests"
       actions={
         <Switch

@@ -77,6 +77,31 @@ class PlanSecretsTest extends CliFixture {
   }
 
   @Test
+  void aTeamSeesAFilteredListButNothingIsDeletedByIt() throws IOException {
+    ok("config", "put", "cart/a.yaml", file("in/cart/a.yaml", "a: 1\n"));
+    ok("config", "put", "hidden.yaml", file("hidden", "a: 1\n"));
+    String copy = directory.resolve("copy").toString();
+    ok("sync", copy, "--once");
+    String admin = tokenFile;
+    String folder = "/namespaces/" + namespace + "/configs/cart";
+    ok("role", "put", namespace, "--grant", "read,publish:" + folder);
+    tokenFile = file("token", ok("token", "create", namespace, "--role", namespace).out());
+
+    Run list = ok("config", "list");
+    assertContains("cart/a.yaml", list.out());
+    assertFalse(list.out().contains("hidden"), list.out());
+    assertContains("filtered", list.err());
+    assertEquals("", ok("config", "list", "cart/").err());
+
+    assertContains("not-allowed", exits(1, "sync", copy, "--once", "--json").err());
+    assertEquals("a: 1\n", Files.readString(directory.resolve("copy/hidden.yaml")));
+    String files = directory.resolve("in").toString();
+    assertContains("not-allowed", exits(1, "apply", files, "--prune", "--json").err());
+    tokenFile = admin;
+    ok("config", "get", "hidden.yaml");
+  }
+
+  @Test
   void promotesNoSecretAndNothingFromAnUnreadableNamespace() throws IOException {
     String staging = namespace + "-staging";
     String content = file("content", "a: 1\n");
