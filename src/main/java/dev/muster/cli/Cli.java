@@ -63,6 +63,7 @@ public final class Cli {
             new ServerCommand(server),
             new NamespaceCommands(connection, terminal),
             new ConfigCommands(connection, terminal),
+            new AppCommands(connection, terminal),
             new ApplyCommand(connection, terminal),
             new SourceCommands(connection, terminal),
             new PromoteCommand(connection, terminal),

@@ -15,6 +15,8 @@ import picocli.CommandLine.ScopeType;
 
 /** Writes results to standard output as text or JSON, and everything else to standard error. */
 final class Terminal {
+  static final String FILTERED = "The list is filtered: it shows only what you may read.";
+
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\n\\t]]");
 
   private final PrintStream out;
@@ -42,7 +44,7 @@ final class Terminal {
   void list(ApiClient.Entries entries, String... fields) {
     result(entries.rows(), table(entries.rows(), fields));
     if (entries.isFiltered()) {
-      note("The list is filtered: it shows only what you may read.");
+      note(FILTERED);
     }
   }
 

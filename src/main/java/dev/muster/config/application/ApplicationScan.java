@@ -6,8 +6,6 @@ import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.effective.layer.Viewer;
-import dev.muster.config.effective.parse.ParsedItem;
-import dev.muster.config.effective.parse.Section;
 import dev.muster.config.effective.search.ActiveProfiles;
 import dev.muster.config.effective.search.Folders;
 import dev.muster.config.effective.search.Footprint;
@@ -18,16 +16,13 @@ import dev.muster.config.item.Content;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -47,12 +42,12 @@ final class ApplicationScan implements Viewer {
   private final WorkBudget budget;
 
   private final Set<String> stems = new HashSet<>();
-  private final Set<ParsedItem> examined = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Outline> outlines = new LinkedHashSet<>();
   private final SortedSet<String> files = new TreeSet<>();
   private final SortedSet<String> consulted = new TreeSet<>();
   private final SortedSet<String> profiles = new TreeSet<>();
   private final Set<SortedMap<String, String>> labelSets = new LinkedHashSet<>();
-  private boolean hasSpringKey;
+  private boolean hasFailed;
   private boolean hasSecret;
 
   ApplicationScan(
@@ -111,6 +106,9 @@ final class ApplicationScan implements Viewer {
         List.copyOf(requests),
         List.copyOf(labelSets),
         consulted.stream().filter(item -> !files.contains(item)).toList(),
+        hasFailed || outlines.stream().anyMatch(Outline::dependsOnValues)
+            ? List.of()
+            : List.copyOf(outlines),
         reads == null ? 0 : reads.stat().subtreeRevision(),
         hasSecret,
         budget.hasRefused() ? null : Footprint.ofSearch(stems));
@@ -122,7 +120,7 @@ final class ApplicationScan implements Viewer {
     stems.add(item);
     addFile(item, node, layer.profileAfter(LayerName.DEFAULTS) == null ? name : LayerName.DEFAULTS);
     if (budget.trySearch()) {
-      examine(budget.read(client, item, node));
+      examine(client, item, node);
     }
   }
 
@@ -131,7 +129,8 @@ final class ApplicationScan implements Viewer {
     search(plain);
     consulted.addAll(files);
     files.clear();
-    return hasSpringKey && (ownItems.isEmpty() || ownItems.stream().anyMatch(LayerName::isSpring));
+    return outlines.stream().anyMatch(Outline::hasSpringKey)
+        && (ownItems.isEmpty() || ownItems.stream().anyMatch(LayerName::isSpring));
   }
 
   private void searchAll(List<ClientSpec> requests) {
@@ -161,25 +160,22 @@ final class ApplicationScan implements Viewer {
           (item, node) -> {
             files.add(item);
             hasSecret |= Content.of(node).isEncrypted();
-            return examine(budget.read(client, item, node));
+            examine(client, item, node);
+            return budget.read(client, item, node);
           });
     } catch (EffectiveException broken) {
       // Only a write to what the search has looked for until now can repair the configuration.
+      hasFailed = true;
     }
     return true;
   }
 
-  private ParsedItem examine(ParsedItem parsed) {
-    if (examined.add(parsed)) {
-      for (Section section : parsed.sections()) {
-        profiles.addAll(section.profiles());
-        addLabels(new TreeMap<>(section.activation().labels()));
-        hasSpringKey =
-            hasSpringKey
-                || section.properties().keySet().stream().anyMatch(at -> at.startsWith("spring."));
-      }
+  private void examine(ClientSpec client, String item, Node node) {
+    Outline outline = budget.outline(client.configServer() != null, item, node);
+    if (outlines.add(outline)) {
+      profiles.addAll(outline.profiles());
+      labelSets.addAll(outline.labelSets());
     }
-    return parsed;
   }
 
   @Override

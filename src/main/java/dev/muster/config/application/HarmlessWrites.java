@@ -6,7 +6,6 @@ import dev.muster.config.effective.parse.ParsedItem;
 import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.parse.Section;
 import dev.muster.config.effective.parse.SpringItems;
-import dev.muster.config.effective.search.ActiveProfiles;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollouts;
@@ -52,9 +51,6 @@ public final class HarmlessWrites {
     return section.includes().isEmpty()
         && section.properties().keySet().stream()
             .noneMatch(
-                key ->
-                    key.length() > EffectiveLimits.KEY_CHARS_MAX
-                        || key.startsWith(ActiveProfiles.PREFIX)
-                        || key.startsWith("spring.config.import"));
+                key -> key.length() > EffectiveLimits.KEY_CHARS_MAX || Outline.selectsLayers(key));
   }
 }

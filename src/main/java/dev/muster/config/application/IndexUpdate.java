@@ -50,6 +50,9 @@ final class IndexUpdate {
       SortedMap<String, IndexedApplication> applications,
       boolean lacksApplications) {}
 
+  /** With more changed items, scanning an application costs less than comparing outlines. */
+  private static final int COMPARED_ITEMS_MAX = 64;
+
   private final State state;
   private final String namespace;
   private final long itemsRevision;
@@ -150,7 +153,7 @@ final class IndexUpdate {
       RepositoryLayout layout) {
     IndexedApplication old = scanned.get(name);
     if (old != null
-        && !old.mayBeAffectedBy(write)
+        && (!old.mayBeAffectedBy(write) || hasOnlyNewValues(old))
         && old.application().items().equals(ownItems)
         && old.readsRevision() == subtreeRevision(reads.get(name))) {
       return scanned;
@@ -158,6 +161,25 @@ final class IndexUpdate {
     IndexedApplication entry =
         new ApplicationScan(state, namespace, layout, name, budget).run(ownItems, reads.get(name));
     return entry.equals(old) ? scanned : scanned.plus(name, entry);
+  }
+
+  /** Returns whether every change that may affect an entry has kept the item's outline. */
+  private boolean hasOnlyNewValues(IndexedApplication entry) {
+    if (changed.size() > COMPARED_ITEMS_MAX) {
+      return false;
+    }
+    for (String item : changed) {
+      List<Outline> outlines =
+          entry.outlines().stream().filter(outline -> outline.item().equals(item)).toList();
+      Node node = outlines.isEmpty() ? null : Configs.find(state, namespace, item);
+      if (node == null
+          ? entry.mayBeAffectedBy(Footprint.ofItems(List.of(item)))
+          : outlines.stream()
+              .anyMatch(old -> !old.equals(budget.outline(old.isSpring(), item, node)))) {
+        return false;
+      }
+    }
+    return entry.footprint() != null;
   }
 
   private void findChanges(@Nullable Result base) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     reads
  * @param labelSets the labels that select a variant or a document of its files
  * @param unread the existing items that it does not read, but whose names or keys its scan used
+ * @param outlines those of the items that its scan parsed; empty if their values mattered too
  * @param readsRevision the revision of its {@link ObservedRead}s, or 0 if it has none
  * @param hasSecret whether a file is a secret, whose includes the index cannot see
  * @param footprint null if a limit ended the scan, so that the application may read any item
@@ -28,6 +29,7 @@ record IndexedApplication(
     List<ClientSpec> requests,
     List<SortedMap<String, String>> labelSets,
     List<String> unread,
+    List<Outline> outlines,
     long readsRevision,
     boolean hasSecret,
     @Nullable Footprint footprint) {
@@ -58,6 +60,7 @@ record IndexedApplication(
         rules.requests,
         Stream.concat(labelSets.stream(), later.labelSets.stream()).distinct().toList(),
         unread,
+        outlines,
         readsRevision,
         hasSecret || later.hasSecret,
         later.footprint == null ? null : footprint);
@@ -93,6 +96,7 @@ record IndexedApplication(
     return 600
         + 400 * (requests.size() + labelSets.size())
         + 100 * (application.files().size() + application.items().size() + unread.size())
+        + 200 * outlines.size()
         + 60 * application.profiles().size();
   }
 }

@@ -8,7 +8,9 @@ import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.parse.Section;
 import dev.muster.config.item.Content;
 import dev.muster.store.core.Node;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Reads layers for one analysis or one update of the index, and limits its work. The unit is the
@@ -26,6 +28,9 @@ final class WorkBudget {
 
   private long unitsLeft = EffectiveLimits.ANALYSIS_UNITS_MAX;
   private boolean hasRefused;
+  private final Map<OutlineKey, Outline> outlines = new HashMap<>();
+
+  private record OutlineKey(String item, boolean isSpring) {}
 
   /** Counts a layer search. Returns false, and the search must not run, if no budget is left. */
   boolean trySearch() {
@@ -40,13 +45,24 @@ final class WorkBudget {
 
   /** Parses an item by a client's rules. A secret counts as empty. */
   ParsedItem read(ClientSpec client, String item, Node node) {
+    return read(client.configServer() != null, item, node);
+  }
+
+  private ParsedItem read(boolean isSpring, String item, Node node) {
     unitsLeft -= READ_UNITS;
     if (Content.of(node).isEncrypted()) {
       return EMPTY;
     }
-    ParsedItemCache parser = ParsedItemCache.SHARED.forClient(client);
+    ParsedItemCache parser = ParsedItemCache.SHARED.forSpring(isSpring);
     ParsedItem cached = parser.getIfCached(item, node);
     return cached == null ? parsed(parser.get(item, node)) : cached;
+  }
+
+  /** Returns an item's outline. All calls must be about the same state. */
+  Outline outline(boolean isSpring, String item, Node node) {
+    return outlines.computeIfAbsent(
+        new OutlineKey(item, isSpring),
+        key -> Outline.of(item, node, isSpring, read(isSpring, item, node)));
   }
 
   /** Counts an item that had to be parsed. */

@@ -70,10 +70,14 @@ public final class InvalidFiles {
       skip(name, "is larger than " + Limits.NODE_DATA_BYTES_MAX + " bytes");
       return;
     }
+    Content content = BundleChanges.content(item, existing);
+    // Parsing the unchanged files would be most of the work of a commit.
+    boolean isStored =
+        existing != null && !mayReplace(existing) && content.equals(Content.of(existing));
     WriteResult.Rejected malformed =
-        isOversized(item)
+        isOversized(item) || isStored
             ? null
-            : ContentValidator.checkSyntaxUnlessBlank(name, BundleChanges.content(item, existing));
+            : ContentValidator.checkSyntaxUnlessBlank(name, content);
     if (malformed == null) {
       items.put(name, item);
     } else if (mayReplace(existing)) {

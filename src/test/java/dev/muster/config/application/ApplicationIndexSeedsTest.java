@@ -17,6 +17,7 @@ import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -70,6 +71,9 @@ class ApplicationIndexSeedsTest {
           "'%eu.a': #",
           "spring.application.name: x",
           "spring.profiles.include: eu",
+          "spring.profiles.include: ${p:none}",
+          "p: prod",
+          "p: eu",
           "spring.config.import: shared/db.yml",
           "spring.config.import: [shared/all.yml]",
           "spring.config.import: db.yml",
@@ -155,6 +159,10 @@ class ApplicationIndexSeedsTest {
   private String content(String item) {
     if (item.endsWith(".json")) {
       return pick(List.of("[1]", "{\"a\": \"json\"}"));
+    }
+    Node old = Configs.find(shop.state(), NS, item);
+    if (old != null && random.nextBoolean()) {
+      return old.data().utf8().replace("1", "2").replace("0", "1").replace("p: eu", "p: prod");
     }
     Map<String, String> linesByKey = new LinkedHashMap<>();
     for (int count = random.nextInt(4); count > 0; count--) {

@@ -93,6 +93,22 @@ class ApplicationIndexTest {
   }
 
   @Test
+  void aNewValueRescansOnlyIfItCanSelectALayer() {
+    shop.put("application.yml", "env: eu")
+        .put("cart.yml", "a: 1")
+        .put("till.yml", "spring.config.import: lib/${env}.yml")
+        .put("lib/eu.yml", "a: 1")
+        .put("lib/us.yml", "a: 2");
+    IndexedApplication cart = index().entries().get("cart");
+
+    shop.put("application.yml", "env: us");
+
+    assertSame(cart, index().entries().get("cart"));
+    assertEquals(
+        List.of("application.yml", "lib/us.yml", "till.yml"), index().find("till").files());
+  }
+
+  @Test
   void anOlderStateGetsItsOwnIndex() {
     shop.put("till.yml", "a: 1");
     State older = shop.state();

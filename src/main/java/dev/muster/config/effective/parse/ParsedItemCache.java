@@ -85,7 +85,12 @@ public final class ParsedItemCache {
 
   /** Returns a view of the same cache that parses by the client's rules. */
   public ParsedItemCache forClient(ClientSpec client) {
-    return new ParsedItemCache(cache, client.configServer() != null);
+    return forSpring(client.configServer() != null);
+  }
+
+  /** Returns a view of the same cache that parses by Spring's rules, or by Muster's. */
+  public ParsedItemCache forSpring(boolean isSpring) {
+    return new ParsedItemCache(cache, isSpring);
   }
 
   public ParsedItem parse(String item, Content content) {

@@ -66,6 +66,21 @@ class EffectivePollsTest extends EffectiveConfigTestBase {
   }
 
   @Test
+  void aPollThatSkippedAChangeEndsWithTheNewestVersion() throws Exception {
+    put("till.yml", "k: 0");
+    String etag = get("till", "?as=spring").extract().header("ETag");
+    var poll = Http.getAsync(path("till", "?as=spring"), "If-None-Match", etag, "Prefer", "wait=2");
+    awaitWaitingCalls(1);
+
+    put("cart.yml", "k: 1");
+
+    HttpResponse<String> response = awaitResponse(poll);
+    assertEquals(304, response.statusCode());
+    String newest = get("till", "?as=spring").extract().header("ETag");
+    assertEquals(newest, response.headers().firstValue("ETag").orElseThrow());
+  }
+
+  @Test
   void addingOrRemovingLayerWakesPoll() throws Exception {
     put("application.yaml", "k: 0\nmuster.include: 'a/b/c.yaml?'");
     put("a/x.yaml", "k: 1");

@@ -1,0 +1,98 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "app", description = "Show applications, their processes and their configuration.")
+record AppCommands(ConnectionOptions connection, Terminal terminal) {
+  @Command(description = "List the applications with their statuses.")
+  void list() throws IOException {
+    JsonNode list = connection.open().json(connection.request("GET", "applications"));
+    ArrayNode rows = list.withArrayProperty("applications").deepCopy();
+    rows.forEach(row -> ((ObjectNode) row).set("processes", row.at("/counts/total")));
+    terminal.result(
+        list.path("applications"), Terminal.table(rows, "name", "status", "processes", "profiles"));
+    noteOmissions(list);
+  }
+
+  @Command(
+      description = "Show an application's files and processes. Exits with 3 unless it is current.")
+  int status(@Parameters(paramLabel = "APP") String app) throws IOException {
+    JsonNode detail =
+        connection.open().json(connection.itemRequest("GET", "applications", app).linearizable());
+    JsonNode processes = detail.path("processes");
+    StringBuilder text =
+        new StringBuilder(
+            Terminal.details(detail, "name", "status", "loader", "profiles", "files"));
+    text.append("\n\n")
+        .append(
+            processes.isEmpty()
+                ? "No process is known."
+                : Terminal.table(
+                    processes, "client", "instance", "address", "health", "profiles", "status"));
+    for (JsonNode process : processes) {
+      for (JsonNode item : process.path("items")) {
+        if (item.has("failure")) {
+          text.append(
+              "\n%s rejects %s: %s"
+                  .formatted(
+                      process.path("client").asText(),
+                      item.path("name").asText(),
+                      item.path("failure").asText()));
+        }
+      }
+    }
+    terminal.result(detail, text.toString());
+    int total = detail.at("/counts/total").asInt();
+    if (total > processes.size()) {
+      terminal.note("Showing %d of %d processes, worst first.".formatted(processes.size(), total));
+    }
+    noteOmissions(detail);
+    return detail.path("status").asText().equals("current") ? 0 : Cli.EXIT_CHECK_FAILED;
+  }
+
+  @Command(description = "Print the published configuration as the application gets it.")
+  void config(
+      @Parameters(paramLabel = "APP") String app,
+      @Option(names = "--profile", description = "Comma-separated profiles.")
+          @Nullable String profile,
+      @Option(names = "--labels", description = "The client's labels, as in zone=a,tier=gold.")
+          @Nullable String labels,
+      @Option(
+              names = "--as",
+              description =
+                  "properties (default), yaml, flat, typed, env, or json with each value's origin.")
+          @Nullable String form)
+      throws IOException {
+    ApiClient api = connection.open();
+    // Any name has an effective configuration, so a typing error would print the defaults.
+    api.json(connection.itemRequest("GET", "applications", app));
+    ApiRequest request =
+        connection
+            .itemRequest("GET", "effective", app)
+            .param("asApplication", true)
+            .param("profile", profile)
+            .param("labels", labels)
+            .param("as", form != null ? form : terminal.json ? "json" : "properties")
+            .linearizable();
+    try (InputStream body = api.send(request).body()) {
+      terminal.content(body.readAllBytes());
+    }
+  }
+
+  private void noteOmissions(JsonNode response) {
+    if (response.path("filtered").asBoolean()) {
+      terminal.note(Terminal.FILTERED);
+    }
+    if (response.path("truncated").asBoolean()) {
+      terminal.note("Warning: A limit left out some applications or their files.");
+    }
+  }
+}

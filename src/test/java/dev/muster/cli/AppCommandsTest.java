@@ -1,0 +1,76 @@
+package dev.muster.cli;
+
+import static io.restassured.RestAssured.given;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.cluster.Await;
+import io.quarkus.test.junit.QuarkusTest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class AppCommandsTest extends CliFixture {
+  private long put(String item, String content) throws IOException {
+    return ok("config", "put", item, file(item, content), "--json")
+        .json()
+        .path("revision")
+        .asLong();
+  }
+
+  /** Reads as the process {@code cart@one}, which also needs {@code db.yaml}. */
+  private void read() {
+    given()
+        .header("Muster-Client", "cart@one")
+        .get(api("/effective/cart?profile=prod&items=db.yaml"))
+        .then()
+        .statusCode(200);
+  }
+
+  private void report(String target) {
+    given()
+        .header("Muster-Client", "cart@one")
+        .put(api("/reports/" + target))
+        .then()
+        .statusCode(200);
+  }
+
+  private Run awaitStatus(String status) {
+    Await.until(
+        status,
+        () ->
+            run(new ByteArrayOutputStream(), "app", "status", "cart")
+                .out()
+                .contains("status: " + status));
+    return exits(status.equals("current") ? 0 : 3, "app", "status", "cart");
+  }
+
+  @Test
+  void showsWhatAProcessRunsAndRejects() throws IOException {
+    long own = put("cart.yaml", "pool: 1");
+    long shared = put("db.yaml", "host: db1");
+    read();
+    report("cart.yaml?revision=" + own);
+    report("db.yaml?revision=" + shared);
+    assertContains("files: cart.yaml,db.yaml", awaitStatus("current").out());
+    assertEquals(
+        "NAME  STATUS   PROCESSES  PROFILES\ncart  current  1          prod\n",
+        ok("app", "list").out());
+    assertEquals("host=db1\npool=1\n", ok("app", "config", "cart", "--profile", "prod").out());
+
+    long revision = put("db.yaml", "host: ''");
+    awaitStatus("behind");
+    read();
+    report("db.yaml?revision=" + revision + "&failed=No host");
+
+    assertContains("cart@one rejects db.yaml: No host", awaitStatus("rejecting").out());
+  }
+
+  @Test
+  void anUnknownApplicationIsAnError() throws IOException {
+    put("application.yaml", "pool: 1");
+
+    assertContains("'crat'", exits(1, "app", "status", "crat").err());
+    assertContains("'crat'", exits(1, "app", "config", "crat").err());
+  }
+}
