@@ -1,6 +1,6 @@
 import { Alert } from "@patternfly/react-core";
 import { Link, useParams } from "react-router";
-import { encodePath } from "../api/http";
+import { encodePath, type Schemas } from "../api/http";
 import { useApplications } from "./effective/api";
 import { SearchField } from "../ui/SearchField";
 import { Loaded } from "../ui/Loaded";
@@ -8,10 +8,12 @@ import { Screen } from "../ui/Screen";
 import { EmptyHelp } from "../ui/EmptyHelp";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
-import type { Application } from "./api";
+import { StatusLabel } from "./StatusLabel";
 
-const COLUMNS: readonly Column<Application>[] = [
+const COLUMNS: readonly Column<Schemas["Application"]>[] = [
   { name: "Application", cell: ({ name }) => <Link to={encodePath(name)}>{name}</Link> },
+  { name: "Status", width: "8rem", cell: ({ status }) => <StatusLabel status={status} /> },
+  { name: "Processes", width: "7rem", wideOnly: true, cell: ({ counts }) => counts.total },
   { name: "Profiles", cell: ({ profiles }) => profiles.join(", ") },
   {
     name: "Items",

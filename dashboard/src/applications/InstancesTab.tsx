@@ -1,42 +1,29 @@
-import { Alert, Label, Skeleton } from "@patternfly/react-core";
+import { Alert, Skeleton } from "@patternfly/react-core";
 import { Link } from "react-router";
 import { resourceIn, useCan } from "../api/permissions";
 import { useInstances, type Instance } from "../api/instances";
 import { InstanceStatusLabel } from "../ui/StatusLabel";
-import { itemAddress, serviceAddress } from "../ui/addresses";
+import { instanceAddress, itemAddress } from "../ui/addresses";
 import { ProblemAlert } from "../ui/Loaded";
 import { EmptyHelp } from "../ui/EmptyHelp";
 import { Software } from "../ui/Software";
-import { RelativeTime } from "../ui/time";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
-import { useConfigurations, useDeliveries, type Application } from "./api";
-import { matchClients } from "./clients";
-import { deliveriesOf, type Delivery } from "./deliveries";
+import { useApplication, type Application, type Process } from "./api";
+import { StatusLabel } from "./StatusLabel";
 
 interface Props {
   readonly namespace: string;
   readonly application: Application;
 }
 
-/** A registered instance, a configuration client, or both. */
 interface Row {
   readonly name: string;
+  readonly process: Process;
+  /** The details of its instance, if that belongs to the service with the application's name. */
   readonly instance?: Instance;
-  readonly delivery?: Delivery;
-  /** Whether other instances have the same client name, and so the same delivery. */
-  readonly isShared?: boolean;
+  /** Whether other instances have the same client, and so the same status. */
+  readonly isShared: boolean;
 }
-
-const COLORS = {
-  failed: "red",
-  behind: "orange",
-  "needs restart": "yellow",
-  canary: "purple",
-  current: "green",
-} as const;
-
-/** Limits the profiles checked, because finding the shared items of each takes a request. */
-const PROFILES_MAX = 16;
 
 /** The application's instances, with the software version and configuration that each runs. */
 export function InstancesTab(props: Props) {
@@ -71,54 +58,31 @@ function InstanceTable({
   application,
   instances,
 }: Props & { instances: readonly Instance[] }) {
-  const scopes = ["", ...application.profiles.slice(0, PROFILES_MAX)].map((profile) => ({
-    namespace,
-    profile,
-  }));
-  const configurations = useConfigurations(application.name, scopes);
-  const layers = configurations.flatMap(({ data }) =>
-    data ? [...data.layers, ...data.ignored] : [],
-  );
-  const reports = useDeliveries(namespace, [
-    ...new Set([...application.items, ...layers.map(({ item }) => item)]),
-  ]);
-  const queries = [...configurations, ...reports];
-  if (queries.some(({ isPending }) => isPending))
-    return <Skeleton height="8rem" screenreaderText="Loading" />;
+  const { data, error, isPending } = useApplication(namespace, application.name);
+  if (isPending) return <Skeleton height="8rem" screenreaderText="Loading" />;
 
-  const error = queries.find(({ isError }) => isError)?.error;
-  const pages = reports.flatMap(({ data }) => data ?? []);
-  const deliveries = deliveriesOf(pages);
-  // Counts only the application's own items: other applications also load the shared ones.
-  const unregistered = new Set(
-    pages
-      .filter(({ name }) => application.items.includes(name))
-      .flatMap((page) => page.reports.map(({ client }) => client)),
-  );
-  const clients = matchClients(application.name, instances, deliveries.keys());
-  const instanceCounts = new Map<string, number>();
-  for (const client of clients.values()) {
-    unregistered.delete(client);
-    instanceCounts.set(client, (instanceCounts.get(client) ?? 0) + 1);
-  }
-  const rows: Row[] = [
-    ...instances.map((instance) => {
-      const client = clients.get(instance.id) ?? "";
-      const isShared = (instanceCounts.get(client) ?? 0) > 1;
-      return { name: instance.id, instance, delivery: deliveries.get(client), isShared };
-    }),
-    ...[...unregistered].sort().map((name) => ({ name, delivery: deliveries.get(name) })),
-  ];
+  const processes = error?.status === 404 ? [] : (data?.processes ?? []);
+  const byId = new Map(instances.map((instance) => [instance.id, instance]));
+  const clientCounts = new Map<string | undefined, number>();
+  for (const { client } of processes) clientCounts.set(client, (clientCounts.get(client) ?? 0) + 1);
+  const rows: Row[] = processes.map((process) => ({
+    name: process.instance ?? process.client ?? "",
+    process,
+    instance: process.service === application.name ? byId.get(process.instance ?? "") : undefined,
+    isShared: process.client !== undefined && (clientCounts.get(process.client) ?? 0) > 1,
+  }));
 
   return (
     <div className="application-stack">
-      {error && <ProblemAlert title="The configuration status may be incomplete" problem={error} />}
-      {(pages.some(({ next }) => next) || application.profiles.length > PROFILES_MAX) && (
+      {error && error.status !== 404 && (
+        <ProblemAlert title="Could not load the configuration status" problem={error} />
+      )}
+      {!error && data.counts.total > rows.length && (
         <Alert
           isInline
           component="p"
           variant="warning"
-          title="Too many clients or profiles to check them all. Each item lists all its clients."
+          title={`Showing the ${rows.length} processes with the worst status, of ${data.counts.total}.`}
         />
       )}
       {rows.length === 0 ? (
@@ -130,8 +94,8 @@ function InstanceTable({
         <VirtualTable
           label="Instances"
           rows={rows}
-          columns={columnsOf(namespace, application.name)}
-          keyOf={({ name, instance }) => `${instance ? "instance" : "client"} ${name}`}
+          columns={columnsOf(namespace)}
+          keyOf={({ process }) => [process.client, process.service, process.instance].join("/")}
         />
       )}
       {rows.some(({ isShared }) => isShared) && (
@@ -140,25 +104,25 @@ function InstanceTable({
           show the configuration that any of them loaded last.
         </p>
       )}
-      {unregistered.size > 0 && (
+      {rows.some(({ process }) => process.instance === undefined) && (
         <p className="muster-subtle">
           “Client only” rows loaded the configuration but match no registered instance that you can
-          see. They remain for a day after they stop.
+          see.
         </p>
       )}
     </div>
   );
 }
 
-function columnsOf(namespace: string, service: string): Column<Row>[] {
+function columnsOf(namespace: string): Column<Row>[] {
   return [
     {
       name: "Instance",
       width: "minmax(8rem, 2fr)",
-      cell: ({ name, instance }) => (
-        <span title={name}>
-          {instance ? (
-            <Link to={`${serviceAddress(namespace, service)}?instance=${encodeURIComponent(name)}`}>
+      cell: ({ name, process }) => (
+        <span title={process.client ?? name}>
+          {process.service !== undefined ? (
+            <Link to={instanceAddress(namespace, process.service, name)}>
               {name}
             </Link>
           ) : (
@@ -171,46 +135,37 @@ function columnsOf(namespace: string, service: string): Column<Row>[] {
       name: "Health",
       width: "7.5rem",
       wideOnly: true,
-      cell: ({ instance }) =>
+      cell: ({ instance, process }) =>
         instance ? (
           <InstanceStatusLabel instance={instance} />
         ) : (
-          <span className="muster-subtle">client only</span>
+          <span className="muster-subtle">{process.health ?? (process.ended ? "ended" : "client only")}</span>
         ),
     },
     { name: "Version", width: "minmax(5rem, 0.6fr)", cell: ({ instance }) => instance?.version },
     {
       name: "Configuration",
       width: "8rem",
-      cell: ({ delivery, isShared }) => (
-        <Label isCompact color={delivery ? COLORS[delivery.status] : "grey"}>
-          {delivery?.status ?? "no report"}
-          {isShared && " *"}
-        </Label>
+      cell: ({ process, isShared }) => (
+        <StatusLabel status={process.status} suffix={isShared ? " *" : ""} />
       ),
     },
     {
       name: "Revision",
       width: "6rem",
       wideOnly: true,
-      cell: ({ delivery }) => delivery?.revision || "",
+      cell: ({ process }) => process.revision || "",
     },
     {
       name: "Report",
       width: "minmax(8rem, 2.2fr)",
       wideOnly: true,
-      cell: ({ delivery }) =>
-        delivery && (
+      cell: ({ process: { items: [item] } }) =>
+        item && (
           <div className="application-cell">
-            <div title={delivery.report.failure}>
-              Revision {delivery.report.revision} {delivery.report.result.replace("-", " ")}
-              {delivery.report.failure && `: ${delivery.report.failure}`}
-            </div>
+            <div title={item.failure}>{describe(item)}</div>
             <small>
-              <Link to={`${itemAddress(namespace, delivery.item)}?tab=delivery`}>
-                {delivery.item}
-              </Link>{" "}
-              <RelativeTime at={delivery.report.reported} />
+              <Link to={`${itemAddress(namespace, item.name)}?tab=delivery`}>{item.name}</Link>
             </small>
           </div>
         ),
@@ -227,4 +182,11 @@ function columnsOf(namespace: string, service: string): Column<Row>[] {
         ),
     },
   ];
+}
+
+function describe({ revision, published, status, failure }: Process["items"][number]): string {
+  if (failure !== undefined) return `Revision ${revision} failed: ${failure}`;
+  if (revision === 0) return "Not received";
+  if (status !== "behind") return `Revision ${revision} received`;
+  return published === 0 ? "Deleted since" : `Revision ${revision}; ${published} is published`;
 }

@@ -1,6 +1,6 @@
-import { useQueries, useQueryClient } from "@tanstack/react-query";
+import { useQueries, useQuery, useQueryClient } from "@tanstack/react-query";
 import { call, get, type Schemas } from "../api/http";
-import { itemPath, segmentOf } from "../api/items";
+import { itemPath } from "../api/items";
 import { useProposeChange } from "../ui/changeRequests";
 import { showWarnings } from "../ui/warnings";
 import { getEffective } from "./effective/api";
@@ -8,7 +8,8 @@ import { notify } from "../ui/notices";
 import { AUTHOR } from "../ui/stored";
 import { propertiesLine, type Target } from "./targets";
 
-export type Application = Schemas["ApplicationList"]["applications"][number];
+export type Application = Pick<Schemas["Application"], "name" | "profiles" | "items">;
+export type Process = Schemas["ApplicationProcess"];
 
 /** One configuration of an application. An empty profile means that none is requested. */
 export interface Scope {
@@ -17,7 +18,6 @@ export interface Scope {
 }
 
 const PROPERTY = "namespaces/{namespace}/properties/{item}";
-const REPORTS_MAX = 1_000;
 
 export function profileName(profile = ""): string {
   return profile || "no profile";
@@ -35,25 +35,22 @@ export function useConfigurations(app: string, scopes: readonly Scope[]) {
   });
 }
 
-/** The first page of each item's delivery reports. */
-export function useDeliveries(namespace: string, items: readonly string[]) {
-  return useQueries({
-    queries: items.map((name) => ({
-      queryKey: ["applications", "reports", namespace, name],
-      queryFn: ({ signal }: { signal: AbortSignal }) =>
-        get("namespaces/{namespace}/reports/{item}", {
-          path: { namespace, item: name },
-          query: { limit: REPORTS_MAX },
-          signal,
-        }),
-      meta: {
-        watches: [
-          `/muster/deliveries/${namespace}/${segmentOf(name)}`,
-          `/muster/rollouts/${namespace}/${segmentOf(name)}`,
-          `/config/${namespace}/${name}`,
-        ],
-      },
-    })),
+/** An application's processes and what they run. */
+export function useApplication(namespace: string, app: string) {
+  return useQuery({
+    queryKey: ["applications", "detail", namespace, app],
+    queryFn: ({ signal }) =>
+      get("namespaces/{namespace}/applications/{app}", { path: { namespace, app }, signal }),
+    meta: {
+      watches: [
+        "/config",
+        "/services",
+        "/muster/reads",
+        "/muster/processes",
+        "/muster/deliveries",
+        "/muster/rollouts",
+      ].map((branch) => `${branch}/${namespace}`),
+    },
   });
 }
 

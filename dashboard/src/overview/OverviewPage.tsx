@@ -14,6 +14,7 @@ import {
   useFailingServices,
   useHosts,
   useMissedRequests,
+  useRejectedItems,
   useStalledRollouts,
   useZones,
 } from "./api";
@@ -61,6 +62,7 @@ function AllNamespaces({ isStale }: { isStale: boolean }) {
   const rollouts = useStalledRollouts();
   const requests = useMissedRequests();
   const gitSources = useFailedSources();
+  const rejections = useRejectedItems();
   const namespace = useDefaultNamespace();
   const isEmpty = useNamespaces().data?.length === 0;
   const { canWithin } = usePermissions();
@@ -74,8 +76,8 @@ function AllNamespaces({ isStale }: { isStale: boolean }) {
       />
       <AlertPanel
         title="Configuration"
-        detected={configAlerts(rollouts.data, requests.data, gitSources.data)}
-        sources={{ rollouts, "change requests": requests, "Git sources": gitSources }}
+        detected={configAlerts(rollouts.data, requests.data, gitSources.data, rejections.data)}
+        sources={{ rollouts, "change requests": requests, "Git sources": gitSources, "rejected items": rejections }}
         hideIfEmpty
       />
       {isEmpty && canWithin("admin", "/namespaces") ? (

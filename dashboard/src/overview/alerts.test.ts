@@ -207,3 +207,17 @@ test("links a failed Git source and gives the reason", () => {
   expect(alert).toMatchObject({ severity: "warning", link: { to: "/ns/shop/source" } });
   expect(alert?.advice).toContain("no branch");
 });
+
+test("links a rejected item and gives the reason", () => {
+  const rejected = {
+    ...{ namespace: "shop", item: "db.yml", revision: 7, applications: ["cart"] },
+    ...{ processCount: 2, client: "cart@1", failure: "no pool" },
+  };
+  const [alert] = configAlerts([], [], [], [rejected]);
+  expect(alert).toMatchObject({
+    severity: "danger",
+    title: "shop/db.yml: rejected by 2 clients",
+    link: { to: "/ns/shop/configs/db.yml?tab=delivery" },
+  });
+  expect(alert?.advice).toContain("cart@1: no pool");
+});

@@ -1,8 +1,8 @@
 import { LAG_MAX, quorumOf, type ClusterStatus } from "../api/cluster";
 import type { Schemas } from "../api/http";
-import { requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
+import { itemAddress, requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
 import { formatBytes, formatCount, formatList, formatNumber } from "../ui/numbers";
-import type { FailedSource, FailingService, StalledRollout, MissedRequest } from "./api";
+import type { FailedSource, FailingService, StalledRollout, MissedRequest, RejectedItem } from "./api";
 
 export interface Alert {
   readonly severity: "danger" | "warning" | "info";
@@ -64,12 +64,14 @@ export function configAlerts(
   rollouts: readonly StalledRollout[] = [],
   requests: readonly MissedRequest[] = [],
   sources: readonly FailedSource[] = [],
+  rejections: readonly RejectedItem[] = [],
 ): Alert[] {
   // The list has an entry for each item of a change.
   const changes = [...new Map(rollouts.map((each) => [subjectOf(each), each])).values()];
   const halted = changes.filter(isHalted).map(haltedAlert);
   const paused = changes.filter((rollout) => !isHalted(rollout)).map(pausedAlert);
   return [
+    ...truncate(rejections.map(rejectionAlert), "more rejected item"),
     ...truncate(halted, "more halted rollout"),
     ...truncate(sources.map(sourceAlert), "more failed Git source"),
     ...truncate(requests.map(requestAlert), "more overdue change request"),
@@ -295,6 +297,15 @@ function haltedAlert(stalled: StalledRollout): Alert {
       stalled.rollout.why,
     ),
     link: rolloutLink(stalled),
+  };
+}
+
+function rejectionAlert({ namespace, item, processCount, client, failure }: RejectedItem): Alert {
+  return {
+    severity: "danger",
+    title: `${namespace}/${item}: rejected by ${formatCount(processCount, "client")}`,
+    advice: withReason("Correct the item or roll it back.", `${client}: ${failure}`),
+    link: { name: "Delivery", to: `${itemAddress(namespace, item)}?tab=delivery` },
   };
 }
 

@@ -7,6 +7,7 @@ export type FailingService = Schemas["NamespacedService"];
 
 export type StalledRollout = Schemas["NamespacedRollout"];
 export type FailedSource = Schemas["SourceSummary"];
+export type RejectedItem = Schemas["RejectedItem"];
 export type MissedRequest = Schemas["NamespacedRequest"];
 
 export interface FailingServices {
@@ -123,6 +124,16 @@ export function useFailedSources() {
       return (await getAll("sources", "sources", options)).entries;
     },
     meta: { watches: ["/muster/sources"] },
+    refetchInterval: pollEvery(POLL_MILLIS),
+  });
+}
+
+/** Lists the published items, in all namespaces, that processes reject. */
+export function useRejectedItems() {
+  return useQuery({
+    queryKey: ["overview", "rejections"],
+    queryFn: async ({ signal }) => (await get("rejections", { signal })).rejections,
+    meta: { watches: ["/muster/rejections"] },
     refetchInterval: pollEvery(POLL_MILLIS),
   });
 }

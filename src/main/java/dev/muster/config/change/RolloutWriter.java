@@ -24,6 +24,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -251,14 +252,15 @@ public class RolloutWriter {
 
   /** Stores each canary's revision with its history, for {@link Releases#withContentOf}. */
   private static List<Change> notePromotion(State state, ChangeRollout rollout) {
-    return rollout.items().stream()
-        .filter(each -> state.settings().has(Feature.PROCESSES) && !each.isDeletion())
-        .<Change>map(
-            each ->
-                new Change.SetData(
-                    Releases.path(rollout.namespace(), each.item()),
-                    Bytes.utf8(Long.toString(each.revision()))))
-        .toList();
+    List<Change> changes = new ArrayList<>();
+    for (Rollout part : rollout.items()) {
+      if (state.settings().has(Feature.PROCESSES) && !part.isDeletion()) {
+        Path history = Releases.path(rollout.namespace(), part.item());
+        changes.add(new Change.Ensure(history, NodeLifetime.persistent()));
+        changes.add(new Change.SetData(history, Bytes.utf8(Long.toString(part.revision()))));
+      }
+    }
+    return changes;
   }
 
   /** Aborts the rollout, so that all clients receive the published items. */

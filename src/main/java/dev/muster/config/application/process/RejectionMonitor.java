@@ -151,7 +151,7 @@ public final class RejectionMonitor implements LeaderTask {
                 rejection.item()),
         Map.of(
             "item", rejection.item(),
-            "revision", rejection.revision(),
+            "itemRevision", rejection.revision(),
             "applications", applications.listed(),
             "processCount", rejection.failures().size()));
   }

@@ -1,0 +1,273 @@
+package dev.muster.config.application.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.application.ObservedRead;
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.controller.RolloutProgress;
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.delivery.DeliveryQuota;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Publication;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProcessesTest extends ProcessFixture {
+  private static final InstanceKey CART = new InstanceKey("n", "cart", "c1");
+  private static final Instance AT_FIRST_HOST = Instance.of("10.0.0.1", 80);
+  private static final String ITEM = "cart.yml";
+
+  private long revision;
+
+  @BeforeEach
+  void publishItem() {
+    revision = publish("n", ITEM, "pool: 1");
+  }
+
+  /** Another instance of the service, and one of another service, must not be chosen. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "starter,                    cart@c1,         cart, 10.9.9.9, OWN,        ,",
+    "Quarkus extension of 0.3.0, host-7-5f,       cart, 10.9.9.9, OWN,        host-7-5f,",
+    "Java client behind NAT,     host-7-5f,       '',   10.9.9.9, OWN,        , host-7-5f",
+    "Java client of 0.3.0,       host-7-5f,       cart, 10.0.0.1, OWN,        ,",
+    "muster sync,                sync-1a2b,       cart, 10.0.0.1, OWN,        ,",
+    "Spring Cloud Config,        cart@10.0.0.1,   cart, 10.0.0.1, READS_ONCE, ,",
+    "Apollo behind a proxy,      cart@10.0.0.1,   cart, 10.0.0.2, FOREIGN,    ,",
+    "Nacos,                      10.0.0.1,        '',   10.0.0.1, FOREIGN,    ,",
+    "Consul,                     consul@10.0.0.1, '',   10.0.0.1, FOREIGN,    ,"
+  })
+  void joinsAClientWithItsInstance(
+      String description,
+      String client,
+      String application,
+      String address,
+      Kind kind,
+      String inMetadata,
+      String inHeader) {
+    Instance instance =
+        inMetadata == null
+            ? AT_FIRST_HOST
+            : AT_FIRST_HOST.withMetadata("muster.client", inMetadata);
+    register(CART, instance, Health.PASSING, inHeader);
+    register(new InstanceKey("n", "cart", "c2"), Instance.of("10.0.0.2", 80), Health.PASSING, null);
+    register(new InstanceKey("n", "till", "t1"), AT_FIRST_HOST, Health.PASSING, null);
+    read(client, application, address, kind, ITEM);
+    assertEquals(List.of(client + " cart [c1]"), rows(), description);
+  }
+
+  @Test
+  void anAddressThatTwoOwnClientsShareProvesNothing() {
+    register(CART, AT_FIRST_HOST, Health.PASSING, null);
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    read("b", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    assertEquals(List.of("a cart []", "b cart []"), rows());
+  }
+
+  @Test
+  void aRepeatedReadWritesNothing() {
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    long before = store.local().revision();
+    read("a", "cart", "10.0.0.2", Kind.OWN, ITEM);
+    reapAfter(1_000);
+    assertEquals(before, store.local().revision());
+  }
+
+  @Test
+  void aSilentProcessEndsAndIsThenForgotten() {
+    read("gone", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    read("runs", "cart", "10.0.0.2", Kind.OWN, ITEM);
+    watching.add("runs");
+    reapAfter(0);
+    reapAfter(ProcessLimits.OWN_SILENCE_MILLIS - 1);
+    assertFalse(isEnded("gone"));
+    reapAfter(1);
+    assertTrue(isEnded("gone"));
+    reapAfter(ProcessLimits.ENDED_RETENTION_MILLIS);
+    assertEquals(List.of("runs cart []"), rows());
+  }
+
+  @Test
+  void neitherANewLeaderNorASilentNodeEndsAProcessEarly() {
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    reapAfter(0);
+    now += ProcessLimits.SILENCE_MILLIS;
+    electLeader();
+    allNodesRespond = false;
+    reapAfter(0);
+    reapAfter(ProcessLimits.SILENCE_MILLIS - 1);
+    assertFalse(isEnded("a"));
+  }
+
+  @Test
+  void aClientThatReadsOnceRunsAsLongAsItsInstance() {
+    register(CART, AT_FIRST_HOST, Health.PASSING, null);
+    read("cart@10.0.0.1", "cart", "10.0.0.1", Kind.READS_ONCE, ITEM);
+    reapAfter(0);
+    reapAfter(2 * ProcessLimits.UNOBSERVED_MILLIS);
+    assertFalse(isEnded("cart@10.0.0.1"));
+    submit(new Change.Delete(CART.path()));
+    reapAfter(0);
+    assertTrue(isEnded("cart@10.0.0.1"));
+  }
+
+  @Test
+  void readsAreLimitedAndGoWithTheNamespace() {
+    var identity = new Identity("a", "cart", "10.0.0.1", "spring", Kind.READS_ONCE);
+    for (int i = 0; i < ProcessLimits.READS_PER_APPLICATION_MAX + 10; i++) {
+      var client = ClientSpec.of("n", "cart", List.of("p" + i));
+      recorder.record("n", identity, Reading.ofEffective(client, new TreeMap<>()), true);
+      recorder.flush().join();
+    }
+    assertEquals(
+        ProcessLimits.READS_PER_APPLICATION_MAX,
+        Processes.children(store.local(), ObservedRead.path("n").child("cart")).size());
+
+    new Namespaces(store).delete("n", true, NONE).join();
+    assertNull(store.local().tree().find(ObservedRead.path("n")));
+    assertNull(store.local().tree().find(NamespaceNodes.processes("n")));
+  }
+
+  @Test
+  void aRejectionIsReportedOnceAndOutlivesItsProcessUntilAnotherAppliesTheValue() {
+    read("a", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    deliveries.recordReport("n", ITEM, "a", revision, "no pool").join();
+    assertEquals(1, reportRejections());
+    electLeader();
+    long reported = store.local().revision();
+    assertEquals(1, reportRejections());
+    assertEquals(reported, store.local().revision());
+
+    reapAfter(0);
+    reapAfter(ProcessLimits.OWN_SILENCE_MILLIS);
+    assertTrue(isEnded("a"));
+    assertEquals(1, reportRejections());
+
+    read("b", "cart", "10.0.0.2", Kind.OWN, ITEM);
+    deliveries.recordReport("n", ITEM, "b", revision, null).join();
+    assertEquals(0, reportRejections());
+  }
+
+  @Test
+  void theRecordsOfEndedProcessesMakeRoomForRunningOnes() {
+    limitCapacity();
+    read("runs", "cart", "10.0.0.1", Kind.OWN, ITEM);
+    watching.add("runs");
+    deliveries.recordReport("n", ITEM, "runs", revision, null).join();
+    startPodsUntil(() -> DeliveryQuota.isShort(store.local(), store.capacityBytes()), null);
+
+    reapAfter(ProcessLimits.OWN_SILENCE_MILLIS);
+    assertEquals(
+        List.of("runs"),
+        Deliveries.recipients(store.local(), "n", ITEM).stream()
+            .map(Deliveries.Recipient::client)
+            .toList());
+  }
+
+  @Test
+  void anUnhealthyCanaryHaltsAlthoughAnotherNamespacesPodsHaveFilledTheQuota() {
+    limitCapacity();
+    var instance = new InstanceKey("other", "till", "t1");
+    long canary = startCanaryInAnotherNamespace();
+    register(instance, AT_FIRST_HOST, Health.PASSING, "host-7-5f");
+    for (int i = 0; i < 3_100; i++) {
+      deliveries.recordReport("n", ITEM, "cart@pod-" + i, revision, null).join();
+    }
+    assertTrue(Deliveries.recipients(store.local(), "n", ITEM).size() < 3_100, "the quota is full");
+
+    deliveries.recordReport("other", "till.yml", "host-7-5f", canary, null).join();
+    register(instance, AT_FIRST_HOST, Health.CRITICAL, "host-7-5f");
+    RolloutPlan plan = planAfter(60_000);
+    assertEquals(RolloutStatus.HALTED, plan.status());
+    assertEquals("1 canary instance(s) of 'till' turned unhealthy: t1", plan.reason());
+  }
+
+  @Test
+  void aRolloutPausesIfItsCanariesCannotBeRecorded() {
+    limitCapacity();
+    startCanaryInAnotherNamespace();
+    startPodsUntil(
+        () -> DeliveryQuota.dropsCanaries(store.local(), store.capacityBytes()), "no pool");
+    assertEquals(RolloutStatus.PAUSED, planAfter(60_000).status());
+  }
+
+  private void limitCapacity() {
+    submit(new Change.SetDataBudget(2 << 20));
+  }
+
+  private void startPodsUntil(BooleanSupplier condition, String failure) {
+    for (int i = 0; !condition.getAsBoolean(); i++) {
+      assertTrue(i < 10_000, "the quota fills up");
+      deliveries.recordReport("n", ITEM, "cart@pod-" + i, revision, failure).join();
+    }
+  }
+
+  private long startCanaryInAnotherNamespace() {
+    new Namespaces(store).put("other", "", NONE).join();
+    publish("other", "till.yml", "pool: 1");
+    var plan =
+        RolloutPlan.of(RolloutSteps.parse("50:1m,100"), Selector.all(), 0).withHealthGate("till");
+    var content = new Content("application/yaml", Bytes.utf8("pool: 0"));
+    new RolloutWriter(store)
+        .put("other", "till.yml", content, plan, 0, Publication.ANONYMOUS, NONE)
+        .join();
+    return Rollouts.find(store.local(), "other", "till.yml").revision();
+  }
+
+  private RolloutPlan planAfter(long millis) {
+    now += millis;
+    var progress = new RolloutProgress(store, DECODER, () -> now, event -> {});
+    progress.begin(term);
+    progress.tick(0);
+    var rollout = Rollouts.find(store.local(), "other", "till.yml");
+    assertNotNull(rollout, "the canary was not published");
+    return rollout.plan();
+  }
+
+  private long reportRejections() {
+    var monitor = new RejectionMonitor(store, DECODER);
+    monitor.begin(term);
+    assertTrue(monitor.report(store.local()).join());
+    return RejectionMonitor.count(store.local());
+  }
+
+  private boolean isEnded(String client) {
+    return processes().ofClient(client).get(0).isEnded();
+  }
+
+  private List<String> rows() {
+    return processes().all().stream()
+        .map(
+            process ->
+                "%s %s %s"
+                    .formatted(
+                        process.client(),
+                        process.application(),
+                        process.instances().stream().map(RegisteredInstance::id).toList()))
+        .toList();
+  }
+}
