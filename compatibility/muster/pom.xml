@@ -56,6 +56,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <includes>
+            <include>dev/muster/cluster/ApplicationStatus.java</include>
             <include>dev/muster/cluster/Ensemble.java</include>
             <include>dev/muster/cluster/JavaProgram.java</include>
             <include>dev/muster/cluster/CompareCommand.java</include>

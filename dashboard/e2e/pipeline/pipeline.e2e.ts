@@ -72,6 +72,17 @@ test("a pushed commit is announced, approved and rolled out, although the leader
   await expect.poll(() => stable, { timeout: 60_000 }).toEqual(["Hello", "Welcome"]);
   await expect.poll(() => canary).toEqual(["Hello", "Welcome (canary)", "Welcome"]);
   await expect.poll(() => received("config.published")).toBeDefined();
+  for (const node of muster.nodes.filter((each) => each !== leader)) {
+    const application = async () =>
+      (await fetch(`${node.url}/api/v1/namespaces/shop/applications/greeter`)).json();
+    await expect.poll(application).toMatchObject({
+      status: "current",
+      processes: expect.arrayContaining([
+        expect.objectContaining({ client: "a-1", instance: "a-1" }),
+        expect.objectContaining({ client: "b-1", instance: "b-1" }),
+      ]) as unknown,
+    });
+  }
 
   await browser.go(`/ns/shop/configs/${ITEM}?tab=history`);
   await page.getByText(commit.slice(0, 7)).first().waitFor();

@@ -232,6 +232,31 @@ class WebhookEventsIT {
   }
 
   @Test
+  void reportsARejectedValueUntilItIsCorrected() {
+    put(Map.of("url", receiver.url("/"), "events", List.of("config.rejected", "config.recovered")))
+        .statusCode(201);
+    String item = namespace + "/configs/pool";
+    admin().body("many").put(item).then().statusCode(201);
+    String revision = admin().header("Muster-Client", "pod").get(item).header("ETag");
+    admin()
+        .header("Muster-Client", "pod")
+        .queryParam("revision", revision.replace("\"", ""))
+        .queryParam("failed", "hunter2")
+        .put(namespace + "/reports/pool")
+        .then()
+        .statusCode(200);
+    Request rejected = receiver.await(1).get(0);
+    assertEquals("config.rejected", rejected.json().path("type").asText());
+    assertEquals("pool", data(rejected).path("item").asText());
+    assertFalse(rejected.body().contains("hunter2"), rejected.body());
+    admin().get("/q/metrics").then().body(containsString("muster_config_rejected 1.0"));
+
+    admin().body("8").put(item).then().statusCode(200);
+    assertEquals("config.recovered", receiver.await(2).get(1).json().path("type").asText());
+    admin().get("/q/metrics").then().body(containsString("muster_config_rejected 0.0"));
+  }
+
+  @Test
   void goneDisablesUntilTheSameSettingsAreSaved() {
     receiver.respondWith(410);
     put(Map.of("url", receiver.url("/"))).statusCode(201);

@@ -42,18 +42,25 @@ class SpringDiscoveryIT {
   @Test
   void heartbeatsAndIndexSurviveALeaderKill() throws IOException {
     URI muster = Servers.muster();
+    var applications = new ApplicationStatus(Servers.cluster(), List.of());
+    HTTP.put(muster, "/v1/kv/survivor/" + NAME + "/limit", "1").expect(200);
     try (var app =
         start(
             muster,
+            "spring.cloud.consul.config.enabled=true",
+            "spring.cloud.consul.config.prefixes=survivor",
+            "spring.config.import=consul:" + muster.getAuthority(),
             DISCOVERY + "query-passing=true",
             DISCOVERY + "heartbeat.enabled=true",
             DISCOVERY + "heartbeat.use-actuator-health=false",
             DISCOVERY + "heartbeat.reregister-service-on-failure=false")) {
       awaitInstances(app, 1);
+      applications.awaitOneProcess(NAME, "consul", true, "current");
       long index = index(muster);
       Servers.killLeader();
       Await.until(TIMEOUT, () -> "reads succeed", () -> HTTP.get(muster, HEALTH).status() == 200);
       assertEquals(index, index(muster));
+      applications.awaitOneProcess(NAME, "consul", true, "current");
 
       var registration = app.getBean(ConsulRegistration.class);
       HTTP.put(muster, "/v1/agent/check/fail/service:" + registration.getInstanceId(), "")

@@ -248,13 +248,15 @@ class NacosIT {
     MusterProcess leader = leader();
     NamingService naming = connectedTo(leader, () -> naming(cluster.nodes()));
     ConfigService config = connectedTo(leader, () -> config(cluster.nodes(), token));
-    var seen = listen(config, "mode", GROUP);
-    assertTrue(config.publishConfig("mode", GROUP, "before"));
+    var seen = listen(config, "stock.mode", GROUP);
+    assertTrue(config.publishConfig("stock.mode", GROUP, "before"));
     await("before", seen::get);
     naming.registerInstance("stock", instance(1));
     var pushes = subscribe(naming, "stock", GROUP);
     awaitPush(pushes, 1);
     String session = instances("stock").get(0).get("session").asText();
+    var applications = new ApplicationStatus(cluster, List.of("Authorization", "Bearer " + token));
+    applications.awaitOneProcess("stock", "nacos", true, "current");
 
     leader.kill();
     if (cluster.nodes().size() == 1) {
@@ -262,8 +264,9 @@ class NacosIT {
     }
 
     await(false, () -> instances("stock").get(0).get("session").asText().equals(session));
-    publish("mode", "after");
+    publish("stock.mode", "after");
     await("after", seen::get);
+    applications.awaitOneProcess("stock", "nacos", true, "current");
     naming.registerInstance("stock", instance(2));
     awaitPush(pushes, 2);
     assertFalse(pushes.contains(List.<Integer>of()), pushes::toString);

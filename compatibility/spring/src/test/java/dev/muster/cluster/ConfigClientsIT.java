@@ -154,6 +154,7 @@ class ConfigClientsIT implements ConfigServerComparisons, ApolloScenarios {
       await(NAMESPACE + "/services/checkout/instances?health=passing", "checkout-1");
       muster.admin("POST", rollout + "?percent=1&steps=1:1s,100", "");
       await(NAMESPACE + "/history/checkout.yml", "\"release\":2");
+      muster.applications().awaitOneProcess("checkout", "spring", true, "current");
     }
   }
 
@@ -189,22 +190,55 @@ class ConfigClientsIT implements ConfigServerComparisons, ApolloScenarios {
 
   @Test
   @Order(Integer.MAX_VALUE)
-  void clientsSurviveTheLossOfTheLeaderAndThenOfTheQuorum() throws IOException {
+  void clientsSurviveTheLossOfTheLeaderAndThenOfTheQuorum(@TempDir Path files) throws IOException {
     Config apollo = ConfigService.getAppConfig();
     awaitValue(apollo, "limit", "1");
+    ApplicationStatus applications = muster.applications();
+    muster.publish("proxy.yml", "workers: 1");
+    Process sync = startSync("proxy", files);
     try (var spring = springClient("--spring.profiles.active=prod")) {
+      applications.awaitOneProcess("cart", "spring", false, "current");
+      applications.awaitOneProcess("billing", "apollo", false, "current");
+      applications.awaitOneProcess("proxy", "rest", false, "current");
       muster.killLeader();
       muster.awaitQuorum();
+      muster.publish("proxy.yml", "workers: 2");
       muster.publish("cart-prod.yml", "shop.limit: 11");
       muster.publish("billing/eu/application.properties", "limit=3");
+      applications.awaitOneProcess("cart", "spring", false, "behind");
       spring.getBean(ContextRefresher.class).refresh();
       assertEquals("11", spring.getEnvironment().getProperty("shop.limit"));
       awaitValue(apollo, "limit", "3");
+      applications.awaitOneProcess("cart", "spring", false, "current");
+      applications.awaitOneProcess("billing", "apollo", false, "current");
+      applications.awaitOneProcess("proxy", "rest", false, "current");
+    } finally {
+      sync.destroyForcibly();
     }
     muster.killLeader();
     try (var late = springClient("--spring.profiles.active=prod")) {
       assertEquals("11", late.getEnvironment().getProperty("shop.limit"));
     }
+  }
+
+  private static Process startSync(String application, Path directory) throws IOException {
+    var builder =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-jar",
+                MusterProcess.jar().toString(),
+                "sync",
+                "--app=" + application,
+                "--url=" + muster.urls(""),
+                directory.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(Path.of("target", "sync.log").toFile());
+    builder.command().addAll(1, JavaProgram.QUICK_START);
+    builder.environment().keySet().removeIf(name -> name.startsWith("MUSTER_"));
+    builder.environment().put("MUSTER_TOKEN", token);
+    Process process = builder.start();
+    Guardian.guard(process);
+    return process;
   }
 
   static Response spring(String path, String type) throws IOException {

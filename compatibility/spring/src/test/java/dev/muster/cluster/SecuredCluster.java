@@ -102,6 +102,10 @@ final class SecuredCluster implements AutoCloseable {
     assertEquals(200, response.statusCode(), response.body());
   }
 
+  ApplicationStatus applications() {
+    return new ApplicationStatus(cluster, List.of("Authorization", "Bearer " + adminToken));
+  }
+
   String adminToken() {
     return adminToken;
   }

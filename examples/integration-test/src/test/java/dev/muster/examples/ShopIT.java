@@ -81,6 +81,20 @@ class ShopIT {
   }
 
   @Test
+  void eachKindOfClientIsOneProcessWithItsInstance() {
+    for (String application : List.of("cart", "storefront", "kiosk")) {
+      eventually(
+          () ->
+              shop.muster()
+                  .get("/applications/" + application)
+                  .then()
+                  .body("processes.instance", equalTo(List.of(application + "-1")))
+                  .body("processes[0].profiles", equalTo(List.of("prod")))
+                  .body("status", equalTo("current")));
+    }
+  }
+
+  @Test
   void bothServicesGetTheSecret() {
     shop.muster().get("/configs?prefix=secrets/").then().body(containsString("\"secret\":true"));
     shop.catalog("catalog-1")
