@@ -217,7 +217,7 @@ ClientStatus, Listener:
   instance: The ID of the instance that the client has registered; absent if it has none, several or a hidden one
 
 Listener, Subscriber:
-  kind: "How the client watches: `poll` or `stream`"
+  kind: "How the client watches: `poll` or `stream`. A drain also lists clients that only `read`, with their protocol as the `query`"
   userAgent: The client's `User-Agent` header
   query: Distinguishes the client's subscriptions to the same resource, for example by their filters
   confirmed: The revision that the client has confirmed it has; absent if it has confirmed none
