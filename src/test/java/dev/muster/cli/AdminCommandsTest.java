@@ -1,11 +1,14 @@
 package dev.muster.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,27 @@ class AdminCommandsTest extends CliFixture {
     ok("user", "delete", namespace);
     ok("role", "delete", role);
     exits(1, "role", "get", role);
+  }
+
+  @Test
+  void doctorFailsWhileAProcessRejectsAnItem() throws IOException {
+    ok("config", "put", "a.txt", file("a.txt", "many"));
+    String revision = RestAssured.get(api("/configs/a.txt")).header("ETag").replace("\"", "");
+    RestAssured.given()
+        .header("Muster-Client", "pod")
+        .put(api("/reports/a.txt?failed=no&revision=" + revision))
+        .then()
+        .statusCode(200);
+    String item = namespace + "/a.txt";
+    Await.until("doctor names the item", () -> doctor().out().contains(item));
+    assertTrue(exits(3, "doctor").out().matches("(?s).*applications +fail.*"));
+
+    ok("config", "put", "a.txt", file("a.txt", "8"));
+    assertFalse(doctor().out().contains(item));
+  }
+
+  private Run doctor() {
+    return run(new ByteArrayOutputStream(), "doctor");
   }
 
   @Test

@@ -167,7 +167,7 @@ final class EffectiveWatcher implements EffectiveWatch {
     // If only a deletion was rejected, no layer is new. The strongest stable one carries the
     // report.
     Layer carrier =
-        running.containsAll(config.layers())
+        running.size() > config.layers().size() && running.containsAll(config.layers())
             ? config.layers().stream()
                 .filter(layer -> !layer.isCanary())
                 .reduce((weaker, stronger) -> stronger)

@@ -66,6 +66,22 @@ class EffectiveWatchTest extends ClientFixture {
   }
 
   @Test
+  void reportsARejectedDeletionOnTheRemainingLayer() throws Exception {
+    watch();
+    String both =
+        """
+        {"layers":[{"item":"a.yaml","revision":7},{"item":"b.yaml","revision":8}],"ignored":[],
+         "properties":[{"key":"retries","value":"3","item":"b.yaml"}]}""";
+    respond(null, FakeServer.json(200, 8, both).with("ETag", "\"v8\""));
+    expectReport("revision=7");
+    server.respondTo(
+        request -> request.path().endsWith("/reports/b.yaml?revision=8"),
+        FakeServer.json(200, 1, "{}"));
+    respond("\"v8\"", version(9, 7, "unset"));
+    expectReport("revision=7&failed=java.lang.NumberFormatException");
+  }
+
+  @Test
   void reportsANeededRestartAndGoesOnIfTheServerLacksThatResult() throws Exception {
     client.applyEffective(
         EffectiveQuery.ofApp("cart"),
