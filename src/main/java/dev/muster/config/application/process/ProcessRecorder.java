@@ -231,7 +231,8 @@ public final class ProcessRecorder implements AutoCloseable {
       Node node = state.tree().find(path);
       Bytes data = merge(node, entry.getValue()).encode();
       long growth =
-          data.length() - (node == null ? -Limits.NODE_OVERHEAD_BYTES : node.data().length());
+          (long) data.length()
+              - (node == null ? -Limits.NODE_OVERHEAD_BYTES : node.data().length());
       boolean isSame = node != null && !ProcessRecord.isEnded(node) && node.data().equals(data);
       if (!isSame && (growth <= 0 || freeBytes > 0)) {
         freeBytes -= growth;

@@ -206,6 +206,16 @@ class ProcessesTest extends ProcessFixture {
     assertEquals("1 canary instance(s) of 'till' turned unhealthy: t1", plan.reason());
   }
 
+  /** Neither the instance's id nor its address is in the extension's default client name. */
+  @Test
+  void theHealthyCanaryOfAQuarkusApplicationAdvances() {
+    long canary = startCanaryInAnotherNamespace();
+    Instance instance = AT_FIRST_HOST.withMetadata("muster.client", "host-7-5f");
+    register(new InstanceKey("other", "till", "t1"), instance, Health.PASSING, null);
+    deliveries.recordReport("other", "till.yml", "host-7-5f", canary, null).join();
+    assertEquals(75, planAfter(60_000).audience().percent());
+  }
+
   @Test
   void aRolloutPausesIfItsCanariesCannotBeRecorded() {
     limitCapacity();
@@ -230,7 +240,8 @@ class ProcessesTest extends ProcessFixture {
     new Namespaces(store).put("other", "", NONE).join();
     publish("other", "till.yml", "pool: 1");
     var plan =
-        RolloutPlan.of(RolloutSteps.parse("50:1m,100"), Selector.all(), 0).withHealthGate("till");
+        RolloutPlan.of(RolloutSteps.parse("50:1m,75:1h,100"), Selector.all(), 0)
+            .withHealthGate("till");
     var content = new Content("application/yaml", Bytes.utf8("pool: 0"));
     new RolloutWriter(store)
         .put("other", "till.yml", content, plan, 0, Publication.ANONYMOUS, NONE)
