@@ -73,7 +73,7 @@ test("a pushed commit is announced, approved and rolled out, although the leader
   await expect.poll(() => canary).toEqual(["Hello", "Welcome (canary)", "Welcome"]);
   await expect.poll(() => received("config.published")).toBeDefined();
   for (const node of muster.nodes.filter((each) => each !== leader)) {
-    const application = async () =>
+    const application = async (): Promise<unknown> =>
       (await fetch(`${node.url}/api/v1/namespaces/shop/applications/greeter`)).json();
     await expect.poll(application).toMatchObject({
       status: "current",

@@ -594,10 +594,30 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List applications with their profiles and items
-         * @description Applications are inferred from item names. Supports long polling.
+         * List applications with their profiles, items and statuses
+         * @description Lists the applications that have items of their own or have read any. Supports long polling.
          */
         get: operations["listApplications"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/applications/{app}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get an application's files, processes and status
+         * @description Supports long polling. See docs/guides/applications.md.
+         */
+        get: operations["getApplication"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2176,6 +2196,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/rejections": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the published items that processes reject, in all namespaces */
+        get: operations["listRejections"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/rollouts": {
         parameters: {
             query?: never;
@@ -2440,14 +2477,18 @@ export interface components {
             total: number;
         };
         Application: {
-            files: string[];
+            /** @description The number of its processes with each status */
+            counts: components["schemas"]["ProcessCounts"];
             /** @description The names of the application's own items */
             items: string[];
-            loader: components["schemas"]["Loader"];
-            /** @description The application's name, inferred from item names */
+            /** @description The rules by which it finds its files: `spring`, `muster`, `items` if it reads single items, or `unknown` */
+            loader: string;
+            /** @description The application's name */
             name: string;
-            /** @description The profiles that its items or the namespace's defaults mention */
+            /** @description The profiles that its files distinguish or its processes request */
             profiles: string[];
+            /** @description The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes */
+            status: string;
         };
         ApplicationChange: {
             /**
@@ -2477,9 +2518,38 @@ export interface components {
             /** @description The changed secret items that the application reads. Their keys and values are never listed */
             secrets: string[];
         };
+        ApplicationDetail: {
+            /** @description The number of its processes with each status */
+            counts: components["schemas"]["ProcessCounts"];
+            /** @description All items that it reads with any profile or label, including shared and imported ones */
+            files: string[];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
+            /** @description The names of the application's own items */
+            items: string[];
+            /** @description The rules by which it finds its files: `spring`, `muster`, `items` if it reads single items, or `unknown` */
+            loader: string;
+            /** @description The application's name */
+            name: string;
+            /** @description Its processes, those with the worst status first; at most 1,000 */
+            processes: components["schemas"]["ApplicationProcess"][];
+            /** @description The profiles that its files distinguish or its processes request */
+            profiles: string[];
+            /**
+             * Format: int64
+             * @description The revision of this result, which is also its ETag
+             */
+            revision: number;
+            /** @description The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes */
+            status: string;
+            /** @description Whether the search stopped at a limit, so that results may be missing */
+            truncated: boolean;
+        };
         ApplicationList: {
-            /** @description The applications that have items of their own */
+            /** @description The applications that have items of their own or have read any */
             applications: components["schemas"]["Application"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
             /**
              * Format: int64
              * @description The revision of the list, which is also its ETag
@@ -2487,6 +2557,33 @@ export interface components {
             revision: number;
             /** @description Whether the search stopped at a limit, so that results may be missing */
             truncated: boolean;
+        };
+        ApplicationProcess: {
+            /** @description Its instance's address, or else the one that its client connected from */
+            address?: string;
+            /** @description The name of its configuration client; absent for an instance without a known client */
+            client?: string;
+            /** @description Whether it has ended. Such a process is listed only because it rejected what is still published */
+            ended: boolean;
+            /** @description Its instance's health: `passing`, `warning` or `critical` */
+            health?: string;
+            /** @description The ID of its instance; absent if it has none */
+            instance?: string;
+            /** @description Its items that are not current, those with the worst status first */
+            items: components["schemas"]["ProcessItem"][];
+            /** @description The profiles that it requests */
+            profiles: string[];
+            /** @description How it reads its configuration: `rest`, `spring`, `consul`, `nacos` or `apollo` */
+            protocol?: string;
+            /**
+             * Format: int64
+             * @description The newest revision of any item that it uses; 0 if there is none
+             */
+            revision: number;
+            /** @description The service under which it has registered; absent if it has no instance */
+            service?: string;
+            /** @description `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting` */
+            status: string;
         };
         Approval: {
             /** @description When the approval was given (RFC 3339) */
@@ -3230,6 +3327,8 @@ export interface components {
             address: string;
             /** @description The client's `User-Agent` header, or the version that a Nacos or Eureka client reports instead */
             agent: string;
+            /** @description The application that the client runs; absent if it is unknown or hidden from the caller */
+            application?: string;
             /**
              * Format: int32
              * @description The number of subscriptions in which the client has an older revision
@@ -3249,6 +3348,8 @@ export interface components {
              * @description The seconds since a request of the client last arrived or ended
              */
             heardSecondsAgo: number;
+            /** @description The ID of the instance that the client has registered; absent if it has none, several or a hidden one */
+            instance?: string;
             /** @description How the client watches: `poll`, `stream`, or `read` if its requests do not wait for changes */
             kind: string;
             /** @description The first product in `agent`, as `name/version`; absent if there is none */
@@ -4861,6 +4962,8 @@ export interface components {
         Listener: {
             /** @description The client's network address */
             address: string;
+            /** @description The application that the client runs; absent if it is unknown or hidden from the caller */
+            application?: string;
             /** @description Whether the client has an older revision; a polling client is behind until its next poll confirms the new one */
             behind: boolean;
             /** @description The name in the client's `Muster-Client` header; absent if it sends none */
@@ -4877,6 +4980,8 @@ export interface components {
              * @description The seconds since a request of the client last arrived or ended
              */
             heardSecondsAgo: number;
+            /** @description The ID of the instance that the client has registered; absent if it has none, several or a hidden one */
+            instance?: string;
             /** @description How the client watches: `poll` or `stream`. A drain also lists clients that only `read`, with their protocol as the `query` */
             kind: string;
             /** @description The node that the client last contacted */
@@ -4921,8 +5026,6 @@ export interface components {
              */
             total: number;
         };
-        /** @enum {string} */
-        Loader: "SPRING" | "MUSTER" | "ITEMS" | "UNKNOWN";
         Lock: {
             /** @description Whether at least one session holds it */
             held: boolean;
@@ -5743,7 +5846,7 @@ export interface components {
              * @description The stable error code, for programs to match on
              * @enum {string}
              */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "invalid-signature" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-application" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-source" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "unknown-bridge" | "unknown-webhook" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-has-bridges" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "sync-failed" | "sync-blocked" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
             /** @description An explanation of this occurrence; the wording may change */
             detail: string;
             /**
@@ -5755,6 +5858,61 @@ export interface components {
             title: string;
             /** @description The problem type, which is always `about:blank` */
             type?: string;
+        };
+        ProcessCounts: {
+            /**
+             * Format: int32
+             * @description Those that have not loaded what is published
+             */
+            behind: number;
+            /**
+             * Format: int32
+             * @description Those that run what is published
+             */
+            current: number;
+            /**
+             * Format: int32
+             * @description Those that use some of what is published only after a restart
+             */
+            needsRestart: number;
+            /**
+             * Format: int32
+             * @description Those that have reported that they cannot use what they are served
+             */
+            rejecting: number;
+            /**
+             * Format: int32
+             * @description Those that run a canary
+             */
+            rollingOut: number;
+            /**
+             * Format: int32
+             * @description The number of processes
+             */
+            total: number;
+            /**
+             * Format: int32
+             * @description Those about which evidence is missing
+             */
+            unknown: number;
+        };
+        ProcessItem: {
+            /** @description Why the process rejected the revision; absent if it did not */
+            failure?: string;
+            /** @description The item's name */
+            name: string;
+            /**
+             * Format: int64
+             * @description The published revision; 0 if the item does not exist
+             */
+            published: number;
+            /**
+             * Format: int64
+             * @description The revision that the process last received; 0 if it has received none
+             */
+            revision: number;
+            /** @description `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting` */
+            status: string;
         };
         Proclaimed: {
             /** @description The election's name */
@@ -6054,10 +6212,45 @@ export interface components {
         Registrant: {
             /** @description The address that the registration came from; absent for ZooKeeper */
             address?: string;
+            /** @description The name in the registration's `Muster-Client` header; absent if it had none */
+            client?: string;
             /** @description The first product in the client's user agent, as `name/version`; absent if it sent none */
             library?: string;
             /** @description `rest`, `eureka`, `consul`, `nacos` or `zookeeper` */
             protocol: string;
+        };
+        RejectedItem: {
+            /** @description The applications of these processes, as far as they are known */
+            applications: string[];
+            /** @description The first of them by name */
+            client: string;
+            /** @description The reason that this client reported */
+            failure: string;
+            /** @description The item's name */
+            item: string;
+            /** @description The item's namespace */
+            namespace: string;
+            /**
+             * Format: int32
+             * @description The number of processes that reject it
+             */
+            processCount: number;
+            /**
+             * Format: int64
+             * @description The published revision, which processes reject
+             */
+            revision: number;
+        };
+        RejectionList: {
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
+            /** @description The rejected items, sorted by namespace and name; at most 1,000 */
+            rejections: components["schemas"]["RejectedItem"][];
+            /**
+             * Format: int32
+             * @description The number of rejected items
+             */
+            total: number;
         };
         ReleasePage: {
             /** @description The item's hierarchical name, such as `checkout/application.yaml` */
@@ -9724,6 +9917,49 @@ export interface operations {
             503: components["responses"]["Status503"];
         };
     };
+    getApplication: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description The ETag of the client's cached copy */
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
+            };
+            path: {
+                app: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ApplicationDetail"];
+                };
+            };
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
     listBarriers: {
         parameters: {
             query?: {
@@ -11504,6 +11740,8 @@ export interface operations {
             query?: {
                 /** @description The output format. Only `json` includes the origin of each value. `typed` is nested JSON with numbers and booleans, and `env` a `.env` file. `spring` returns the property sources that Spring Cloud Config Server would */
                 as?: "json" | "properties" | "yaml" | "flat" | "typed" | "env" | "spring";
+                /** @description `true` shows what the application gets: it uses the loader and the items with which its processes read */
+                asApplication?: boolean;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
                 /** @description The start of each variable's name, such as `APP_`. Requires `as=env` */
@@ -15321,6 +15559,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description A unique client name, for subscriber lists, canaries and draining */
+                "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
                 /** @description Required if the request names a session */
                 "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_IF_BOUND"];
             };
@@ -16499,6 +16739,41 @@ export interface operations {
                 };
             };
             304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    listRejections: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RejectionList"];
+                };
+            };
             400: components["responses"]["Status400"];
             401: components["responses"]["Status401"];
             403: components["responses"]["Status403"];

@@ -122,9 +122,7 @@ function columnsOf(namespace: string): Column<Row>[] {
       cell: ({ name, process }) => (
         <span title={process.client ?? name}>
           {process.service !== undefined ? (
-            <Link to={instanceAddress(namespace, process.service, name)}>
-              {name}
-            </Link>
+            <Link to={instanceAddress(namespace, process.service, name)}>{name}</Link>
           ) : (
             name
           )}
@@ -139,7 +137,9 @@ function columnsOf(namespace: string): Column<Row>[] {
         instance ? (
           <InstanceStatusLabel instance={instance} />
         ) : (
-          <span className="muster-subtle">{process.health ?? (process.ended ? "ended" : "client only")}</span>
+          <span className="muster-subtle">
+            {process.health ?? (process.ended ? "ended" : "client only")}
+          </span>
         ),
     },
     { name: "Version", width: "minmax(5rem, 0.6fr)", cell: ({ instance }) => instance?.version },
@@ -160,7 +160,11 @@ function columnsOf(namespace: string): Column<Row>[] {
       name: "Report",
       width: "minmax(8rem, 2.2fr)",
       wideOnly: true,
-      cell: ({ process: { items: [item] } }) =>
+      cell: ({
+        process: {
+          items: [item],
+        },
+      }) =>
         item && (
           <div className="application-cell">
             <div title={item.failure}>{describe(item)}</div>

@@ -77,7 +77,12 @@ function AllNamespaces({ isStale }: { isStale: boolean }) {
       <AlertPanel
         title="Configuration"
         detected={configAlerts(rollouts.data, requests.data, gitSources.data, rejections.data)}
-        sources={{ rollouts, "change requests": requests, "Git sources": gitSources, "rejected items": rejections }}
+        sources={{
+          rollouts,
+          "change requests": requests,
+          "Git sources": gitSources,
+          "rejected items": rejections,
+        }}
         hideIfEmpty
       />
       {isEmpty && canWithin("admin", "/namespaces") ? (

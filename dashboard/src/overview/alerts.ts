@@ -2,7 +2,13 @@ import { LAG_MAX, quorumOf, type ClusterStatus } from "../api/cluster";
 import type { Schemas } from "../api/http";
 import { itemAddress, requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
 import { formatBytes, formatCount, formatList, formatNumber } from "../ui/numbers";
-import type { FailedSource, FailingService, StalledRollout, MissedRequest, RejectedItem } from "./api";
+import type {
+  FailedSource,
+  FailingService,
+  StalledRollout,
+  MissedRequest,
+  RejectedItem,
+} from "./api";
 
 export interface Alert {
   readonly severity: "danger" | "warning" | "info";

@@ -211,7 +211,8 @@ class ConfigClientsIT implements ConfigServerComparisons, ApolloScenarios {
       awaitValue(apollo, "limit", "3");
       applications.awaitOneProcess("cart", "spring", false, "current");
       applications.awaitOneProcess("billing", "apollo", false, "current");
-      applications.awaitOneProcess("proxy", "rest", false, "current");
+      // Without a reload command, nothing shows that the new file is in use.
+      applications.awaitOneProcess("proxy", "rest", false, "needs-restart");
     } finally {
       sync.destroyForcibly();
     }
