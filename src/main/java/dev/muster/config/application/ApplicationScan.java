@@ -16,6 +16,7 @@ import dev.muster.config.item.Content;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,7 +44,7 @@ final class ApplicationScan implements Viewer {
 
   private final Set<String> stems = new HashSet<>();
   private final Set<Outline> outlines = new LinkedHashSet<>();
-  private final SortedSet<String> files = new TreeSet<>();
+  private final Set<String> files = new TreeSet<>();
   private final SortedSet<String> consulted = new TreeSet<>();
   private final SortedSet<String> profiles = new TreeSet<>();
   private final Set<SortedMap<String, String>> labelSets = new LinkedHashSet<>();
@@ -86,6 +87,11 @@ final class ApplicationScan implements Viewer {
       boolean isSpring = requests.stream().anyMatch(client -> client.configServer() != null);
       loader = isSpring ? Loader.SPRING : Loader.MUSTER;
       searchAll(requests);
+      // Any client can read under this name without its files, which must not end their checks.
+      if (!ownItems.isEmpty() && Collections.disjoint(files, ownItems)) {
+        requests.add(isSpring ? plain.throughConfigServer() : plain);
+        searchAll(requests);
+      }
     } else if (!readDirectly.isEmpty() && readDirectly.containsAll(ownItems)) {
       loader = Loader.ITEMS;
     } else if (looksLikeSpring(plain, ownItems)) {

@@ -68,6 +68,16 @@ class ApplicationIndexTest {
   }
 
   @Test
+  void aClientThatSkipsAnApplicationsFilesDoesNotEndTheirChecks() {
+    shop.put("till.yml", "a: 1").put("cart.yml", "a: 2");
+    var client =
+        new ClientSpec("shop", "till", List.of(), new TreeMap<>(), List.of("cart.yml"), List.of());
+    shop.observe("till", new ObservedRead.Effective(client));
+
+    assertEquals(1, analyze("till.yml", "a: [").regressions().size());
+  }
+
+  @Test
   void aRegisteredServiceIsAnApplicationAndNoProfile() {
     shop.put("till.yml", "a: 1").put("till-gateway.yml", "a: 2");
     assertEquals(List.of("till"), names());
