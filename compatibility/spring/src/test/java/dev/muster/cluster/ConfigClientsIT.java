@@ -195,9 +195,11 @@ class ConfigClientsIT implements ConfigServerComparisons, ApolloScenarios {
     awaitValue(apollo, "limit", "1");
     ApplicationStatus applications = muster.applications();
     muster.publish("proxy.yml", "workers: 1");
+    muster.publish("till.yml", "open: true");
     Process sync = startSync("proxy", files);
-    try (var spring = springClient("--spring.profiles.active=prod")) {
-      applications.awaitOneProcess("cart", "spring", false, "current");
+    try (var spring = springClient("--spring.profiles.active=prod");
+        var till = springClient("--spring.application.name=till")) {
+      applications.awaitOneProcess("till", "spring", false, "current");
       applications.awaitOneProcess("billing", "apollo", false, "current");
       applications.awaitOneProcess("proxy", "rest", false, "current");
       muster.killLeader();
@@ -205,11 +207,13 @@ class ConfigClientsIT implements ConfigServerComparisons, ApolloScenarios {
       muster.publish("proxy.yml", "workers: 2");
       muster.publish("cart-prod.yml", "shop.limit: 11");
       muster.publish("billing/eu/application.properties", "limit=3");
-      applications.awaitOneProcess("cart", "spring", false, "behind");
+      muster.publish("till.yml", "open: false");
+      applications.awaitOneProcess("till", "spring", false, "behind");
+      till.getBean(ContextRefresher.class).refresh();
       spring.getBean(ContextRefresher.class).refresh();
       assertEquals("11", spring.getEnvironment().getProperty("shop.limit"));
       awaitValue(apollo, "limit", "3");
-      applications.awaitOneProcess("cart", "spring", false, "current");
+      applications.awaitOneProcess("till", "spring", false, "current");
       applications.awaitOneProcess("billing", "apollo", false, "current");
       // Without a reload command, nothing shows that the new file is in use.
       applications.awaitOneProcess("proxy", "rest", false, "needs-restart");
