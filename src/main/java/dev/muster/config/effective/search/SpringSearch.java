@@ -55,7 +55,7 @@ final class SpringSearch {
   private final LayerLoader loader;
   private final List<String> searchFolders;
   private final List<String> baseNames;
-  private final Source root = new Source(null, Section.EMPTY, List.of(), false);
+  private final Source root = new Source(null, Section.EMPTY, List.of(), "", false);
   private final Set<String> loaded = new HashSet<>();
   private int documentCount;
   private int locationCount;
@@ -72,6 +72,7 @@ final class SpringSearch {
     final @Nullable LoadedItem item;
     final Section section;
     final List<ItemLine> including;
+    final String reason;
     boolean isProfileSpecific;
     boolean hasIncluded;
     @Nullable List<String> expandedFor;
@@ -83,7 +84,9 @@ final class SpringSearch {
         @Nullable LoadedItem item,
         Section section,
         List<ItemLine> including,
+        String reason,
         boolean isProfileSpecific) {
+      this.reason = reason;
       this.item = item;
       this.section = section;
       this.including = including;
@@ -103,7 +106,7 @@ final class SpringSearch {
     }
   }
 
-  private record File(String item, Node node, boolean isProfileSpecific) {}
+  private record File(String item, Node node, String reason, boolean isProfileSpecific) {}
 
   private SpringSearch(
       ClientSpec client,
@@ -162,8 +165,7 @@ final class SpringSearch {
       // A canary is a layer even if none of it applies, so that its delivery is recorded.
       if (source.item != null && (isActive(source) || source.item.isCanary())) {
         Section section = isActive(source) ? source.section : Section.EMPTY;
-        String reason = source.including.isEmpty() ? "application" : Layer.INCLUDED;
-        layers.add(source.item.layer(section, reason, -1));
+        layers.add(source.item.layer(section, source.reason, -1));
       }
     }
     return layers;
@@ -227,7 +229,9 @@ final class SpringSearch {
     List<Source> sources = new ArrayList<>();
     if (item != null) {
       for (Section section : item.parsed().sections()) {
-        sources.add(0, new Source(item, section, including, file.isProfileSpecific()));
+        String condition = including.isEmpty() ? section.condition() : "";
+        String reason = condition.isEmpty() ? file.reason() : condition;
+        sources.add(0, new Source(item, section, including, reason, file.isProfileSpecific()));
         checkLimit("documents", ++documentCount, EffectiveLimits.SPRING_DOCUMENTS_MAX);
       }
     }
@@ -240,7 +244,8 @@ final class SpringSearch {
     if (node != null) {
       List<ItemLine> including =
           Stream.concat(source.including.stream(), Stream.of(origin)).toList();
-      source.included.addAll(0, documents(new File(include.item(), node, false), including));
+      source.included.addAll(
+          0, documents(new File(include.item(), node, Layer.INCLUDED, false), including));
     } else if (!include.optional()) {
       throw EffectiveException.missing(include.item(), origin);
     }
@@ -334,15 +339,17 @@ final class SpringSearch {
     if (folder == null) {
       return;
     }
+    String base = path.equals(LayerName.DEFAULTS) ? "defaults" : "application";
+    String reason = profile.isEmpty() ? base : "profile " + profile;
     for (String extension : extensions) {
       Node node = Configs.asItem(folder.child(name.base() + "." + extension));
       if (node != null) {
-        into.add(new File(path + "." + extension, node, !profile.isEmpty()));
+        into.add(new File(path + "." + extension, node, reason, !profile.isEmpty()));
       }
     }
     for (Variant variant : Variant.find(folder, name, extensions, Configs::isItem)) {
       if (variant.mismatchReason(client.labels()) == null) {
-        into.add(new File(variant.item(), variant.node(), !profile.isEmpty()));
+        into.add(new File(variant.item(), variant.node(), variant.describe(), !profile.isEmpty()));
       }
     }
   }

@@ -338,6 +338,14 @@ class EffectiveResourceTest extends EffectiveConfigTestBase {
 
     get("till", "?as=flat").body("v", equalTo("Zürich"), "unread", equalTo("1"));
     get("till", "?as=flat&asApplication=true").body("v", equalTo("ZÃ¼rich"), "unread", nullValue());
+    put("application.yml", "a: 1");
+    put("till.yml", "a: 2\n---\nspring.config.activate.on-profile: prod\na: 3");
+    put("till-prod.yml", "a: 4");
+    get("till", "?profile=prod&asApplication=true")
+        .body(
+            "layers.why",
+            equalTo(
+                List.of("defaults", "application", "profile prod", "application", "profile prod")));
     get("cart", "?as=flat&asApplication=true").body("v", equalTo("Zürich"));
     get("cart", "?items=db.yaml&asApplication=true").statusCode(400);
   }
