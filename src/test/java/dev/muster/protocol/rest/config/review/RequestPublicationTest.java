@@ -94,7 +94,11 @@ class RequestPublicationTest extends ReviewFixture {
         .join();
 
     String all = Http.API + "/change-requests";
-    as(ann).get(all + "?missed=true").then().statusCode(403);
+    as(ann)
+        .get(all + "?missed=true")
+        .then()
+        .body("filtered", equalTo(true))
+        .body("requests.namespace", contains(namespaceName));
     String inNamespace = "requests.findAll { it.namespace == '" + namespaceName + "' }.request";
     as(admin)
         .get(all + "?missed=true")
