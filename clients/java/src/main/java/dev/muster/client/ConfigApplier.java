@@ -19,6 +19,9 @@ public interface ConfigApplier {
   /**
    * Returns whether a watch that starts during a canary offers the canary at once. By default, it
    * offers the stable version first, and the canary as an update.
+   *
+   * <p>Such an applier may learn that a version is invalid only by failing to start. If it rejected
+   * the current version in an earlier process, the watch therefore offers the cached version first.
    */
   default boolean startsOnCanary() {
     return false;

@@ -26,6 +26,12 @@ final class EffectiveWatcher implements EffectiveWatch {
   private static final int FORBIDDEN = 403;
   private static final int UNMERGEABLE = 422;
 
+  /** The suffix of the cache key for the version that the listener rejected last. */
+  private static final String REJECTED = "#rejected";
+
+  /** The suffix for an accepted version that the application has not yet started with. */
+  private static final String UNTRIED = "#untried";
+
   private final Muster.ClientContext context;
   private final ConfigReports reports;
   private final String path;
@@ -36,6 +42,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
   private final PendingRestart pendingRestart = new PendingRestart();
   private @Nullable EffectiveConfig accepted;
+  private boolean isClosed;
 
   EffectiveWatcher(
       Muster.ClientContext context,
@@ -94,8 +101,12 @@ final class EffectiveWatcher implements EffectiveWatch {
       // Apply the stable version first, so the listener validates the canary as an update.
       fetchStable().ifPresent(this::apply);
     }
+    boolean triedCache =
+        !ready.isDone() && listener.startsOnCanary() && wasRejected(version) && offerCached();
     String rejection = apply(version);
-    if (accepted == null && !ready.isDone() && !offerCached()) {
+    // If the cached version failed too, the next start tries the latest one again.
+    record(REJECTED, rejection == null || (triedCache && accepted == null) ? null : version);
+    if (accepted == null && !ready.isDone() && !triedCache && !offerCached()) {
       writeCache(version); // Cache the rejected version, since an offline start has no other.
     }
     report(version.config(), rejection);
@@ -118,20 +129,49 @@ final class EffectiveWatcher implements EffectiveWatch {
     }
     if (failure.status() == UNMERGEABLE) {
       ready.completeExceptionally(failure);
-    } else if (!ready.isDone() && offerCached()) {
+    } else if (!ready.isDone() && (offerUntried() || offerCached())) {
       ready.complete(null);
     } else if (failure.status() == INVALID_QUERY) {
       ready.completeExceptionally(failure);
     }
   }
 
-  /** Offers a version and caches it if accepted. Returns the reason for a rejection. */
+  /**
+   * Offers a version and caches it if accepted. Returns the reason for a rejection.
+   *
+   * <p>If the listener validates a version by starting with it, one that waits for a restart is
+   * cached beside the last one that has run.
+   */
   private @Nullable String apply(Version version) {
     String rejection = offer(version.config());
-    if (rejection == null) {
+    if (rejection == null && !listener.startsOnCanary()) {
       writeCache(version);
+    } else if (rejection == null) {
+      boolean isUntried = pendingRestart.hasUntriedKeys();
+      record(isUntried ? UNTRIED : "", version);
+      if (!isUntried) {
+        record(UNTRIED, null);
+      }
     }
     return rejection;
+  }
+
+  /**
+   * Offers the cached version that waited for a restart, and returns whether it was accepted. It
+   * gets only this one attempt.
+   */
+  private boolean offerUntried() {
+    DiskCache cache = context.cache();
+    ResourceSnapshot untried = cache == null ? null : cache.read(path + UNTRIED);
+    if (cache == null || untried == null) {
+      return false;
+    }
+    cache.delete(path + UNTRIED);
+    if (offer(EffectiveConfig.decode(untried.content(), true)) != null) {
+      return false;
+    }
+    cache.writeWatched(path, untried);
+    return true;
   }
 
   private @Nullable String offer(EffectiveConfig config) {
@@ -203,6 +243,31 @@ final class EffectiveWatcher implements EffectiveWatch {
     return cache == null ? null : cache.read(path);
   }
 
+  /** Returns whether an earlier process that shares the cache rejected this version last. */
+  private boolean wasRejected(Version version) {
+    DiskCache cache = context.cache();
+    ResourceSnapshot rejected = cache == null ? null : cache.read(path + REJECTED);
+    return rejected != null
+        && EffectiveConfig.decode(rejected.content(), false).equals(version.config());
+  }
+
+  /**
+   * Caches a version under a suffix, or removes that entry. Only a listener that starts on whatever
+   * it is offered first needs these entries. Once the watch is closed nothing is recorded, because
+   * the listener of a stopping application may fail on any version.
+   */
+  private synchronized void record(String suffix, @Nullable Version version) {
+    DiskCache cache = context.cache();
+    if (cache == null || isClosed || !listener.startsOnCanary()) {
+      return;
+    }
+    if (version == null) {
+      cache.delete(path + suffix);
+    } else {
+      cache.writeWatched(path + suffix, version.raw());
+    }
+  }
+
   private void writeCache(Version version) {
     DiskCache cache = context.cache();
     if (cache != null) {
@@ -222,6 +287,9 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   @Override
   public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
     mailbox.close();
     poll.close();
     reports.forgetRestarts(this);

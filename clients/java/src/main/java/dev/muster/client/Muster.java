@@ -13,7 +13,6 @@ import dev.muster.client.internal.transport.Call;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -360,19 +359,26 @@ public final class Muster implements AutoCloseable {
   }
 
   /**
-   * Returns the sorted names of the namespace's services. Unlike instances, they are not cached.
+   * Returns the sorted names of the namespace's services. If no server responds, returns the last
+   * known names.
    */
   public List<String> services() {
     requireOpen();
-    String path = ApiPaths.namespace(namespace()) + "/services?limit=" + Limits.INSTANCE_PAGE_SIZE;
-    List<String> names = new ArrayList<>();
-    String cursor = "";
-    do {
-      JsonBody page = JsonBody.of(sendChecked(Call.get(path + cursor)));
-      page.objects("services").forEach(service -> names.add(service.text("name")));
-      cursor = page.has("next") ? "&cursor=" + ApiPaths.encode(page.text("next"), "") : "";
-    } while (!cursor.isEmpty());
-    return names;
+    return Resource.serviceNames(
+        watches.read(Resource.services(namespace(), context.calls)).snapshot());
+  }
+
+  /** Passes the sorted names of the services to the listener, initially and after each change. */
+  public Subscription watchServices(Consumer<List<String>> listener) {
+    requireOpen();
+    return watches.subscribe(
+        Resource.services(namespace(), context.calls),
+        (before, latest) -> {
+          List<String> names = Resource.serviceNames(latest.snapshot());
+          if (before == null || !names.equals(Resource.serviceNames(before.snapshot()))) {
+            listener.accept(names);
+          }
+        });
   }
 
   /** Watches a service without a listener. Read it with {@link ServiceWatch#instances()}. */

@@ -18,8 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class PendingRestart {
   private final Map<String, Set<String>> itemsByKey = new HashMap<>();
 
+  /** The keys that were pending in the first version already. No restart applies them. */
+  private Set<String> keysAtStart = Set.of();
+
   /** Replaces the pending keys after the application has accepted a version. */
   void update(@Nullable EffectiveConfig previous, EffectiveConfig latest, Set<String> keys) {
+    if (previous == null) {
+      keysAtStart = Set.copyOf(keys);
+    }
     List<Layer> known = previous == null ? List.of() : previous.layers();
     List<String> changed = items(latest.layers().stream().filter(layer -> !known.contains(layer)));
     itemsByKey.keySet().retainAll(keys);
@@ -37,6 +43,11 @@ final class PendingRestart {
         items.addAll(changed);
       }
     }
+  }
+
+  /** Returns whether the next start would use a value that the application has not run with. */
+  boolean hasUntriedKeys() {
+    return !keysAtStart.containsAll(itemsByKey.keySet());
   }
 
   /** Returns whether the application uses some of the layer's changes only after a restart. */

@@ -3,14 +3,15 @@ package dev.muster.client;
 import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.ApiResponse;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource that can be read, watched and cached: an item, a service's instances, an election or a
- * group.
+ * A resource that can be read, watched and cached: an item, the services, a service's instances, an
+ * election or a group.
  *
  * @param path below {@code /api/v1/}, with the query; also the cache key
  * @param item the item's name as requested, or empty for other resources
@@ -48,6 +49,20 @@ record Resource(String path, String item, String notFoundCode, Reader reader) {
         ApiPaths.instances(namespace, service) + "?" + selection.query(),
         calls,
         InstanceJson::decode);
+  }
+
+  static Resource services(String namespace, CallExecutor calls) {
+    return list(
+        ApiPaths.namespace(namespace) + "/services?limit=" + Limits.INSTANCE_PAGE_SIZE,
+        calls,
+        Resource::serviceNames);
+  }
+
+  static List<String> serviceNames(ResourceSnapshot snapshot) {
+    return PagedListReader.split(snapshot).stream()
+        .flatMap(page -> JsonBody.of(page).objects("services").stream())
+        .map(service -> service.text("name"))
+        .toList();
   }
 
   static Resource group(String namespace, String group, CallExecutor calls) {

@@ -190,6 +190,18 @@ public final class DiskCache {
     return snapshot;
   }
 
+  /** Removes a resource from the cache, if it is there. */
+  public void delete(String resource) {
+    known.remove(resource);
+    try {
+      if (Files.deleteIfExists(file(resource))) {
+        fileCount.decrementAndGet();
+      }
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "Cannot remove " + resource + " from the cache", e);
+    }
+  }
+
   /** Returns the cached revisions, possibly without content. Reads the disk only once. */
   public @Nullable ResourceSnapshot readMetadata(String resource) {
     ResourceSnapshot found = known.get(resource);
