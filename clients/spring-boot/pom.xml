@@ -24,6 +24,7 @@
 
   <properties>
     <spring-boot4.version>4.2.0</spring-boot4.version>
+    <jasypt.version>3.0.5</jasypt.version>
 
     <!-- The packaged server that the integration tests start. -->
     <muster.jar>${project.basedir}/../../../target/quarkus-app/quarkus-run.jar</muster.jar>

@@ -12,7 +12,7 @@
 
   <artifactId>muster-spring-boot-starter</artifactId>
   <name>Muster for Spring Boot</name>
-  <description>Live configuration, service registration and discovery with Muster for Spring Boot 3.5 and 4</description>
+  <description>Live configuration, service registration and discovery with Muster for Spring Boot 3.2 to 4.2</description>
 
   <dependencies>
     <dependency>
@@ -27,6 +27,17 @@
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-starter-loadbalancer</artifactId>
+      <exclusions>
+        <!-- Only an RSA encrypt.key needs these, and they are twice as large as all the rest. -->
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.springframework.security</groupId>
+          <artifactId>spring-security-rsa</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
 
     <!-- Actuator is optional. Its health API is in one artifact in Boot 3, and in another in Boot 4. -->

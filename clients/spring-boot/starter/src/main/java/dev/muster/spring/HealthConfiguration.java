@@ -11,8 +11,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthEndpoint;
 import org.springframework.boot.actuate.health.HealthIndicator;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -49,7 +49,7 @@ final class HealthConfiguration {
   @ConditionalOnClass(HealthEndpoint.class)
   static final class Boot3 {
     @Bean
-    @ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+    @ConditionalOnProperty(name = ENABLED, havingValue = "true", matchIfMissing = true)
     HealthIndicator musterHealthIndicator(BeanFactory beans) {
       return () -> {
         Status status = Status.of(beans);
@@ -71,7 +71,7 @@ final class HealthConfiguration {
   @ConditionalOnClass(org.springframework.boot.health.actuate.endpoint.HealthEndpoint.class)
   static final class Boot4 {
     @Bean
-    @ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+    @ConditionalOnProperty(name = ENABLED, havingValue = "true", matchIfMissing = true)
     org.springframework.boot.health.contributor.HealthIndicator musterHealthIndicator(
         BeanFactory beans) {
       return () -> {

@@ -9,7 +9,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
@@ -27,11 +27,12 @@ import org.springframework.context.annotation.Import;
 @Import({DiscoveryConfiguration.class, HealthConfiguration.class})
 public final class MusterAutoConfiguration {
   @Bean
-  @ConditionalOnBooleanProperty(
+  @ConditionalOnProperty(
       name = {
         "muster.registration.enabled",
         "spring.cloud.service-registry.auto-registration.enabled"
       },
+      havingValue = "true",
       matchIfMissing = true)
   SelfRegistration musterRegistration(
       @Qualifier(MusterStartup.CLIENT_BEAN) Muster client,

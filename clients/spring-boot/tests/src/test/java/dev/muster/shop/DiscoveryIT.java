@@ -3,15 +3,22 @@ package dev.muster.shop;
 import static dev.muster.shop.Fixture.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.client.Instance;
 import dev.muster.client.Muster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.web.client.RestClient;
 
 /** Tests an application's registration, and its view of other instances. */
@@ -53,5 +60,47 @@ class DiscoveryIT extends Fixture {
 
     context.close();
     assertThat(instances("id")).isEmpty();
+  }
+
+  @Test
+  void balancesByWeightAndAnnouncesNewServices() {
+    var context = start("spring.cloud.discovery.reactive.enabled=false");
+    DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
+    // A gateway builds its routes from what it can see at each heartbeat.
+    List<String> announced = new CopyOnWriteArrayList<>();
+    context.addApplicationListener(
+        event -> {
+          if (event instanceof HeartbeatEvent) {
+            announced.addAll(discovery.getServices());
+          }
+        });
+    assertThat(discovery.getServices()).isEmpty();
+
+    Muster client = context.getBean(Muster.class);
+    client.register(
+        "stock",
+        Instance.of("big", "127.0.0.1", 1).withWeight(90).withVersion("2").withTags("b", "a"));
+    client.register("stock", Instance.of("small", "127.0.0.1", 2).withWeight(10));
+    eventually(() -> assertThat(announced).contains("stock"));
+    eventually(() -> assertThat(discovery.getInstances("STOCK")).hasSize(2));
+    assertThat(discovery.getInstances("stock").get(0).getMetadata())
+        .isEqualTo(Map.of("weight", "90", "version", "2", "tags", "a,b"));
+
+    LoadBalancerClient balancer = context.getBean(LoadBalancerClient.class);
+    assertThat(
+            Stream.generate(() -> balancer.choose("STOCK").getInstanceId())
+                .limit(100)
+                .collect(Collectors.groupingBy(id -> id, Collectors.counting())))
+        .isEqualTo(Map.of("big", 90L, "small", 10L));
+  }
+
+  @Test
+  void doesNotRegisterIfEitherSettingIsOff() {
+    for (String setting :
+        List.of(
+            "muster.registration.enabled",
+            "spring.cloud.service-registry.auto-registration.enabled")) {
+      assertThat(start(setting + "=false").containsBean("musterRegistration")).isFalse();
+    }
   }
 }

@@ -19,14 +19,14 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Gives each test a namespace on one real server, and closes the applications that it starts. */
-abstract class Fixture {
+public abstract class Fixture {
   private static final AtomicInteger NAMESPACES = new AtomicInteger();
-  static final MusterNode NODE = startNode();
+  protected static final MusterNode NODE = startNode();
 
-  final Operator operator =
+  protected final Operator operator =
       new Operator(NODE.uri(), "test-" + NAMESPACES.incrementAndGet()).createNamespace();
   private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
-  @TempDir Path directory;
+  @TempDir protected Path directory;
 
   private static MusterNode startNode() {
     try {
@@ -38,7 +38,7 @@ abstract class Fixture {
   }
 
   @AfterEach
-  void closeApplications() {
+  protected void closeApplications() {
     contexts.forEach(ConfigurableApplicationContext::close);
   }
 
@@ -62,14 +62,18 @@ abstract class Fixture {
   }
 
   ConfigurableApplicationContext start(WebApplicationType type, String... settings) {
-    ConfigurableApplicationContext context =
-        new SpringApplicationBuilder(Shop.class).web(type).run(arguments(settings));
+    return start(new SpringApplicationBuilder(Shop.class).web(type), settings);
+  }
+
+  protected ConfigurableApplicationContext start(
+      SpringApplicationBuilder application, String... settings) {
+    ConfigurableApplicationContext context = application.run(arguments(settings));
     contexts.add(context);
     return context;
   }
 
   /** Publishes shop.yml, and waits until the application reports this result for it. */
-  void publish(String yaml, String result) throws InterruptedException {
+  protected void publish(String yaml, String result) throws InterruptedException {
     operator.put("shop.yml", yaml).awaitReport("shop.yml", result);
   }
 
@@ -79,7 +83,7 @@ abstract class Fixture {
         .stream().<Object>map(instance -> ((Map<?, ?>) instance).get(field)).toList();
   }
 
-  static void eventually(ThrowingRunnable assertion) {
+  protected static void eventually(ThrowingRunnable assertion) {
     Awaitility.await()
         .atMost(Duration.ofSeconds(90))
         .pollInterval(Duration.ofMillis(20))

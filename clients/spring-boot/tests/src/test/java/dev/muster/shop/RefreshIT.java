@@ -160,7 +160,9 @@ class RefreshIT extends Fixture {
       publish("shop.pool-size: 4\n" + fixed, "needs-restart");
       publish("shop.pool-size: 2", "applied");
     }
-    publish("shop.write-only: a", "needs-restart");
-    publish("shop: {write-only: a, pool-size: 5}", "needs-restart");
+    publish("shop.write-only: a", "applied");
+    // Nothing shows where the setter has put the value, so its removal cannot be applied.
+    publish("shop.pool-size: 5", "needs-restart");
+    publish("shop.write-only: b", "applied");
   }
 }

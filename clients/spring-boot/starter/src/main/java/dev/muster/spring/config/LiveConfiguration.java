@@ -7,8 +7,8 @@ import dev.muster.client.EffectiveQuery;
 import dev.muster.client.EffectiveWatch;
 import dev.muster.client.Muster;
 import dev.muster.client.MusterException;
+import dev.muster.spring.internal.Environments;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +20,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.config.ConfigData;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.Environment;
 
 /**
  * Loads an application's values from Muster and keeps them current. The first version is reported
@@ -31,63 +32,73 @@ import org.springframework.core.env.MapPropertySource;
  */
 public final class LiveConfiguration {
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(6);
-  private static final String PROFILE_KEYS = "spring.profiles.";
   private static final int UNMERGEABLE = 422;
 
   private final Muster client;
   private final ConfigurableEnvironment environment;
+  private final Environments environments;
   private final Log log;
   private final KeyReaders readers = new KeyReaders();
-  private final MusterPropertySource source =
-      new MusterPropertySource(new Version(List.of(), key -> {}));
+  private final RefreshScopeBeans scope = new RefreshScopeBeans();
   private final CompletableFuture<Refresher> started = new CompletableFuture<>();
   private volatile @Nullable Watch watch;
+  private volatile ConfigData imported = ConfigData.EMPTY;
   private volatile List<EffectiveConfig.Layer> layers = List.of();
   private volatile Set<String> restartKeys = Set.of();
   private volatile @Nullable String rejection;
 
   public LiveConfiguration(Muster client, ConfigurableEnvironment environment, Log log) {
+    this(client, environment, new Environments(new SpringApplication(), environment), log);
+  }
+
+  public LiveConfiguration(
+      Muster client, ConfigurableEnvironment environment, Environments environments, Log log) {
     this.client = client;
     this.environment = environment;
+    this.environments = environments;
     this.log = log;
   }
 
   /**
-   * Adds the values from a server or the cache to the environment.
+   * Loads the values from a server or the cache, and makes them the content of the import.
    *
-   * @throws StartupException if neither has them and they are not optional, or if they are invalid
+   * @throws StartupException if neither has them and they are not optional
    */
   public void load(Duration timeout, boolean isOptional) {
-    List<String> profiles = profiles();
-    Optional<EffectiveConfig> config = watch(profiles, timeout, isOptional);
-    if (config.isPresent()) {
-      activateProfiles(config.get());
-      if (!profiles.equals(profiles())) {
+    Environment local = environments.local();
+    Optional<EffectiveConfig> config = watch(local, profiles(local), timeout, isOptional);
+    List<EffectiveConfig.Source> activating = sources(config);
+    if (Documents.mentionProfiles(activating)) {
+      List<String> all =
+          profiles(environments.withConfigData(Documents.of(activating, activating)));
+      if (!all.equals(profiles(environments.withConfigData(ConfigData.EMPTY)))) {
         close();
-        config = watch(profiles(), timeout, isOptional);
+        config = watch(local, all, timeout, isOptional);
       }
     }
-    try {
-      source.set(version(config.map(EffectiveConfig::sources).orElse(List.of())));
-    } catch (ConfigRejectedException e) {
-      throw new StartupException(
-          String.valueOf(e.getMessage()), "Correct the configuration in Muster.");
-    }
-    environment.getPropertySources().addBefore(MusterImport.MARKER, source);
-    // Spring Boot has already used these keys.
-    readers.record("spring.profiles", source.getSource());
-    readers.record("spring.application.name", source.getSource());
+    imported = Documents.of(sources(config), activating);
+    Environments.setImport(environment, this::imported);
+    MusterImport.addIfProcessed(environment, imported);
     config.ifPresent(this::onLoaded);
   }
 
-  private List<String> profiles() {
+  /** Returns the documents of the version in use. */
+  public ConfigData imported() {
+    return imported;
+  }
+
+  private static List<EffectiveConfig.Source> sources(Optional<EffectiveConfig> config) {
+    return config.map(EffectiveConfig::sources).orElse(List.of());
+  }
+
+  private static List<String> profiles(Environment environment) {
     String[] active = environment.getActiveProfiles();
     return List.of(active.length > 0 ? active : environment.getDefaultProfiles());
   }
 
   private Optional<EffectiveConfig> watch(
-      List<String> profiles, Duration timeout, boolean isOptional) {
-    String name = environment.getProperty("spring.application.name", "application");
+      Environment local, List<String> profiles, Duration timeout, boolean isOptional) {
+    String name = local.getProperty("spring.application.name", "application");
     Watch latest = new Watch(EffectiveQuery.ofSpringApp(name).withProfiles(profiles));
     watch = latest;
     Optional<EffectiveConfig> config = latest.awaitFirst(timeout);
@@ -106,7 +117,7 @@ public final class LiveConfiguration {
       if (!isOptional) {
         throw new StartupException(
             problem + "\nThere is no cached copy.",
-            "Check muster.url and the credentials, and that the servers are not older than the starter. To start without the configuration, import optional:muster: instead.");
+            "Check muster.url and the credentials, and that the servers are not older than the starter. To start without the configuration, import optional:muster: instead. In a test, set muster.enabled=false.");
       }
       log.warn(problem + ". Starting without it");
     }
@@ -117,33 +128,15 @@ public final class LiveConfiguration {
     return "Muster's namespace " + client.namespace();
   }
 
-  /** Lets Spring Boot process the profiles that Muster's values activate, and their local files. */
-  private void activateProfiles(EffectiveConfig config) {
-    Map<String, Object> keys = new HashMap<>();
-    config
-        .properties()
-        .forEach(
-            (key, property) -> {
-              if (key.startsWith(PROFILE_KEYS)) {
-                keys.put(key, property.value());
-              }
-            });
-    if (!keys.isEmpty()) {
-      environment
-          .getPropertySources()
-          .addBefore(MusterImport.MARKER, new MapPropertySource(MusterPropertySource.NAME, keys));
-      ConfigDataEnvironmentPostProcessor.applyTo(environment);
-    }
-  }
-
-  private Version version(List<EffectiveConfig.Source> sources) {
-    return new Version(sources, key -> readers.record(key, source.getSource()));
-  }
-
   private void onLoaded(EffectiveConfig config) {
     layers = config.layers();
     if (config.isStale()) {
-      log.warn("Cannot read " + location() + ". Starting with the cached " + layers);
+      log.warn(
+          "Starting with the cached "
+              + layers
+              + ", because "
+              + location()
+              + " is unreachable or its version was rejected");
     } else if (layers.isEmpty()) {
       log.warn(location() + " has no items for this application");
     } else {
@@ -153,40 +146,63 @@ public final class LiveConfiguration {
 
   /** Starts to record the keys that beans read. Call it before any bean is created. */
   public void prepare(ConfigurableListableBeanFactory beans) {
-    readers.observe(beans);
+    prepare(beans, environment);
+  }
+
+  /** The same, if Spring Boot has converted the environment to another class since the import. */
+  public void prepare(ConfigurableListableBeanFactory beans, ConfigurableEnvironment converted) {
+    readers.observe(beans, converted);
+    beans.addBeanPostProcessor(scope);
     beans.registerSingleton("musterConfiguration", this);
   }
 
-  /** Reports the initial version as applied, and starts to apply changes. */
+  /** Stops counting the starting thread's reads as part of startup. */
+  public void onBeansCreated() {
+    readers.endStartup();
+  }
+
+  /** Reports the initial version, and starts to apply changes. */
   public void start(ConfigurableApplicationContext context) {
     readers.endStartup();
-    started.complete(new Refresher(context, source, readers));
+    try {
+      started.complete(new Refresher(context, new Reloader(context, environments), readers, scope));
+    } catch (RuntimeException e) {
+      started.completeExceptionally(e); // The watch would otherwise wait forever.
+      throw e;
+    }
   }
 
   /**
    * Reports the initial version as failed unless the application had started, and waits for that.
    */
   public void fail(Throwable cause) {
-    Watch latest = watch;
     String reason = "The application failed to start: " + Rejections.describe(cause);
-    if (started.completeExceptionally(new ConfigRejectedException(reason))
-        && latest != null
-        && latest.first.getNow(Optional.empty()).isPresent()) {
-      latest
-          .subscription
-          .ready()
-          .exceptionally(failure -> null)
-          .completeOnTimeout(null, REPORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-          .join();
+    started.completeExceptionally(new ConfigRejectedException(reason));
+    close();
+  }
+
+  /**
+   * Stops applying changes. Waits briefly for the outcome of the start to be recorded, and for a
+   * change that is being applied.
+   */
+  public void close() {
+    Watch latest = watch;
+    if (latest == null) {
+      return;
+    }
+    if (started.isDone() && latest.first.getNow(Optional.empty()).isPresent()) {
+      awaitBriefly(latest.subscription.ready());
+    }
+    latest.subscription.close();
+    if (started.isDone()) {
+      awaitBriefly(latest.applying);
     }
   }
 
-  /** Stops applying changes. */
-  public void close() {
-    Watch latest = watch;
-    if (latest != null) {
-      latest.subscription.close();
-    }
+  private static void awaitBriefly(CompletableFuture<@Nullable Void> step) {
+    step.exceptionally(failure -> null)
+        .completeOnTimeout(null, REPORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
   }
 
   /** Returns why the values may be outdated, or empty if the last request succeeded. */
@@ -207,6 +223,7 @@ public final class LiveConfiguration {
   private final class Watch implements ConfigApplier {
     final CompletableFuture<Optional<EffectiveConfig>> first = new CompletableFuture<>();
     final EffectiveWatch subscription;
+    volatile CompletableFuture<@Nullable Void> applying = CompletableFuture.completedFuture(null);
 
     Watch(EffectiveQuery query) {
       subscription = client.applyEffective(query, this);
@@ -233,9 +250,14 @@ public final class LiveConfiguration {
     public Set<String> apply(EffectiveConfig config) {
       boolean isFirst = first.complete(Optional.of(config));
       Refresher refresher = awaitStart();
+      applying = new CompletableFuture<>();
       try {
-        if (!isFirst) {
-          restartKeys = refresher.refresh(version(config.sources()));
+        if (isFirst) {
+          refresher.validateUncreatedBeans();
+        } else {
+          ConfigData documents = Documents.of(config.sources(), List.of());
+          restartKeys = refresher.refresh(documents);
+          imported = documents;
           layers = config.layers();
           rejection = null;
         }
@@ -243,6 +265,8 @@ public final class LiveConfiguration {
       } catch (ConfigRejectedException e) {
         rejection = e.getMessage();
         throw e;
+      } finally {
+        applying.complete(null);
       }
     }
 

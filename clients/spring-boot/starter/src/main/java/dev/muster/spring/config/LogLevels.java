@@ -11,6 +11,7 @@ import org.springframework.boot.logging.LoggerGroup;
 import org.springframework.boot.logging.LoggerGroups;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
 
 /** Applies {@code logging.level.*}. Unlike Spring Cloud, it handles groups and removed keys. */
 final class LogLevels {
@@ -21,17 +22,18 @@ final class LogLevels {
 
   LogLevels(ApplicationContext context) {
     this.context = context;
-    this.applied = bind();
+    this.applied = bind(context.getEnvironment());
   }
 
   /** Returns the configured levels, and throws if one is invalid. */
-  Map<String, LogLevel> bind() {
-    return Binder.get(context.getEnvironment())
+  static Map<String, LogLevel> bind(Environment environment) {
+    return Binder.get(environment)
         .bind(PREFIX, Bindable.mapOf(String.class, LogLevel.class))
         .orElseGet(Map::of);
   }
 
-  void apply(Map<String, LogLevel> levels) {
+  void update() {
+    Map<String, LogLevel> levels = bind(context.getEnvironment());
     if (!levels.equals(applied)) {
       applied.keySet().stream()
           .filter(name -> !levels.containsKey(name))

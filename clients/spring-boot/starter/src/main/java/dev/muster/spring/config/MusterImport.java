@@ -1,7 +1,10 @@
 package dev.muster.spring.config;
 
+import dev.muster.spring.internal.Environments;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigDataLoader;
@@ -12,21 +15,23 @@ import org.springframework.boot.context.config.ConfigDataLocationResolverContext
 import org.springframework.boot.context.config.ConfigDataResource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 
 /**
- * The import {@code muster:}. It loads only an empty property source, which marks the rank of
- * Muster's values. {@link LiveConfiguration} inserts them there once all local settings and
- * profiles are known.
+ * The import {@code muster:}. It loads a plain property source for each of Muster's documents, and
+ * an empty one that shows that the application has the import.
  */
 public final class MusterImport extends ConfigDataResource {
-  static final String MARKER = "Config import 'muster:'";
+  private static final String MARKER = "Config import 'muster:'";
 
   private static final String PREFIX = "muster:";
 
   private final boolean isOptional;
+  private final Supplier<?> content;
 
-  private MusterImport(boolean isOptional) {
+  private MusterImport(boolean isOptional, Supplier<?> content) {
     this.isOptional = isOptional;
+    this.content = content;
   }
 
   /** Returns the application's import, or null if it has none. */
@@ -34,6 +39,15 @@ public final class MusterImport extends ConfigDataResource {
     return environment.getPropertySources().get(MARKER) instanceof Marker marker
         ? marker.imported
         : null;
+  }
+
+  /** Adds the documents to an environment in which Spring Boot has already resolved the import. */
+  static void addIfProcessed(ConfigurableEnvironment environment, ConfigData documents) {
+    if (find(environment) != null) {
+      documents
+          .getPropertySources()
+          .forEach(source -> environment.getPropertySources().addAfter(MARKER, source));
+    }
   }
 
   /** Returns whether the application may start without Muster's values. */
@@ -81,14 +95,22 @@ public final class MusterImport extends ConfigDataResource {
             "The import muster: must have nothing after the colon.",
             "Put the server's address in muster.url.");
       }
-      return List.of(new MusterImport(location.isOptional()));
+      Supplier<?> content =
+          context
+              .getBinder()
+              .bind(Environments.IMPORT_KEY, Supplier.class)
+              .orElse(() -> ConfigData.EMPTY);
+      return List.of(new MusterImport(location.isOptional(), content));
     }
   }
 
   static final class Loader implements ConfigDataLoader<MusterImport> {
     @Override
     public ConfigData load(ConfigDataLoaderContext context, MusterImport resource) {
-      return new ConfigData(List.of(new Marker(resource)));
+      ConfigData documents = (ConfigData) resource.content.get();
+      List<PropertySource<?>> sources = new ArrayList<>(documents.getPropertySources());
+      sources.add(new Marker(resource));
+      return new ConfigData(sources, documents::getOptions);
     }
   }
 }

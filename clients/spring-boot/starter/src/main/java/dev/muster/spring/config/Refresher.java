@@ -1,44 +1,77 @@
 package dev.muster.spring.config;
 
 import dev.muster.client.ConfigRejectedException;
-import dev.muster.spring.config.KeyReaders.Reader;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
-import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Validates each version on copies of the affected beans, and then applies it. Not thread-safe. */
 final class Refresher {
   private static final Log LOG = LogFactory.getLog(Refresher.class);
-  private static final String REFRESH_SCOPE = RefreshAutoConfiguration.REFRESH_SCOPE_NAME;
 
   private final ConfigurableApplicationContext context;
-  private final ConfigurableListableBeanFactory beans;
-  private final MusterPropertySource source;
+  private final Reloader reloader;
   private final KeyReaders readers;
+  private final RefreshScopeBeans scope;
   private final LogLevels logLevels;
+  private final FieldAccesses code;
+  private final RestartKeys restartKeys;
+
+  /** Whether the values in use are known to suit the beans that have not been created yet. */
+  private boolean isValidated;
 
   Refresher(
-      ConfigurableApplicationContext context, MusterPropertySource source, KeyReaders readers) {
+      ConfigurableApplicationContext context,
+      Reloader reloader,
+      KeyReaders readers,
+      RefreshScopeBeans scope) {
     this.context = context;
-    this.beans = context.getBeanFactory();
-    this.source = source;
+    this.reloader = reloader;
     this.readers = readers;
+    this.scope = scope;
     this.logLevels = new LogLevels(context);
+    this.code = new FieldAccesses(context);
+    this.restartKeys = new RestartKeys(context, readers, code, new Values(reloader.current()));
+  }
+
+  /**
+   * Checks the values that the application started on against its lazy beans.
+   *
+   * @throws ConfigRejectedException if one of them would fail
+   */
+  void validateUncreatedBeans() {
+    withApplicationClassLoader(
+        () -> {
+          validateUncreatedBeans(reloader.current());
+          isValidated = true;
+          return Set.of();
+        });
+  }
+
+  private void validateUncreatedBeans(ConfigurableEnvironment environment) {
+    ConfigurableEnvironment local = reloader.withoutDocuments();
+    Change change = Change.between(new Values(local), new Values(environment));
+    List<ConfiguredBean> lazy =
+        ConfiguredBean.all(context).stream()
+            .filter(bean -> !exists(bean) && declaresUse(bean, change))
+            .toList();
+    if (!lazy.isEmpty()) {
+      validate(local, environment, lazy);
+    }
   }
 
   /**
@@ -46,149 +79,191 @@ final class Refresher {
    *
    * @throws ConfigRejectedException if it is invalid; the application then has the previous values
    */
-  Set<String> refresh(Version next) {
+  Set<String> refresh(ConfigData documents) {
+    return withApplicationClassLoader(() -> validateAndApply(documents));
+  }
+
+  private Set<String> withApplicationClassLoader(Supplier<Set<String>> action) {
     Thread thread = Thread.currentThread();
     ClassLoader original = thread.getContextClassLoader();
     thread.setContextClassLoader(context.getClassLoader());
     try {
-      return validateAndApply(next);
+      return action.get();
     } finally {
       thread.setContextClassLoader(original);
     }
   }
 
-  private Set<String> validateAndApply(Version next) {
-    Version previous = source.getSource();
-    Values values = valuesOf(next);
-    Map<ConfigurationPropertyName, String> changed = values.differenceFrom(valuesOf(previous));
-    if (changed.isEmpty()) {
-      source.set(next);
-      return restartKeys(values);
-    }
-    Runnable update = prepare(next, changed.keySet());
+  private Set<String> validateAndApply(ConfigData documents) {
+    ConfigurableEnvironment previous = reloader.current();
+    ConfigurableEnvironment next;
     try {
-      update.run();
+      next = reloader.load(documents);
     } catch (RuntimeException e) {
-      source.set(previous);
-      prepare(previous, changed.keySet()).run();
-      throw reject(Rejections.describe(e), e);
+      throw reject(e);
     }
-    Set<String> keys = new TreeSet<>(changed.values());
-    Set<String> restartKeys = restartKeys(values);
-    LOG.info("Configuration changed: " + keys);
-    if (!restartKeys.isEmpty()) {
-      LOG.warn("These keys take effect at the next restart: " + restartKeys);
+    Change change = Change.between(new Values(previous), new Values(next));
+    for (ConfigurationPropertyName name : change.names()) {
+      if (change.after().isUndecryptable(name)) {
+        throw new ConfigRejectedException(Rejections.undecryptable(change.key(name)));
+      }
     }
+    if (!isValidated) {
+      validateUncreatedBeans(next);
+    }
+    List<ConfiguredBean> all = ConfiguredBean.all(context);
+    if (change.names().isEmpty()) {
+      reloader.install(next);
+      return restartKeys.find(all, change.after());
+    }
+
+    List<ConfiguredBean> affected = affected(all, change);
+    Trial trial = validate(previous, next, affected);
+    affected.stream()
+        .filter(bean -> bean.prefix() != null && bean.isOwn())
+        .forEach(bean -> restartKeys.findCopies(bean, all, change.before()));
+    List<ConfiguredBean> rebound = new ArrayList<>();
     try {
-      // With the context as its source, the event would make Spring Cloud rebind every bean again.
-      context.publishEvent(new EnvironmentChangeEvent(source, keys));
-    } catch (RuntimeException e) {
-      LOG.error("A listener failed on the configuration change", e);
+      install(next, change);
+      for (ConfiguredBean bean : affected.stream().filter(ConfiguredBean::isRebindable).toList()) {
+        rebound.add(bean);
+        rebind(bean, change, trial);
+      }
+      scope.replace(context, toRecreate(affected));
+    } catch (RuntimeException | LinkageError e) {
+      undo(previous, change.reversed(), rebound);
+      throw reject(e);
     }
-    return restartKeys;
+    isValidated = true;
+    logLevels.update();
+    Set<String> pending = restartKeys.find(all, change.after());
+    announce(change, pending);
+    return pending;
+  }
+
+  /** Returns the beans that use a changed value, or will once they are created. */
+  private List<ConfiguredBean> affected(List<ConfiguredBean> all, Change change) {
+    Set<String> direct = new HashSet<>();
+    Set<String> dependents = new HashSet<>();
+    for (ConfiguredBean bean : all) {
+      if (readers.isAffected(bean.name(), change) || (!exists(bean) && declaresUse(bean, change))) {
+        direct.add(bean.name());
+        if (bean.isRefreshScoped() || bean.isRebindable()) {
+          dependents.addAll(bean.dependents());
+        }
+      }
+    }
+    boolean isOnlyLogLevels = change.names().stream().allMatch(LogLevels.PREFIX::isAncestorOf);
+    for (ConfiguredBean bean : all) {
+      if (!isOnlyLogLevels
+          && bean.isRefreshScoped()
+          && (!exists(bean) || bean.hasHiddenDependencies())) {
+        direct.add(bean.name());
+        dependents.addAll(bean.dependents());
+      }
+    }
+    return all.stream()
+        .filter(
+            bean ->
+                direct.contains(bean.name())
+                    || (bean.isRefreshScoped() && dependents.contains(bean.name())))
+        .toList();
+  }
+
+  private boolean exists(ConfiguredBean bean) {
+    return context.getBeanFactory().containsSingleton(bean.name()) || scope.contains(bean.name());
+  }
+
+  /** Returns whether the bean's annotations name something that has changed. */
+  private static boolean declaresUse(ConfiguredBean bean, Change change) {
+    Method factory = bean.definition().getResolvedFactoryMethod();
+    boolean isOwn =
+        bean.isOwn()
+            || (factory != null
+                && ConfiguredBean.isOwn(bean.context(), factory.getDeclaringClass().getName()));
+    return (bean.prefix() != null && change.touches(bean.prefix()))
+        || (isOwn
+            && ValuePoint.of(bean).stream().flatMap(ValuePoint::names).anyMatch(change::touches));
   }
 
   /**
-   * Validates a version without changing the application, and returns the action that applies it.
+   * Tries the next environment, and rejects it if a check fails. A check that fails in the same way
+   * with the previous one says nothing about the change. That second trial also calls the setters
+   * with the old values again, which undoes what they did to other objects.
    */
-  private Runnable prepare(Version version, Set<ConfigurationPropertyName> changed) {
-    List<Runnable> steps = new ArrayList<>();
-    steps.add(() -> source.set(version));
-    for (Reader reader : readers.all()) {
-      if (!beans.containsBeanDefinition(reader.bean)
-          || changed.stream().noneMatch(reader::hasRead)) {
-        continue;
-      }
-      List<ValuePoint> points = ValuePoint.of(beans, reader.bean);
-      points.forEach(point -> attempt(version, point::resolve, point + ": "));
-      if (REFRESH_SCOPE.equals(beans.getBeanDefinition(reader.bean).getScope())) {
-        var unused = attempt(version, () -> BeanCopies.create(beans, reader.bean), "");
-      }
-      PropertiesBean bean = PropertiesBean.find(context, reader.bean);
-      Optional<Object> copy =
-          bean == null ? Optional.empty() : attempt(version, bean::bindCopy, "");
-      if (bean != null && copy.isPresent() && bean.isRebindable()) {
-        Object bound = copy.get();
-        steps.add(
-            () -> {
-              boolean isComplete = bean.update(bound, changed, reader::hasRead) && points.isEmpty();
-              reader.isBehind |= !isComplete;
-              // A library may have copied its properties elsewhere, as the web server does.
-              if (bean.isOwn() && !reader.isBehind) {
-                reader.version = version;
-              }
-            });
-      }
+  private Trial validate(
+      ConfigurableEnvironment previous, ConfigurableEnvironment next, List<ConfiguredBean> beans) {
+    Trial trial = new Trial(context, next, beans, code);
+    if (!trial.failures().isEmpty()) {
+      Map<String, String> known = new Trial(context, previous, beans, code).failures();
+      trial
+          .failures()
+          .forEach(
+              (check, reason) -> {
+                if (!reason.equals(known.get(check))) {
+                  throw new ConfigRejectedException(reason);
+                }
+              });
     }
-    attempt(version, logLevels::bind, "")
-        .ifPresent(levels -> steps.add(() -> logLevels.apply(levels)));
-    steps.add(this::recreateRefreshScope);
-    return () -> steps.forEach(Runnable::run);
+    return trial;
   }
 
-  /**
-   * Runs a check against a version, and rejects the version if it fails. Returns empty if the check
-   * also fails with the current values, since it then says nothing about the version.
-   */
-  private <T> Optional<T> attempt(Version version, Supplier<@Nullable T> check, String subject) {
-    try {
-      return source.with(version, () -> Optional.ofNullable(check.get()));
-    } catch (RuntimeException invalid) {
+  private void install(ConfigurableEnvironment environment, Change change) {
+    reloader.install(environment);
+    readers.setCurrent(change.after());
+  }
+
+  private void rebind(ConfiguredBean bean, Change change, Trial trial) {
+    Trial.Copy copy = trial.copyOf(bean);
+    restartKeys.onRebound(
+        bean,
+        change,
+        copy == null
+            ? Set.of(Objects.requireNonNull(bean.prefix()))
+            : Rebinding.run(bean, change, copy, code));
+  }
+
+  /** Beans that the trial left out come first, so that their failure precedes the others' jobs. */
+  private List<String> toRecreate(List<ConfiguredBean> affected) {
+    return affected.stream()
+        .filter(bean -> bean.isRefreshScoped() && exists(bean))
+        .sorted(Comparator.comparing(bean -> !bean.holdsResources()))
+        .map(ConfiguredBean::name)
+        .toList();
+  }
+
+  private void undo(ConfigurableEnvironment previous, Change back, List<ConfiguredBean> rebound) {
+    install(previous, back);
+    Trial trial = new Trial(context, previous, rebound, code);
+    for (ConfiguredBean bean : rebound) {
       try {
-        var unused = check.get();
-      } catch (RuntimeException unrelated) {
-        LOG.debug("Skipping a check that also fails with the current values", unrelated);
-        return Optional.empty();
+        rebind(bean, back, trial);
+      } catch (RuntimeException e) {
+        LOG.error("Cannot initialize " + bean.name() + " with its previous values", e);
       }
-      throw reject(subject + Rejections.describe(invalid), invalid);
     }
   }
 
-  private static ConfigRejectedException reject(String reason, RuntimeException cause) {
+  private void announce(Change change, Set<String> pending) {
+    LOG.info("Configuration changed: " + change.keys());
+    if (!pending.isEmpty()) {
+      LOG.warn("These keys take effect at the next restart: " + pending);
+    }
+    // With the context as its source, the first event would make Spring Cloud rebind every bean.
+    for (Object event :
+        List.of(
+            new EnvironmentChangeEvent(context.getEnvironment(), change.keys()),
+            new RefreshScopeRefreshedEvent())) {
+      try {
+        context.publishEvent(event);
+      } catch (RuntimeException e) {
+        LOG.error("A listener failed on the configuration change", e);
+      }
+    }
+  }
+
+  private static ConfigRejectedException reject(Throwable cause) {
     LOG.debug("The cause of the rejection", cause); // Its message may contain a secret.
-    return new ConfigRejectedException(reason);
-  }
-
-  /**
-   * Creates the beans at once, so that one that fails on another bean's new values is noticed
-   * before the report.
-   */
-  private void recreateRefreshScope() {
-    beans.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll);
-    for (String name : beans.getBeanDefinitionNames()) {
-      BeanDefinition definition = beans.getBeanDefinition(name);
-      if (REFRESH_SCOPE.equals(definition.getScope()) && !definition.isLazyInit()) {
-        beans.getBean(name);
-      }
-    }
-  }
-
-  /** Returns the keys that a reader holds with another value than the given one. */
-  private Set<String> restartKeys(Values values) {
-    Map<Version, Map<ConfigurationPropertyName, String>> changedSince = new HashMap<>();
-    Set<String> keys = new TreeSet<>();
-    for (Reader reader : readers.all()) {
-      if (!isRecreated(reader.bean)) {
-        changedSince
-            .computeIfAbsent(reader.version, version -> values.differenceFrom(valuesOf(version)))
-            .forEach(
-                (name, key) -> {
-                  if (reader.hasRead(name) && !LogLevels.PREFIX.isAncestorOf(name)) {
-                    keys.add(key);
-                  }
-                });
-      }
-    }
-    return keys;
-  }
-
-  private boolean isRecreated(String bean) {
-    String scope =
-        beans.containsBeanDefinition(bean) ? beans.getBeanDefinition(bean).getScope() : null;
-    return REFRESH_SCOPE.equals(scope) || "request".equals(scope);
-  }
-
-  private Values valuesOf(Version version) {
-    return source.with(version, () -> new Values(context.getEnvironment()));
+    return new ConfigRejectedException(Rejections.describe(cause));
   }
 }

@@ -11,6 +11,9 @@ import org.springframework.validation.ObjectError;
 
 /** Describes failures for delivery reports, which must not disclose values. */
 final class Rejections {
+  /** Spring Cloud names the key only in this message. */
+  private static final String UNDECRYPTABLE = "Cannot decrypt: key=";
+
   private Rejections() {}
 
   /** Names the invalid keys if binding failed, and otherwise the bean and the exception's class. */
@@ -23,6 +26,8 @@ final class Rejections {
             .map(Rejections::describe)
             .sorted()
             .collect(Collectors.joining(", "));
+      } else if (cause.getMessage() != null && cause.getMessage().startsWith(UNDECRYPTABLE)) {
+        return undecryptable(cause.getMessage().substring(UNDECRYPTABLE.length()));
       } else if (cause instanceof BindException binding) {
         description =
             binding.getName()
@@ -34,6 +39,10 @@ final class Rejections {
       }
     }
     return description;
+  }
+
+  static String undecryptable(String key) {
+    return key + " is encrypted, and the application cannot decrypt it";
   }
 
   /** Names the constraint instead of using its message, which may quote the value. */

@@ -7,17 +7,19 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 public final class StartupException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  private final String description;
   private final String action;
 
   public StartupException(String description, String action) {
-    super(description);
+    super(description + "\n" + action); // Test reports show only the message.
+    this.description = description;
     this.action = action;
   }
 
   static final class Analyzer extends AbstractFailureAnalyzer<StartupException> {
     @Override
     protected FailureAnalysis analyze(Throwable failure, StartupException cause) {
-      return new FailureAnalysis(cause.getMessage(), cause.action, cause);
+      return new FailureAnalysis(cause.description, cause.action, cause);
     }
   }
 }

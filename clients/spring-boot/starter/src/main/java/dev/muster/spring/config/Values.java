@@ -1,73 +1,110 @@
 package dev.muster.spring.config;
 
+import dev.muster.spring.internal.Environments;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.util.PropertyPlaceholderHelper;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertyResolver;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.PropertySourcesPropertyResolver;
 
-/** The values that an application sees: those of all its sources, with placeholders resolved. */
+/**
+ * The values of an environment, in a form that can be compared. Placeholders are resolved, except
+ * for {@code ${random.*}}, which would always differ.
+ */
 final class Values {
-  private static final PropertyPlaceholderHelper PLACEHOLDERS =
-      new PropertyPlaceholderHelper("${", "}", ":", '\\', true);
+  /**
+   * A value, and where it comes from.
+   *
+   * @param text null if the source failed to decrypt it
+   */
+  private record Value(String source, String key, @Nullable String text) {}
 
-  private final Map<ConfigurationPropertyName, ConfigurationProperty> properties = new HashMap<>();
+  private final Map<ConfigurationPropertyName, Value> values = new HashMap<>();
+  private final PropertyResolver placeholders;
 
-  /** Copies the enumerable sources. That leaves out {@code random.*}, which would always differ. */
   Values(ConfigurableEnvironment environment) {
-    for (ConfigurationPropertySource source :
-        ConfigurationPropertySources.from(environment.getPropertySources())) {
-      if (source instanceof IterableConfigurationPropertySource names) {
-        names.forEach(name -> properties.computeIfAbsent(name, source::getConfigurationProperty));
+    for (PropertySource<?> source : Environments.sourcesOf(environment).toList()) {
+      if (ConfigurationPropertySource.from(source)
+          instanceof IterableConfigurationPropertySource names) {
+        names.forEach(name -> values.computeIfAbsent(name, any -> read(source, names, name)));
       }
     }
+    MutablePropertySources unresolved = new MutablePropertySources();
+    unresolved.addLast(
+        new PropertySource<Object>("values") {
+          @Override
+          public @Nullable Object getProperty(String key) {
+            Value value = values.get(ConfigurationPropertyName.adapt(key, '.'));
+            return value == null ? null : value.text;
+          }
+        });
+    PropertySourcesPropertyResolver resolver = new PropertySourcesPropertyResolver(unresolved);
+    resolver.setIgnoreUnresolvableNestedPlaceholders(true);
+    placeholders = resolver;
   }
 
-  /** Returns the names whose values differ, each with the key that its source uses for it. */
-  Map<ConfigurationPropertyName, String> differenceFrom(Values other) {
-    Map<ConfigurationPropertyName, String> changed = new HashMap<>();
-    for (Values side : List.of(other, this)) {
-      side.properties.forEach(
-          (name, property) -> {
-            if (!Objects.equals(comparable(name), other.comparable(name))) {
-              changed.put(
-                  name,
-                  property.getOrigin() instanceof PropertySourceOrigin origin
-                      ? origin.getPropertyName()
-                      : name.toString());
-            }
-          });
-    }
-    return changed;
-  }
-
-  /** A list element includes its source, because the first source with a list defines all of it. */
-  private @Nullable String comparable(ConfigurationPropertyName name) {
-    ConfigurationProperty property = properties.get(name);
-    if (property == null) {
-      return null;
-    }
-    String value = property.getValue().toString();
+  private static @Nullable Value read(
+      PropertySource<?> source, ConfigurationPropertySource view, ConfigurationPropertyName name) {
     try {
-      value = PLACEHOLDERS.replacePlaceholders(value, this::unresolved);
+      ConfigurationProperty property = view.getConfigurationProperty(name);
+      if (property == null) {
+        return null;
+      }
+      String key =
+          property.getOrigin() instanceof PropertySourceOrigin origin
+              ? origin.getPropertyName()
+              : name.toString();
+      return new Value(source.getName(), key, property.getValue().toString());
+    } catch (RuntimeException undecryptable) {
+      return new Value(source.getName(), name.toString(), null);
+    }
+  }
+
+  Set<ConfigurationPropertyName> names() {
+    return values.keySet();
+  }
+
+  /** Returns the key as its source spells it, or null if the name has no value. */
+  @Nullable String key(ConfigurationPropertyName name) {
+    Value value = values.get(name);
+    return value == null ? null : value.key;
+  }
+
+  boolean isUndecryptable(ConfigurationPropertyName name) {
+    Value value = values.get(name);
+    return value != null && value.text == null;
+  }
+
+  boolean isRandom(ConfigurationPropertyName name) {
+    return comparable(name).contains("${random.");
+  }
+
+  /** Returns a text that differs whenever a reader of the name would get something else. */
+  String comparable(ConfigurationPropertyName name) {
+    Value value = values.get(name);
+    if (value == null || value.text == null) {
+      return value == null ? "unset" : "undecryptable";
+    }
+    String text = value.text;
+    try {
+      text = placeholders.resolvePlaceholders(text);
     } catch (IllegalArgumentException circular) {
       // The text is compared as written. Validation rejects it if a bean uses it.
     }
-    return name.hasIndexedElement() && property.getOrigin() instanceof PropertySourceOrigin origin
-        ? origin.getPropertySource().getName() + '\n' + value
-        : value;
+    // The first source with an element of a list defines the whole list.
+    return (isInList(name) ? value.source : "") + '=' + text;
   }
 
-  private @Nullable String unresolved(String key) {
-    ConfigurationProperty property = properties.get(ConfigurationPropertyName.adapt(key, '.'));
-    return property == null ? null : property.getValue().toString();
+  private static boolean isInList(ConfigurationPropertyName name) {
+    return !name.isEmpty() && (name.isLastElementIndexed() || isInList(name.getParent()));
   }
 }

@@ -1,11 +1,12 @@
 package dev.muster.spring.discovery;
 
 import dev.muster.client.Muster;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -14,8 +15,8 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnDiscoveryEnabled
 public final class DiscoveryConfiguration {
   @Bean
-  MusterDiscoveryClient musterDiscoveryClient(Muster muster) {
-    return new MusterDiscoveryClient(muster);
+  MusterDiscoveryClient musterDiscoveryClient(Muster muster, ApplicationEventPublisher events) {
+    return new MusterDiscoveryClient(muster, events);
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -29,9 +30,7 @@ public final class DiscoveryConfiguration {
 
   /** Without a cache manager, the load balancer would log a warning for each service. */
   @Bean(autowireCandidate = false)
-  @ConditionalOnBooleanProperty(
-      name = "spring.cloud.loadbalancer.cache.enabled",
-      havingValue = false)
+  @ConditionalOnProperty(name = "spring.cloud.loadbalancer.cache.enabled", havingValue = "false")
   LoadBalancerCacheManager musterLoadBalancerCacheManager() {
     return new NoCache();
   }

@@ -1,0 +1,147 @@
+package dev.muster.spring.config;
+
+import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.support.AbstractAutowireCapableBeanFactory;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Gives a {@code @ConfigurationProperties} singleton its new values, within the same lifecycle as
+ * Spring Cloud's rebinder: the bean is destroyed, bound and initialized.
+ *
+ * <p>Only the binding differs. Spring Boot's binder would keep removed values, draw random ones
+ * again, and empty lists while other threads read them. So the setters of the changed properties
+ * get the values that the binder passed to a trial copy. If there is no value or no setter, the
+ * bean takes the copy's field.
+ */
+final class Rebinding {
+  private final Change change;
+  private final Trial.Copy copy;
+  private final FieldAccesses code;
+  private final Set<ConfigurationPropertyName> unapplied = new HashSet<>();
+
+  private Rebinding(Change change, Trial.Copy copy, FieldAccesses code) {
+    this.change = change;
+    this.copy = copy;
+    this.code = code;
+  }
+
+  /**
+   * Rebinds the bean, and throws if a setter or its initialization fails.
+   *
+   * @return the properties that still have their old values
+   */
+  static Set<ConfigurationPropertyName> run(
+      ConfiguredBean bean, Change change, Trial.Copy copy, FieldAccesses code) {
+    AbstractAutowireCapableBeanFactory beans =
+        (AbstractAutowireCapableBeanFactory) bean.context().getBeanFactory();
+    Object live = ConfiguredBean.withoutProxy(beans.getBean(bean.name()));
+    Rebinding rebinding = new Rebinding(change, copy, code);
+    beans.destroyBean(live);
+    try {
+      for (BeanPostProcessor processor : beans.getBeanPostProcessors()) {
+        if (processor instanceof ConfigurationPropertiesBindingPostProcessor) {
+          rebinding.update(live, copy.instance(), Objects.requireNonNull(bean.prefix()));
+        } else {
+          processor.postProcessBeforeInitialization(live, bean.name());
+        }
+      }
+      if (live instanceof InitializingBean initializing) {
+        initializing.afterPropertiesSet();
+      }
+      // A job, for example, is scheduled on the proxy that an earlier processor returns.
+      Object exposed = live;
+      for (BeanPostProcessor processor : beans.getBeanPostProcessors()) {
+        exposed =
+            Objects.requireNonNullElse(
+                processor.postProcessAfterInitialization(exposed, bean.name()), exposed);
+      }
+    } catch (Exception e) {
+      throw new BeanCreationException(bean.name(), "Initialization failed", e);
+    }
+    return rebinding.unapplied;
+  }
+
+  private void update(Object live, Object fresh, ConfigurationPropertyName prefix) {
+    for (BeanProperty property : BeanProperty.of(live.getClass())) {
+      ConfigurationPropertyName name = BeanProperty.nameOf(prefix, property.name());
+      if (!change.touches(name)) {
+        continue;
+      }
+      Object old = property.get(live);
+      Object value = property.get(fresh);
+      if (old != null
+          && value != null
+          && isSameJavaBean(old, value)
+          && !change.names().contains(name)) {
+        update(old, value, name); // In place, because other beans may hold the nested object.
+        continue;
+      }
+      Object bound = copy.boundValues().get(name);
+      keepRandomEntries(name, old, property.setters().isEmpty() ? value : bound);
+      if ((bound == null || !property.set(live, bound)) && !takeFields(live, fresh, property)) {
+        unapplied.add(name);
+      }
+    }
+  }
+
+  private static boolean isSameJavaBean(Object old, Object value) {
+    return old.getClass() == value.getClass() && BeanProperty.isJavaBean(old.getClass());
+  }
+
+  @SuppressWarnings("unchecked") // Both maps belong to the same property.
+  private void keepRandomEntries(
+      ConfigurationPropertyName name, @Nullable Object old, @Nullable Object value) {
+    if (old instanceof Map<?, ?> oldEntries && value instanceof Map<?, ?> entries) {
+      oldEntries.forEach(
+          (key, oldEntry) -> {
+            ConfigurationPropertyName entry =
+                name.append(ConfigurationPropertyName.adapt(String.valueOf(key), '.'));
+            if (!change.touches(entry)
+                && change.setWithin(entry).anyMatch(change.after()::isRandom)) {
+              ((Map<Object, Object>) entries).replace(key, oldEntry);
+            }
+          });
+    }
+  }
+
+  /**
+   * Copies the fields that store the property: the one with its name, and those that its setters
+   * assign.
+   *
+   * @return false if there is none, or if one is static and so has no default to return to
+   */
+  private boolean takeFields(Object live, Object fresh, BeanProperty property) {
+    Set<String> assigned = code.fieldsAssignedBy(property.setters());
+    List<Field> fields = new ArrayList<>();
+    ReflectionUtils.doWithFields(
+        live.getClass(),
+        fields::add,
+        field ->
+            field.getName().equalsIgnoreCase(property.name())
+                || assigned.contains(field.getName()));
+    boolean isComplete = !fields.isEmpty();
+    VarHandle.releaseFence(); // The fields may not be volatile, and other threads read them.
+    for (Field field : fields) {
+      if (Modifier.isStatic(field.getModifiers()) || !field.trySetAccessible()) {
+        isComplete = false;
+      } else {
+        ReflectionUtils.setField(field, live, ReflectionUtils.getField(field, fresh));
+      }
+    }
+    return isComplete;
+  }
+}

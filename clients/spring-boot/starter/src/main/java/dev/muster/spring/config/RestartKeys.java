@@ -1,0 +1,107 @@
+package dev.muster.spring.config;
+
+import dev.muster.spring.config.KeyReaders.Reads;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Finds the keys whose old values are still in use somewhere. Not thread-safe. */
+final class RestartKeys {
+  private final ConfigurableApplicationContext context;
+  private final KeyReaders readers;
+  private final FieldAccesses code;
+  private final Values initial;
+
+  private record Copier(String bean, String properties) {}
+
+  private record Property(String bean, ConfigurationPropertyName name) {}
+
+  /** The values that beans took out of properties beans while they were created. */
+  private final Map<Copier, Reads> copies = new HashMap<>();
+
+  /** The properties that rebinding could not update. */
+  private final Map<Property, Reads> unapplied = new HashMap<>();
+
+  RestartKeys(
+      ConfigurableApplicationContext context,
+      KeyReaders readers,
+      FieldAccesses code,
+      Values initial) {
+    this.context = context;
+    this.readers = readers;
+    this.code = code;
+    this.initial = initial;
+  }
+
+  /** Records what other beans have copied from a properties bean that is about to change. */
+  void findCopies(ConfiguredBean properties, List<ConfiguredBean> all, Values values) {
+    Set<String> dependents = properties.dependents();
+    for (ConfiguredBean bean : all) {
+      if (dependents.contains(bean.name()) && bean != properties && !bean.isRecreated()) {
+        copies.computeIfAbsent(
+            new Copier(bean.name(), properties.name()),
+            copier -> new Reads(code.copiedBy(bean, properties), values));
+      }
+    }
+  }
+
+  /** Records the properties that a bean did not take from a change, and forgets those it took. */
+  void onRebound(ConfiguredBean bean, Change change, Set<ConfigurationPropertyName> left) {
+    unapplied
+        .keySet()
+        .removeIf(
+            old ->
+                old.bean.equals(bean.name())
+                    && change.touches(old.name)
+                    && !left.contains(old.name));
+    left.forEach(
+        name ->
+            unapplied.putIfAbsent(
+                new Property(bean.name(), name), new Reads(Set.of(name), change.before())));
+  }
+
+  /** Returns the keys that a reader holds with another value than the given one. */
+  Set<String> find(List<ConfiguredBean> beans, Values current) {
+    Map<String, Reads> held = new HashMap<>(readers.all());
+    for (ConfiguredBean bean : beans) {
+      if (bean.isRecreated()) {
+        held.remove(bean.name());
+      } else if (bean.isOwn() && bean.isRebindable()) {
+        // A library may have copied its properties elsewhere, as the web server does.
+        held.computeIfPresent(bean.name(), (name, reads) -> injected(bean, reads));
+      }
+    }
+    Map<Values, Change> changes = new HashMap<>();
+    Set<String> keys = new TreeSet<>();
+    for (Reads reads :
+        Stream.of(held.values(), copies.values(), unapplied.values())
+            .flatMap(Collection::stream)
+            .toList()) {
+      Change change =
+          changes.computeIfAbsent(
+              Objects.requireNonNullElse(reads.values(), initial),
+              old -> Change.between(old, current));
+      change.names().stream()
+          .filter(reads::include)
+          .filter(name -> !LogLevels.PREFIX.isAncestorOf(name))
+          .filter(name -> !Libraries.follows(context, name, change))
+          .forEach(name -> keys.add(change.key(name)));
+    }
+    return keys;
+  }
+
+  /** Rebinding does not inject {@code @Value} again. */
+  private static Reads injected(ConfiguredBean bean, Reads reads) {
+    return new Reads(
+        ValuePoint.of(bean).stream().flatMap(ValuePoint::names).collect(Collectors.toSet()),
+        reads.values());
+  }
+}
