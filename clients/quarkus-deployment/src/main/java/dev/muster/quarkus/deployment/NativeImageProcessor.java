@@ -24,6 +24,7 @@ class NativeImageProcessor {
   static final List<String> SERVICES =
       List.of(
           "io.smallrye.stork.spi.config.ConfigProvider",
+          "io.smallrye.stork.spi.internal.LoadBalancerLoader",
           "io.smallrye.stork.spi.internal.ServiceDiscoveryLoader",
           "io.smallrye.stork.spi.internal.ServiceRegistrarLoader",
           "org.eclipse.microprofile.rest.client.spi.RestClientListener");

@@ -20,6 +20,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -98,6 +100,12 @@ class AppIT {
       assertTrue(
           discover(cart).stream().anyMatch(instance -> instance.getId() == first.getId()),
           "an unchanged instance keeps its id");
+      assertEquals(
+          Map.of("10.0.0.1", 10L, "10.0.0.2", 70L),
+          Stream.generate(() -> cart.selectInstance().await().atMost(TIMEOUT).getHost())
+              .limit(80)
+              .collect(Collectors.groupingBy(host -> host, Collectors.counting())),
+          "calls follow the weights");
       second.close();
       Await.until("gone", () -> discover(cart).size() == 1);
 

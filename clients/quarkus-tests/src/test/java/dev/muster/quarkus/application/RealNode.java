@@ -32,6 +32,7 @@ public final class RealNode implements QuarkusTestResourceLifecycleManager {
           Map.entry("muster.url", node.uri().toString()),
           Map.entry("muster.cache-directory", directory.resolve("cache").toString()),
           Map.entry("stork.cart.service-discovery.type", "muster"),
+          Map.entry("stork.cart.load-balancer.type", "muster"),
           Map.entry("stork.cart.service-registrar.type", "muster"),
           Map.entry("stork.cart.service-registrar.ttl-seconds", "30"),
           Map.entry("stork.cart.service-registrar.zone", "eu-1a"),

@@ -4,6 +4,7 @@ import dev.muster.quarkus.Classpath;
 import dev.muster.quarkus.Connection;
 import io.smallrye.stork.Stork;
 import io.smallrye.stork.api.ServiceDefinition;
+import io.smallrye.stork.spi.config.SimpleServiceConfig.SimpleLoadBalancerConfig;
 import io.smallrye.stork.spi.config.SimpleServiceConfig.SimpleServiceDiscoveryConfig;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.client.ClientRequestContext;
@@ -46,7 +47,9 @@ public final class DefaultDiscovery implements RestClientListener, ClientRequest
       if (stork.getServiceOptional(name).isEmpty()) {
         stork.defineIfAbsent(
             name,
-            ServiceDefinition.of(new SimpleServiceDiscoveryConfig(Attributes.TYPE, Map.of())));
+            ServiceDefinition.of(
+                new SimpleServiceDiscoveryConfig(Attributes.TYPE, Map.of()),
+                new SimpleLoadBalancerConfig(Attributes.TYPE, Map.of())));
       }
     }
   }

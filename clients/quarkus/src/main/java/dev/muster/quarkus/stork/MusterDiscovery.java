@@ -29,6 +29,8 @@ import java.util.stream.Collectors;
  * object and id, so Stork keeps its statistics. Thread-safe.
  */
 final class MusterDiscovery implements ServiceDiscovery {
+  static final String WEIGHT = "muster-weight";
+
   /** How long a lookup waits for the first list. */
   private static final Duration FIRST_LIST_TIMEOUT =
       Duration.ofMillis(Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT);
@@ -86,7 +88,7 @@ final class MusterDiscovery implements ServiceDiscovery {
   private ServiceInstance toStorkInstance(Instance instance) {
     Map<String, String> labels = new HashMap<>(instance.metadata());
     labels.put("muster-id", instance.id());
-    labels.put("muster-weight", Integer.toString(instance.weight()));
+    labels.put(WEIGHT, Integer.toString(instance.weight()));
     labels.put("muster-tags", String.join(",", instance.tags()));
     putIfNotEmpty(labels, "muster-zone", instance.zone());
     putIfNotEmpty(labels, "muster-region", instance.region());
