@@ -33,6 +33,7 @@ class DiscoveryIT extends Fixture {
             "management.health.diskspace.path=" + disk,
             "management.endpoint.health.show-details=always",
             "muster.registration.health-interval=100ms",
+            "muster.registration.version=7",
             "muster.registration.zone=eu-1a");
     int port = context.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
     DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
@@ -44,7 +45,8 @@ class DiscoveryIT extends Fixture {
     assertThat(self.getUri()).hasToString("http://127.0.0.1:" + port);
     assertThat(context.getBean(Muster.class).clientName())
         .isEqualTo("shop@" + self.getInstanceId());
-    assertThat(self.getMetadata()).isEqualTo(Map.of("zone", "eu-1a", "weight", "1"));
+    assertThat(self.getMetadata())
+        .isEqualTo(Map.of("zone", "eu-1a", "weight", "1", "version", "7"));
     assertThat(context.getBean(ReactiveDiscoveryClient.class).getInstances("shop").blockFirst())
         .isEqualTo(self);
     RestClient shop = context.getBean(RestClient.Builder.class).baseUrl("http://shop").build();
@@ -92,6 +94,23 @@ class DiscoveryIT extends Fixture {
                 .limit(100)
                 .collect(Collectors.groupingBy(id -> id, Collectors.counting())))
         .isEqualTo(Map.of("big", 90L, "small", 10L));
+  }
+
+  @Test
+  void canPreferItsOwnZone() {
+    var context =
+        start(
+            "spring.cloud.discovery.reactive.enabled=false",
+            "spring.cloud.loadbalancer.configurations=zone-preference",
+            "muster.registration.zone=b");
+    Muster client = context.getBean(Muster.class);
+    client.register("stock", Instance.of("far", "127.0.0.1", 1).withZone("a"));
+    client.register("stock", Instance.of("near", "127.0.0.1", 2).withZone("b"));
+    eventually(
+        () -> assertThat(context.getBean(DiscoveryClient.class).getInstances("stock")).hasSize(2));
+    LoadBalancerClient balancer = context.getBean(LoadBalancerClient.class);
+    assertThat(Stream.generate(() -> balancer.choose("stock").getInstanceId()).limit(4))
+        .containsOnly("near");
   }
 
   @Test

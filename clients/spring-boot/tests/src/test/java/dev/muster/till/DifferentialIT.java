@@ -35,6 +35,7 @@ class DifferentialIT extends Fixture {
           job.rate: 7
           pool.size: 5
           tax.percent: 19
+          drawer.slots: 6
           """,
           "till.lanes: 4");
 
@@ -46,6 +47,7 @@ class DifferentialIT extends Fixture {
           "till: {lanes: 9, fee: free}",
           "till.lanes: 9\npool.size: few",
           "till.lanes: 9\npool.size: 100",
+          "till.lanes: 9\ndrawer.slots: 100",
           "till.lanes: 9\ntax.percent: high");
 
   @Test

@@ -1,5 +1,7 @@
 package dev.muster.till;
 
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringBootConfiguration;
@@ -18,6 +21,7 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindin
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -30,6 +34,7 @@ import org.springframework.util.Assert;
 @EnableScheduling
 @EnableConfigurationProperties(TillProperties.class)
 @Import({
+  Till.Greetings.class,
   Till.Range.class,
   Till.Job.class,
   Till.Receipts.class,
@@ -46,7 +51,9 @@ public class Till {
   @Autowired Range range;
   @Autowired Job job;
   @Autowired Pool pool;
+  @Autowired Supplier<String> greeting;
   @Autowired Tax tax;
+  @Autowired Drawer drawer;
 
   /** Returns what the beans use. It leaves out the random values. */
   Map<String, Object> state() {
@@ -66,7 +73,9 @@ public class Till {
     state.put("range", range.bounds());
     state.put("rate", job.rate());
     state.put("pool", pool.size());
+    state.put("greeting", greeting.get());
     state.put("tax", tax.getPercent());
+    state.put("drawer", drawer.openSlots);
     return state;
   }
 
@@ -74,6 +83,33 @@ public class Till {
   @RefreshScope
   static Pool pool(@Value("${pool.size:1}") int size) {
     return new Pool(size);
+  }
+
+  @Bean
+  @ConfigurationProperties("drawer")
+  static Drawer drawer() {
+    return new Drawer();
+  }
+
+  /** Opens something when it is initialized, and can fail only then. */
+  public static class Drawer {
+    private int slots = 1;
+    volatile int openSlots;
+
+    @PostConstruct
+    void open() {
+      Assert.isTrue(slots < 100, "The drawer is too small");
+      openSlots = slots;
+    }
+
+    @PreDestroy
+    void close() {
+      openSlots = 0;
+    }
+
+    public void setSlots(int slots) {
+      this.slots = slots;
+    }
   }
 
   public static class Pool implements AutoCloseable {
@@ -153,6 +189,19 @@ public class Till {
 
     public void setPercent(int percent) {
       this.percent = percent;
+    }
+  }
+
+  /** The bean method gets its properties through a field, and not as a parameter. */
+  @Configuration
+  static class Greetings {
+    @Autowired TillProperties properties;
+
+    @Bean
+    @RefreshScope
+    Supplier<String> greeting() {
+      String text = "Welcome to our " + properties.getLanes() + " lanes";
+      return () -> text;
     }
   }
 
