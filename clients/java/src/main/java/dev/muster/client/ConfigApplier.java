@@ -1,6 +1,8 @@
 package dev.muster.client;
 
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Applies effective configurations to an application that reads some keys only when it starts. */
 @FunctionalInterface
@@ -25,5 +27,13 @@ public interface ConfigApplier {
    */
   default boolean startsOnCanary() {
     return false;
+  }
+
+  /**
+   * Returns a stage that completes once the application has started. Until then, a version that
+   * this applier accepts is neither cached nor reported as applied, because the start may fail.
+   */
+  default CompletionStage<?> started() {
+    return CompletableFuture.completedStage(true);
   }
 }

@@ -10,7 +10,9 @@ import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Call;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -44,6 +46,12 @@ final class EffectiveWatcher implements EffectiveWatch {
   private @Nullable EffectiveConfig accepted;
   private boolean isClosed;
 
+  /** The reports by item, and the cache write by "", that wait for the application's start. */
+  private final Map<String, Runnable> deferred = new LinkedHashMap<>();
+
+  /** Guarded by {@link #deferred}. */
+  private boolean isStarted;
+
   EffectiveWatcher(
       Muster.ClientContext context,
       ConfigReports reports,
@@ -60,6 +68,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   }
 
   void start() {
+    listener.started().thenRun(this::runDeferred);
     ResourceSnapshot cached = readCache();
     if (cached != null) {
       context.calls().observeRevision(cached.asOf());
@@ -145,7 +154,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   private @Nullable String apply(Version version) {
     String rejection = offer(version.config());
     if (rejection == null && !listener.startsOnCanary()) {
-      writeCache(version);
+      onceStarted("", () -> writeCache(version));
     } else if (rejection == null) {
       boolean isUntried = pendingRestart.hasUntriedKeys();
       record(isUntried ? UNTRIED : "", version);
@@ -217,12 +226,34 @@ final class EffectiveWatcher implements EffectiveWatch {
       boolean isBlamed =
           !running.contains(layer) || (carrier != null && carrier.item().equals(layer.item()));
       String failure = isBlamed ? rejection : null;
-      reports.report(
-          this,
-          layer.item(),
-          layer.revision(),
-          failure,
-          failure == null && pendingRestart.affects(layer));
+      boolean needsRestart = failure == null && pendingRestart.affects(layer);
+      Runnable report =
+          () -> reports.report(this, layer.item(), layer.revision(), failure, needsRestart);
+      if (failure == null) {
+        onceStarted(layer.item(), report);
+      } else {
+        onceStarted(layer.item(), () -> {}); // Drops the report on an earlier revision.
+        report.run(); // The application may never start.
+      }
+    }
+  }
+
+  /** Runs a step now or, unless one with the same key replaces it, when the application starts. */
+  private void onceStarted(String key, Runnable step) {
+    synchronized (deferred) {
+      if (isStarted) {
+        step.run();
+      } else {
+        deferred.put(key, step);
+      }
+    }
+  }
+
+  private void runDeferred() {
+    synchronized (deferred) {
+      isStarted = true;
+      deferred.values().forEach(Runnable::run);
+      deferred.clear();
     }
   }
 

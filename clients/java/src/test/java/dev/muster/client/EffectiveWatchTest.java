@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -94,6 +96,35 @@ class EffectiveWatchTest extends ClientFixture {
         request -> request.path().endsWith("?revision=9&restart=true"),
         FakeServer.problem(400, "unknown-parameter", ""));
     respond("\"v9\"", version(12, 12, "3"));
+    expectReport("revision=12");
+  }
+
+  @Test
+  void reportsOnlyFailuresUntilTheApplicationHasStarted() throws Exception {
+    CompletableFuture<Void> start = new CompletableFuture<>();
+    client.applyEffective(
+        EffectiveQuery.ofApp("cart"),
+        new ConfigApplier() {
+          @Override
+          public Set<String> apply(EffectiveConfig config) {
+            accepted.add("" + Integer.parseInt(config.properties().get("retries").value()));
+            return Set.of();
+          }
+
+          @Override
+          public CompletionStage<?> started() {
+            return start;
+          }
+        });
+    respond(null, version(7, 7, "3"));
+    respond("\"v7\"", version(9, 9, "many"));
+    // The reports of an item are sent one at a time, so none can have preceded this one.
+    expectReport("revision=9&failed=java.lang.NumberFormatException");
+    respond("\"v9\"", version(12, 12, "4"));
+    Await.until("the correction", () -> accepted.contains("4"));
+
+    start.complete(null);
+
     expectReport("revision=12");
   }
 

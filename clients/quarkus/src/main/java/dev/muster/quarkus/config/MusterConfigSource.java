@@ -1,5 +1,6 @@
 package dev.muster.quarkus.config;
 
+import dev.muster.client.ConfigApplier;
 import dev.muster.client.ConfigRejectedException;
 import dev.muster.client.EffectiveConfig;
 import dev.muster.client.EffectiveWatch;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,21 +52,25 @@ final class MusterConfigSource extends ValuesConfigSource {
   }
 
   /** Watches the configuration until this source is closed or garbage collected. */
-  EffectiveWatch watch(List<String> profiles) {
-    // Without CDI nothing closes a source, so the shared client must not keep it reachable.
-    WeakReference<MusterConfigSource> self = new WeakReference<>(this);
+  EffectiveWatch watch(List<String> profiles, CompletionStage<?> started) {
     EffectiveWatch watch =
         settings
             .connection()
             .client()
             .applyEffective(
-                settings.query(profiles),
-                config -> {
-                  MusterConfigSource source = self.get();
-                  return source == null ? Set.of() : source.update(config);
-                });
+                settings.query(profiles), new Applier(new WeakReference<>(this), started));
     subscription = CLEANER.register(this, watch::close);
     return watch;
+  }
+
+  /** Without CDI nothing closes a source, so the shared client must not keep it reachable. */
+  private record Applier(WeakReference<MusterConfigSource> self, CompletionStage<?> started)
+      implements ConfigApplier {
+    @Override
+    public Set<String> apply(EffectiveConfig config) {
+      MusterConfigSource source = self.get();
+      return source == null ? Set.of() : source.update(config);
+    }
   }
 
   /**

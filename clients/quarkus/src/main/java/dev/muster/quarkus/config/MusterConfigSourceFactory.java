@@ -3,6 +3,7 @@ package dev.muster.quarkus.config;
 import dev.muster.client.EffectiveConfig;
 import dev.muster.client.EffectiveWatch;
 import dev.muster.client.MusterException;
+import dev.muster.quarkus.internal.ApplicationStart;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.ConfigValue;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -79,7 +81,12 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
     Collections.reverse(profiles); // SmallRye lists the highest precedence first.
     TrialConfigs trials = new TrialConfigs(settings, template, profiles, context);
     MusterConfigSource source = new MusterConfigSource(settings, trials, points);
-    EffectiveWatch watch = source.watch(profiles);
+    EffectiveWatch watch =
+        source.watch(
+            profiles,
+            isPresent("io.quarkus.runtime.Application")
+                ? ApplicationStart.completion()
+                : CompletableFuture.completedStage(true));
     try {
       Optional<MusterException> failure = await(watch, settings.startTimeout());
       source

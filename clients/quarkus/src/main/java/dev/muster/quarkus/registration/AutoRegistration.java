@@ -2,7 +2,7 @@ package dev.muster.quarkus.registration;
 
 import dev.muster.quarkus.Classpath;
 import dev.muster.quarkus.Connection;
-import io.quarkus.runtime.Application;
+import dev.muster.quarkus.internal.ApplicationStart;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -10,13 +10,13 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Ties the registration to the Quarkus lifecycle if {@code muster.registration.enabled} is set. */
 @Singleton
 final class AutoRegistration {
-  private static final long STARTUP_POLL_MILLIS = 50;
 
   private volatile Runnable stop = () -> {};
 
@@ -70,17 +70,14 @@ final class AutoRegistration {
 
   private static void monitor(ManagedInstance instance, boolean usesReadiness, Duration interval) {
     try {
-      // StartupEvent precedes the HTTP server. Observing HttpServerStart instead would break the
-      // build of applications that have no HTTP extension.
-      Application application = Application.currentApplication();
-      while (application != null && !application.isStarted()) {
-        Thread.sleep(STARTUP_POLL_MILLIS);
-      }
+      ApplicationStart.completion().get();
       while (!instance.isStopped()) {
         instance.update(
             Classpath.HAS_HEALTH && usesReadiness ? Readiness.failure() : Optional.empty());
         Thread.sleep(interval.toMillis());
       }
+    } catch (ExecutionException impossible) {
+      throw new IllegalStateException(impossible);
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
     }
