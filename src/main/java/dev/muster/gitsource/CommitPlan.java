@@ -239,7 +239,7 @@ final class CommitPlan {
             false);
       }
       edited.stream()
-          .filter(bundle.items()::containsKey)
+          .filter(item -> bundle.items().containsKey(item))
           .sorted()
           .map(LayerName::misspelling)
           .filter(Objects::nonNull)

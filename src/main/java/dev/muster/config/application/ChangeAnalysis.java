@@ -89,7 +89,6 @@ public final class ChangeAnalysis {
     @Nullable ParsedItem read(ClientSpec client, String item, Node node);
   }
 
-  private final String namespace;
   private final PreviewedChange change;
   private final ApplicationIndex indexBefore;
   private final List<IndexedApplication> candidates;
@@ -98,16 +97,16 @@ public final class ChangeAnalysis {
 
   /** Analyzes edits to distinct items that have not been written. */
   public static ChangeAnalysis of(State state, String namespace, List<Preview.Edit> edits) {
-    return new ChangeAnalysis(namespace, PreviewedChange.of(state, namespace, edits));
+    return new ChangeAnalysis(PreviewedChange.of(state, namespace, edits));
   }
 
   /** Analyzes items that have been written, deleted or put into a canary. */
   public static ChangeAnalysis ofWritten(State state, String namespace, Set<String> items) {
-    return new ChangeAnalysis(namespace, PreviewedChange.ofWritten(state, namespace, items));
+    return new ChangeAnalysis(PreviewedChange.ofWritten(state, namespace, items));
   }
 
-  private ChangeAnalysis(String namespace, PreviewedChange change) {
-    this.namespace = namespace;
+  private ChangeAnalysis(PreviewedChange change) {
+    String namespace = change.namespace();
     this.change = change;
     indexBefore = ApplicationIndex.of(change.before(), namespace);
     ApplicationIndex indexAfter = indexBefore.updated(new IndexUpdate(change.after(), namespace));
@@ -183,7 +182,7 @@ public final class ChangeAnalysis {
 
   /** Warns of each changed item whose characters a Spring application will read as other ones. */
   public List<String> encodingWarnings() {
-    SortedSet<String> items = new TreeSet<>();
+    Set<String> items = new TreeSet<>();
     for (IndexedApplication entry : candidates) {
       if (entry.application().loader() == Loader.SPRING) {
         entry.application().files().stream().filter(change.items()::contains).forEach(items::add);

@@ -58,6 +58,7 @@ class EurekaQueries {
    * @param version that of the listed instances, or null for a single instance, which clients do
    *     not route by
    */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Body(byte[] bytes, @Nullable Long version) {}
 
   EurekaQueries(

@@ -80,6 +80,6 @@ public record Namespace(
         usage == null ? null : usage.items(),
         usage == null ? null : usage.services(),
         usage == null ? null : usage.bytes(),
-        usage != null && usage.isFiltered() ? true : null);
+        (usage != null && usage.isFiltered()) ? true : null);
   }
 }

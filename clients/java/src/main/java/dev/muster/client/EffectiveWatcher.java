@@ -68,7 +68,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   }
 
   void start() {
-    listener.started().thenRun(this::runDeferred);
+    var unusedStart = listener.started().thenRun(this::runDeferred);
     ResourceSnapshot cached = readCache();
     if (cached != null) {
       context.calls().observeRevision(cached.asOf());

@@ -130,7 +130,8 @@ final class InstanceJoin {
       // A name of Muster's own clients is one process, so an ambiguous address proves nothing.
       boolean isAmbiguous =
           process.identity().kind() == Kind.OWN
-              && (near.size() > 1 || near.stream().anyMatch(each -> claims.get(each) > 1));
+              && (near.size() > 1
+                  || near.stream().anyMatch(each -> claims.getOrDefault(each, 0) > 1));
       List<RegisteredInstance> instances = near.isEmpty() || isAmbiguous ? exact.get(i) : near;
       joined.add(
           new ClientProcess(
