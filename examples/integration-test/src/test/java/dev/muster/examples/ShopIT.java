@@ -167,7 +167,9 @@ class ShopIT {
             shop.muster()
                 .get(instance + "/drain")
                 .then()
-                .body("unconfirmed.client", equalTo(List.of("slow"))));
+                .body("unconfirmed.findAll { it.kind != 'read' }.client", equalTo(List.of("slow")))
+                .body(
+                    "unconfirmed.findAll { it.kind == 'read' }.query", equalTo(List.of("eureka"))));
     shop.catalog("catalog-2").get("/products/tea").then().statusCode(200);
 
     String revision = shop.muster().get(instance).header("Muster-Revision");
@@ -177,7 +179,7 @@ class ShopIT {
         .put("/services/catalog/subscribers/slow")
         .then()
         .statusCode(200);
-    catalog.onExit().get(30, TimeUnit.SECONDS);
+    catalog.onExit().get(60, TimeUnit.SECONDS); // The kiosk's Eureka client counts for 35 seconds.
     assertThat(shop.log("catalog-2"), containsString("Drained instance catalog-2"));
     shop.muster().get(instance).then().statusCode(404);
     // With round robin, one of two calls would reach the stopped instance.
