@@ -51,7 +51,10 @@ test("properties are compared across profiles and namespaces, with secrets maske
   const { page } = browser;
   await browser.go("/ns/shop/configs");
   await page.getByRole("link", { name: "Applications" }).click();
-  await page.getByRole("row", { name: "cart dev, prod" }).getByRole("link").click();
+  await page
+    .getByRole("row", { name: /^cart no report .*dev, prod/ })
+    .getByRole("link")
+    .click();
   const highlighted = () => page.locator(".application-differs").allTextContents();
   await expect.poll(highlighted).toEqual(["1", "16"]);
   await page.getByRole("link", { name: "cart/application.yaml:7" }).waitFor();

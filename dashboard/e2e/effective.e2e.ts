@@ -133,6 +133,9 @@ test("secrets stay out of the page until they are revealed", async () => {
   await page.getByText("0 properties").waitFor();
 
   await browser.go("/ns/vault/effective?app=cart&app2=cart&profile2=prod");
+  // The left side shows the previous selection until its own has loaded.
+  await button("Reveal url (left)").waitFor();
+  await page.locator('[aria-busy="true"]').waitFor({ state: "detached" });
   await button("Reveal url (left)").click();
   await expect.poll(exposed).toEqual(["hunter1"]);
   // A rotated secret is masked again.
