@@ -355,3 +355,33 @@ AffectedApplication:
   value: The key's effective value; absent if it is not defined
   through: The keys whose values depend on the key, directly or indirectly
   problem: Why the configuration cannot be computed; absent if it can
+
+TimelinePage:
+  changes: The changes, newest first
+
+TimelineChange:
+  revision: The revision that published or aborted the change, or that started its running canary
+  at: When that happened
+  origin: One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if an older version published it
+  rollback: Whether it restores earlier releases
+  outcome: One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `partly-rolled-back` and `rolled-back`
+  untried: Whether it was published although an affected application had not tried its canary
+  why: Why its canary halted or paused
+  authors: The authors of its commits and releases
+  message: The message of its releases
+  commits: The newest of its Git commits, oldest first
+  request: The number of its change request
+  applications: The first 100 applications that read the listed items now
+  items: The first 100 of its items that the filter selects
+  itemCount: The number of its items, also beyond the filter; in a filtered list, of those that are visible
+
+TimelineItem:
+  name: The item's name
+  action: The action of its release; absent if the change is not published
+  release: The number of its release; absent if the change is not published
+  unified: The diff, if `diff` is set; absent for secrets, binary items, aborted changes and pruned history
+
+GitCommit:
+  id: The commit's full id
+  author: The commit's author, as `Name <address>`
+  subject: The first line of its message

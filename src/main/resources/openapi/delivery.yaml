@@ -127,9 +127,10 @@ ChangeProgress:
   untried: Whether the change has or had a canary that no client, or no client of a running application that it affects, has received
   rollout: The rollout, as one of its items shows it; absent before it starts and after it ends
   applications: The affected applications, while there is a rollout
-  failures: The first 100 failures that clients have reported, while there is a rollout
+  failures: The first 100 failures that clients have reported, while there is a rollout and for a day after it is aborted
+  why: Why an aborted rollout had halted or paused
   publishedRevision: The revision that published the whole change, to pass to `rollback`; absent until then
-  rolledBack: Whether the next release of each published item is a rollback
+  rolledBack: Whether each published item has been rolled back
   revision: The revision of the progress, which is also its ETag
 
 CanaryApplication:

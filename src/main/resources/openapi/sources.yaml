@@ -49,7 +49,17 @@ SourcePreview:
   opensRequest: Whether the commit would become a change request
   warnings: The files that would be skipped or do not parse, and what the sync would wait for
 
+UnpublishedChange:
+  state: One of `syncing`, `in-review`, `rolling-out`, `blocked`, `failed`, `halted`, `aborted`, `rejected`, `overridden` and `rolled-back`
+  commits: Its commits, oldest first
+  items: The first 20 of its items; empty without `read` permission on all items
+  itemCount: The number of its items
+  request: The number of its change request
+  reason: Why it does not go on by itself
+
 GitSource:
+  followed: The full id of the commit that the parameter `commit` names, once a sync has found it
+  changes: The first 200 changes that clients do not get, because they are under way, held up or stopped
   servedLabels: The branches and tags that have a namespace because of `labels`
   owner: The namespace whose source has created this one for a label; absent otherwise
   hasWebhookSecret: Whether a secret for push webhooks is stored

@@ -166,7 +166,7 @@ final class ChangeWait {
   }
 
   /** Reads linearizably, so that a lagging node cannot report the state before a write. */
-  private HttpResponse<InputStream> read(Supplier<ApiRequest> request) {
+  HttpResponse<InputStream> read(Supplier<ApiRequest> request) {
     while (true) {
       try {
         var response = api.send(request.get().linearizable());
@@ -202,12 +202,18 @@ final class ChangeWait {
       throw failure;
     }
     note("Retrying: " + failure.getMessage());
+    pause();
+  }
+
+  /** Waits a second, and returns whether there is time left. */
+  boolean pause() {
     try {
       Thread.sleep(1_000);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw failure;
+      throw new CliException("Interrupted.");
     }
+    return remainingSeconds() > 0;
   }
 
   private long remainingSeconds() {

@@ -65,6 +65,8 @@ public final class Cli {
             new ConfigCommands(connection, terminal),
             new AppCommands(connection, terminal),
             new ApplyCommand(connection, terminal),
+            new ChangesCommand(connection, terminal),
+            new RollbackCommand(connection, terminal),
             new SourceCommands(connection, terminal),
             new PromoteCommand(connection, terminal),
             new RequestCommands(connection, terminal),

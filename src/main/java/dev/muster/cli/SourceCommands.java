@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,26 +56,40 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   @Command(
-      description =
-          "Sync now. Exits with 3 if not all clients have the newest commit yet, or a label does not.")
+      description = {
+        "Sync now. Exits with 3 if not all clients have the newest commit yet, or a label does not.",
+        "With --wait or --commit, only that push counts, and not the changes of other teams."
+      })
   int sync(
       @Option(names = "--reapply", description = "Apply the commit even if it is not new.")
           boolean reapply,
+      @Option(
+              names = "--commit",
+              description =
+                  "The pushed commit. With --wait, the default is the one that is checked out, or else the newest.")
+          @Nullable String commit,
       @Mixin WaitOptions wait)
       throws IOException {
-    JsonNode source =
-        connection
-            .open()
-            .json(connection.request("POST", "source", "sync").param("reapply", reapply));
-    if (wait.isRequested() && source.hasNonNull("request")) {
-      int exitCode = wait.forRequest(connection, terminal, source.path("request").asLong());
-      // The request may have left out files that were stopped earlier.
-      source = connection.open().json(connection.request("GET", "source").linearizable());
-      if (exitCode != 0) {
-        if (source.path("state").asText().equals("halted")) {
-          terminal.note("If the commit is at fault, push a fix or a revert, which replaces it.");
-        }
-        return exitCode;
+    String pushed = commit == null && wait.isRequested() ? PushWait.checkedOutCommit() : commit;
+    String fallback = wait.isRequested() ? PushWait.NEWEST : null;
+    JsonNode source;
+    try {
+      source = sync(reapply, pushed != null ? pushed : fallback);
+    } catch (CliException failure) {
+      if (commit != null || pushed == null || !failure.hasCode("not-found")) {
+        throw failure;
+      }
+      terminal.note(
+          "The source does not have the commit that is checked out here. Following its newest.");
+      pushed = null;
+      source = sync(false, fallback);
+    }
+    if (wait.isRequested()) {
+      source =
+          new PushWait(connection, new ChangeWait(connection, terminal, wait.timeoutSeconds))
+              .follow(source, pushed != null ? pushed : PushWait.NEWEST);
+      if (source.path("state").asText().equals("halted")) {
+        terminal.note("If the commit is at fault, push a fix or a revert, which replaces it.");
       }
     }
     print(source);
@@ -88,7 +103,17 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
                   label.path("state").asText(),
                   label.path("namespace").asText()));
     }
-    return isSynced(source) && behind.isEmpty() ? 0 : Cli.EXIT_CHECK_FAILED;
+    return isSynced(source) && (behind.isEmpty() || pushed != null) ? 0 : Cli.EXIT_CHECK_FAILED;
+  }
+
+  private JsonNode sync(boolean reapply, @Nullable String commit) throws IOException {
+    return connection
+        .open()
+        .json(
+            connection
+                .request("POST", "source", "sync")
+                .param("reapply", reapply)
+                .param("commit", commit));
   }
 
   private static boolean isSynced(JsonNode sourceOrLabel) {
@@ -106,9 +131,22 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
     summary.set("commit", source.at("/commit/id"));
     summary.set("error", source.at("/error/message"));
     JsonNode labels = source.path("servedLabels");
+    JsonNode changes = source.path("changes");
     terminal.result(
         source,
-        Terminal.details(summary, "url", "ref", "state", "commit", "request", "error", "driftCount")
+        Terminal.details(
+                summary,
+                "url",
+                "ref",
+                "followed",
+                "state",
+                "commit",
+                "request",
+                "error",
+                "driftCount")
+            + (changes.isEmpty()
+                ? ""
+                : "\n\n" + Terminal.table(changes, "state", "request", "items", "reason"))
             + (labels.isEmpty()
                 ? ""
                 : "\n\n" + Terminal.table(labels, "label", "state", "namespace")));

@@ -133,6 +133,14 @@ public final class ConfigLimits {
 
   public static final int BASELINE_REQUEST_BYTES_MAX = 768 << 10;
 
+  /** The aborted canaries that a namespace's timeline lists. */
+  public static final int RETAINED_ABORTS_MAX = 200;
+
+  /**
+   * The aborted requests of a namespace that keep their contents, which count against its quota.
+   */
+  public static final int RETAINED_ABORTED_CONTENTS_MAX = 10;
+
   public static final int RETAINED_RELEASES_DEFAULT = 100;
   public static final int RETAINED_RELEASES_MAX = 1_000;
 

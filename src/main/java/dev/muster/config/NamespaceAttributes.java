@@ -6,7 +6,24 @@ import org.pcollections.PSortedMap;
 
 /** Reads and updates the optional settings that a namespace's node stores as attributes. */
 public final class NamespaceAttributes {
+  public static final String APP_NAMED_LAYERS = "app-named-layers";
+
   private NamespaceAttributes() {}
+
+  /**
+   * Returns whether items named after an application, or after a profile that the client did not
+   * request, are layers. Namespaces that predate the setting have it off, so that an upgrade adds
+   * no layers.
+   */
+  public static boolean hasAppNamedLayers(Node namespace) {
+    return namespace.attributes().containsKey(APP_NAMED_LAYERS);
+  }
+
+  /** Returns a namespace's attributes with {@link #hasAppNamedLayers} set. */
+  public static PSortedMap<String, String> withAppNamedLayers(
+      PSortedMap<String, String> attributes, boolean enabled) {
+    return enabled ? attributes.plus(APP_NAMED_LAYERS, "true") : attributes.minus(APP_NAMED_LAYERS);
+  }
 
   /** Returns a numeric setting, or the default if it is not set. */
   public static long getLong(Node namespace, String name, long defaultValue) {

@@ -4,21 +4,22 @@ import dev.muster.config.DisplayText;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.ItemChange;
+import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
-import dev.muster.config.change.request.ChangePipeline;
-import dev.muster.config.change.request.Submission;
+import dev.muster.config.change.Planner;
+import dev.muster.config.change.source.Backlog;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.history.Releases;
-import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Publication;
-import dev.muster.config.review.ChangeRequest;
-import dev.muster.config.review.ChangeRule;
-import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.InvalidFiles;
+import dev.muster.config.transfer.TransferException.FileError;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Feature;
@@ -26,18 +27,18 @@ import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** The plan that makes a namespace mirror a commit, with the rules of an import. */
+/** The files of a commit as changes to a namespace, with the rules of an import. */
 final class CommitPlan {
   /** The creator of a source's change requests. No user or token can have this name. */
   static final String EDITOR = "git:source";
@@ -49,31 +50,25 @@ final class CommitPlan {
 
   private final State state;
   private final String namespace;
-  private final Publication publication;
+  private final Source source;
   private final Bundle bundle;
-  private final Plan whole;
-  private final StoppedFiles stopped;
-  private final Submission submission;
+  private final Map<String, ItemChange> changes = new TreeMap<>();
   private final Set<String> secrets;
   private final Fingerprints fingerprints;
   private final boolean lacksFingerprintKey;
-  private final List<String> layerWarnings = new ArrayList<>();
+  private final Set<String> layerWarnings = new LinkedHashSet<>();
+
+  /** The fingerprints of files whose items were made secret by hand, as they were before that. */
+  private final SortedMap<String, String> plainHashes = new TreeMap<>();
 
   /**
-   * Plans a commit without writing anything.
+   * Reads a commit without writing anything.
    *
-   * @param openRequest the request of an earlier commit, which gets a new version, or 0
    * @param fingerprintKey if empty, a change to a secret is not told from the one before it
    * @throws SyncException if the metadata file is invalid or the names are too long
    */
-  CommitPlan(
-      ChangePipeline pipeline,
-      State state,
-      Source source,
-      SourceFiles checkout,
-      long openRequest,
-      String fingerprintKey) {
-    SourceSettings settings = source.settings();
+  CommitPlan(State state, Source source, SourceFiles checkout, String fingerprintKey) {
+    this.source = source;
     this.state = state;
     this.namespace = source.namespace();
     SourceFiles.Items items = checkout.items(state, source);
@@ -87,75 +82,94 @@ final class CommitPlan {
             .map(Bundle.Item::name)
             .collect(Collectors.toSet());
     this.bundle = InvalidFiles.keep(state, namespace, files);
-    Fingerprints.checkNames(bundle.items().keySet());
-    this.fingerprints = fingerprint(files, fingerprintKey);
+
+    this.fingerprints = fingerprint(files, fingerprintKey, items.isKept());
     this.lacksFingerprintKey =
         fingerprintKey.isEmpty()
             && !secrets.isEmpty()
             && state.settings().has(Feature.WHOLE_CHANGES);
-    this.publication = publication(checkout.commit());
-    var changes =
-        BundleChanges.of(state, namespace, settings.prefix(), bundle, BundleChanges.Mode.MIRROR)
-            .stream()
-            .filter(
-                change ->
-                    bundle.items().containsKey(change.item())
-                        || !items.isKept().test(change.item()))
-            .toList();
-    // Without the right to compare secrets, each commit would publish all of them again.
-    var changeSet = new ChangeSet(namespace, changes, publication).withReveal(item -> true);
-    this.whole = pipeline.plan(state, changeSet);
-    SourceProgress progress = SourceProgress.of(state, source);
-    this.stopped =
-        source.wantsReapply()
-            ? StoppedFiles.NONE
-            : StoppedFiles.in(fingerprints, differing(), state, progress);
-    Plan plan = stopped.removeFrom(whole);
-    SourceSettings.Canary canary = settings.canary();
-    // A revert restores what all clients had before, so it needs no canary.
-    Plan revert = canary == null ? null : asRevert(plan, progress);
-    var route =
-        new ChangePipeline.Route(
-            ChangePipeline.ReviewMode.AUTO,
-            canary == null || revert != null ? null : canary.toPlan(),
-            EDITOR,
-            openRequest);
-    this.submission = pipeline.prepare(revert == null ? plan : revert, route);
+    if (bundle.items().isEmpty() && bundle.problems().isEmpty()) {
+      throw new SyncException("The commit has no files. Nothing was deleted.", List.of(), false);
+    }
+    BundleChanges.of(
+            state, namespace, source.settings().prefix(), bundle, BundleChanges.Mode.MIRROR)
+        .stream()
+        .filter(
+            change ->
+                bundle.items().containsKey(change.item()) || !items.isKept().test(change.item()))
+        .forEach(change -> changes.put(change.item(), change));
+    for (var problem : bundle.problems()) {
+      ItemEdit invalid =
+          current -> {
+            throw new MusterException(ErrorCode.INVALID_CONTENT, problem.message());
+          };
+      changes.put(problem.file(), new ItemChange(problem.file(), invalid));
+    }
+  }
+
+  /** Returns the edits that make these items mirror the commit. */
+  List<ItemChange> changes(Set<String> items) {
+    return items.stream().map(changes::get).filter(Objects::nonNull).toList();
+  }
+
+  /** Returns the source's backlog with what this commit adds to it. */
+  Backlog addTo(
+      SourceProgress progress, Planner planner, NewCommits.History history, SourceFiles files) {
+    Commit before = progress.status().latest();
+    Commit commit = files.commit();
+    Backlog backlog =
+        source.wantsReapply() ? progress.backlog().retrying(state.revision()) : progress.backlog();
+    boolean isFirst = !source.hasFingerprints(before);
+    boolean revertsDrift =
+        isFirst || source.wantsReapply() || progress.status().deletionsPostponed();
+    Set<String> others =
+        revertsDrift || !commit.hasFilesOf(before)
+            ? otherDifferences(planner, revertsDrift)
+            : new HashSet<>();
+    others.removeAll(backlog.items());
+    Set<String> changed = isFirst ? new HashSet<>() : changedItems();
+    changed.addAll(others);
+    if (changed.isEmpty() && before != null && before.id().equals(commit.id())) {
+      return backlog;
+    }
+    NewCommits found =
+        before == null || !others.isEmpty() || source.hasNewSettings()
+            ? NewCommits.asOne(commit, changed)
+            : NewCommits.of(history, files, before, changed);
+    return backlog.plus(found.changes(), found.commits(), state.revision());
+  }
+
+  /** Returns the items whose files have changed since the last accepted commit. */
+  private Set<String> changedItems() {
+    Fingerprints before = source.fingerprints(source.status().latest());
+    Set<String> changed = fingerprints.differences(before);
+    changed.removeAll(new Fingerprints(plainHashes).equalIn(before));
+    return changed;
   }
 
   /**
-   * Returns a plan as a rollback if it only undoes an earlier change, or else null. Drift must not
-   * hold up a revert, and undoing it would need the canary, so it then stays.
+   * Returns the items that differ from the commit, although no change of their files is known.
+   *
+   * @param revertsDrift whether to include the edits by hand. Otherwise these are only the files
+   *     that an older version has not fingerprinted completely
    */
-  private @Nullable Plan asRevert(Plan plan, SourceProgress progress) {
-    Plan revert = plan.asRollback();
-    if (revert != null || progress.source().wantsReapply()) {
-      return revert;
+  private Set<String> otherDifferences(Planner planner, boolean revertsDrift) {
+    Fingerprints before = source.fingerprints(source.status().latest());
+    Set<String> candidates = new HashSet<>(changes.keySet());
+    if (!revertsDrift) {
+      candidates.removeIf(item -> fingerprints.isComplete(item) && before.isComplete(item));
     }
-    Set<String> fromGit =
-        fingerprints.differences(progress.source().fingerprints(progress.current()));
-    fromGit.addAll(progress.status().withheld());
-    return plan.withSteps(
-            plan.steps().stream().filter(step -> fromGit.contains(step.item())).toList())
-        .asRollback();
+    Plan plan = plan(planner, candidates);
+    return Stream.concat(
+            plan.changedSteps().stream().map(Plan.Step::item), plan.invalidItems().stream())
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /** Returns the items that differ from the commit, including the stopped ones. */
-  Set<String> differing() {
-    return whole.changedSteps().stream().map(Plan.Step::item).collect(Collectors.toSet());
-  }
-
-  StoppedFiles stopped() {
-    return stopped;
-  }
-
-  static Publication publication(Commit commit) {
-    return new Publication(commit.author(), commit.subject() + " (commit " + commit.id() + ")");
-  }
-
-  /** Returns whether a release has the {@link #publication} of a commit. */
-  static boolean isOfCommit(Release release) {
-    return release.publication().message().contains(" (commit ");
+  /** Plans the edits of some items as one change. */
+  Plan plan(Planner planner, Set<String> items) {
+    return planner.plan(
+        state,
+        new ChangeSet(namespace, changes(items), Publication.ANONYMOUS).withReveal(item -> true));
   }
 
   private boolean isSecret(Bundle.Item item) {
@@ -166,50 +180,30 @@ final class CommitPlan {
     }
   }
 
-  Submission submission() {
-    return submission;
-  }
-
-  /** Returns whether the change request needs no approval, and only carries the canary. */
-  boolean publishesOwnRequest() {
-    return submission.opensRequest() && ChangeRule.of(state, namespace).approvals() == 0;
-  }
-
-  /** Returns whether a request for the same files has these changes, on the same bases. */
-  boolean isStoredIn(ChangeRequest request) {
-    Map<String, Optional<RolloutPlan>> planned = new HashMap<>();
-    submission.plan().steps().stream()
-        .filter(step -> step.action() != Plan.Action.UNCHANGED)
-        .forEach(step -> planned.put(step.item(), Optional.ofNullable(step.change().canary())));
-    return request.publication().equals(publication)
-        && request.items().size() == planned.size()
-        && request.items().stream()
-            .allMatch(
-                item ->
-                    Optional.ofNullable(item.plan()).equals(planned.get(item.name()))
-                        && !item.isOutdated(state, namespace));
-  }
-
-  /** Throws a {@link SyncException} unless the commit has files and all of them are valid. */
-  void checkFiles() {
+  /**
+   * Throws a {@link SyncException} unless the files of a change, and its applications, are valid.
+   */
+  void check(Plan plan) {
+    Map<String, String> malformed = new HashMap<>();
+    bundle.problems().forEach(at -> malformed.put(at.file(), at.message()));
     List<CommitProblem> problems = new ArrayList<>();
-    for (var at : bundle.problems()) {
-      problems.add(CommitProblem.syntax(at.file(), at.message(), secrets.contains(at.file())));
-    }
-    for (Blocker invalid : submission.plan().problems()) {
-      problems.add(CommitProblem.of(invalid, secrets.contains(invalid.item())));
+    for (Blocker invalid : plan.problems()) {
+      String item = String.valueOf(invalid.item());
+      String syntax = malformed.get(item);
+      problems.add(
+          syntax == null
+              ? CommitProblem.of(invalid, secrets.contains(item))
+              : CommitProblem.syntax(item, syntax, secrets.contains(item)));
     }
     CommitProblem.requireNone(problems);
-    if (bundle.items().isEmpty()) {
-      throw new SyncException("The commit has no files. Nothing was deleted.", List.of(), false);
-    }
+    checkApplications(plan);
   }
 
   /** Throws a {@link SyncException} if a configuration that loads now would fail, or might. */
-  void checkApplications() {
+  private void checkApplications(Plan plan) {
     List<Preview.Edit> edits = new ArrayList<>();
     Set<String> readSecrets = new HashSet<>();
-    for (Plan.Step step : submission.plan().pinnedChanges().steps()) {
+    for (Plan.Step step : plan.changedSteps()) {
       ItemVersion after = step.after();
       Bundle.Item file = bundle.items().get(step.item());
       if (after == null) {
@@ -225,7 +219,7 @@ final class CommitPlan {
 
     if (!edits.isEmpty()) {
       Set<String> edited = edits.stream().map(Preview.Edit::item).collect(Collectors.toSet());
-      ChangeAnalysis analysis = ChangeAnalysis.of(state, namespace, edits);
+      ChangeAnalysis analysis = ChangeAnalysis.of(plan.state(), namespace, edits);
       CommitProblem.requireNone(
           analysis.regressions().stream()
               .map(regression -> CommitProblem.of(regression, edited, readSecrets))
@@ -248,22 +242,9 @@ final class CommitPlan {
     }
   }
 
-  /** Throws what else prevents the commit now, such as a freeze. */
-  void checkBlockers() {
-    stopped.checkSeparable(whole);
-    Blocker.throwFirstWithItem(submission.blockers());
-    if (publishesOwnRequest()) {
-      Blocker.throwFirstWithItem(submission.requestBlockers());
-    }
-  }
-
   List<String> warnings() {
-    Stream<String> withheld =
-        stopped.items().isEmpty()
-            ? Stream.empty()
-            : Stream.of(StoppedFiles.describe(stopped.items()));
     return Stream.concat(
-            Stream.concat(withheld, layerWarnings.stream()),
+            layerWarnings.stream(),
             bundle.warnings().stream()
                 .filter(
                     warning ->
@@ -271,6 +252,10 @@ final class CommitPlan {
         .limit(LISTED_MAX)
         .map(warning -> DisplayText.oneLine(warning, DETAIL_CHARS_MAX))
         .toList();
+  }
+
+  int fileCount() {
+    return bundle.items().size();
   }
 
   Fingerprints fingerprints() {
@@ -282,19 +267,29 @@ final class CommitPlan {
     return lacksFingerprintKey;
   }
 
-  private Fingerprints fingerprint(Bundle files, String key) {
+  /** A file that is excluded or unreadable keeps its fingerprint, because its item stays. */
+  private Fingerprints fingerprint(Bundle files, String key, Predicate<String> isKept) {
     boolean isWhole = state.settings().has(Feature.WHOLE_CHANGES);
-    SortedMap<String, String> hashes = new TreeMap<>();
-    for (Bundle.Item item : bundle.items().values()) {
-      Bytes content = item.content().data();
-      boolean isSecret = secrets.contains(item.name());
-      Bundle.Item file = files.items().getOrDefault(item.name(), item);
-      hashes.put(
-          item.name(),
-          isWhole
-              ? Fingerprints.of(file, content, isSecret, key)
-              : Fingerprints.basic(content, isSecret));
+    SortedMap<String, String> hashes =
+        new TreeMap<>(source.fingerprints(source.status().latest()).hashes());
+    hashes.keySet().removeIf(isKept.negate());
+    Set<String> malformed =
+        bundle.problems().stream().map(FileError::file).collect(Collectors.toSet());
+    for (Bundle.Item file : files.items().values()) {
+      Bytes content = file.content().data();
+      boolean isSecret = secrets.contains(file.name());
+      if (bundle.items().containsKey(file.name()) || malformed.contains(file.name())) {
+        hashes.put(
+            file.name(),
+            isWhole
+                ? Fingerprints.of(file, content, isSecret, key)
+                : Fingerprints.basic(content, isSecret));
+      }
+      if (isSecret && !file.metadata().isSecret()) {
+        plainHashes.put(file.name(), Fingerprints.of(file, content, false, key));
+      }
     }
+    Fingerprints.checkNames(hashes.keySet());
     return new Fingerprints(hashes);
   }
 }

@@ -38,7 +38,9 @@ record FailureReport(Source source, Throwable cause, Failure failure, boolean is
     boolean blocked =
         cause instanceof SyncException sync
             ? sync.blocked
-            : code == ErrorCode.FROZEN || code == ErrorCode.ROLLOUT_UNDER_WAY;
+            : code == ErrorCode.FROZEN
+                || code == ErrorCode.ROLLOUT_UNDER_WAY
+                || code == ErrorCode.SYNC_BLOCKED;
     // A schema's error or a parser's exception can quote a secret.
     Throwable safe = commit == null || isExpected(cause) ? cause : withoutMessages(cause);
     String message =

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -103,6 +104,18 @@ public record Fingerprints(SortedMap<String, String> hashes) {
     return Stream.concat(hashes.keySet().stream(), other.hashes.keySet().stream())
         .filter(name -> !agree(hashes.get(name), other.hashes.get(name)))
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns the items that have the same fingerprint in both. */
+  Set<String> equalIn(Fingerprints other) {
+    return hashes.keySet().stream()
+        .filter(name -> agree(hashes.get(name), other.hashes.get(name)))
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns false if an item has only the first part of a fingerprint. */
+  boolean isComplete(String name) {
+    return !hashes.containsKey(name) || hashes.get(name).length() > HASH_CHARS;
   }
 
   /** Compares two fingerprints as far as both go. */

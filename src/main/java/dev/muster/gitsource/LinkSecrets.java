@@ -22,7 +22,7 @@ final class LinkSecrets {
     Source source = Source.require(state, namespace);
     List<String> secrets = Releases.secretsSince(state, namespace, source.trigger());
     if (!secrets.isEmpty()
-        && secrets.stream().anyMatch(source.fingerprints(source.status().current())::isPlain)) {
+        && secrets.stream().anyMatch(SourceProgress.of(state, source).published()::isPlain)) {
       // If the guard fails, the next poll tries again.
       store
           .submit(
@@ -41,7 +41,7 @@ final class LinkSecrets {
     State state = progress.state();
     String namespace = progress.source().namespace();
     Set<String> secrets = Set.copyOf(Releases.secretsSince(state, namespace, 0));
-    Fingerprints published = progress.source().fingerprints(progress.current());
+    Fingerprints published = progress.published();
     files
         .linkTargets()
         .forEach(

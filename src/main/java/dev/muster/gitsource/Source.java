@@ -1,7 +1,15 @@
 package dev.muster.gitsource;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.muster.config.JsonRecords.decode;
+import static dev.muster.config.JsonRecords.encode;
+
+import dev.muster.config.change.source.Backlog;
+import dev.muster.config.change.source.Backlog.FoundCommit;
+import dev.muster.config.change.source.BacklogUpdate;
+import dev.muster.config.change.source.PendingChange;
+import dev.muster.config.change.source.PendingChange.Stage;
+import dev.muster.config.history.Origin;
+import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -14,22 +22,25 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A namespace's source in one state. The node {@code /muster/sources/{namespace}} holds the {@link
  * Definition}. Its children are {@code trigger}, whose change asks the leader to sync, {@code
- * status}, the warnings of its {@link LabelNamespaces} as {@code labels}, the {@link Fingerprints}
- * of the status's commits as {@code tree-{id}}, and their encrypted {@code key}.
+ * status}, the {@link Backlog} as {@code backlog}, the warnings of its {@link LabelNamespaces} as
+ * {@code labels}, the {@link Fingerprints} of the status's commits as {@code tree-{id}}, and their
+ * encrypted {@code key}.
  */
 public record Source(String namespace, Node node) {
   static final String CREDENTIAL = "source/credential";
@@ -42,8 +53,6 @@ public record Source(String namespace, Node node) {
   private static final String KEY = "key";
   private static final String KEY_OWNER = "source/fingerprint-key";
   private static final String REAPPLY = "reapply";
-  private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   /**
    * The settings and the encrypted credentials, which are empty if unset.
@@ -116,6 +125,55 @@ public record Source(String namespace, Node node) {
     return status == null ? SourceStatus.NEW : decode(status.data(), SourceStatus.class);
   }
 
+  /** Returns the recorded backlog, or the one that an older member's status describes. */
+  Backlog backlog(State state) {
+    Backlog stored = Backlog.find(node, STATUS);
+    if (stored != null) {
+      return stored;
+    }
+    SourceStatus status = status();
+    Commit latest = status.latest();
+    List<PendingChange> changes = new ArrayList<>();
+    Set<String> rolledBack = new HashSet<>(status.withheld());
+    for (SourceStatus.Stopped stopped : status.stopped()) {
+      changes.add(
+          PendingChange.of(stopped.items(), List.of())
+              .withStage(Stage.HALTED, stopped.request(), stopped.culprits()));
+      rolledBack.removeAll(Set.copyOf(stopped.items()));
+    }
+    changes.add(PendingChange.rolledBack(rolledBack, 0));
+    SourceStatus.Proposal proposal = status.proposal();
+    if (proposal != null && changes.stream().noneMatch(at -> at.request() == proposal.request())) {
+      ChangeRequest request = ChangeRequest.find(state, namespace, proposal.request());
+      Collection<String> items =
+          request == null // It has expired, so only the commits tell what it changed.
+              ? fingerprints(latest).differences(fingerprints(status.current()))
+              : request.itemNames().toList();
+      changes.add(
+          PendingChange.of(items, List.of(proposal.commit().id()))
+              .withStage(Stage.IN_REVIEW, proposal.request(), List.of()));
+    }
+    Node tree = latest == null ? null : node.child(TREE + latest.tree());
+    long planned = tree == null ? state.revision() : tree.stat().modifiedRevision();
+    return Backlog.migrated(
+        changes,
+        latest == null
+            ? List.of()
+            : List.of(new FoundCommit(NewCommits.describe(latest), planned, 0)),
+        planned);
+  }
+
+  /** Returns what brings the backlog up to date in a state. */
+  BacklogUpdate backlogUpdate(State state) {
+    SourceSettings settings = settings();
+    Predicate<String> isExcluded = settings.excludedItems();
+    return new BacklogUpdate(
+        state,
+        namespace,
+        Origin.Kind.GIT,
+        item -> item.startsWith(settings.prefix()) && !isExcluded.test(item));
+  }
+
   /** Returns why some branches or tags that should be labels are not. */
   public List<String> labelWarnings() {
     Node warnings = node.child(LABELS);
@@ -153,15 +211,13 @@ public record Source(String namespace, Node node) {
     return trigger != null && trigger.attributes().containsKey(REAPPLY) && isTriggered();
   }
 
+  boolean hasFingerprints(@Nullable Commit commit) {
+    return commit != null && node.child(TREE + commit.tree()) != null;
+  }
+
   Fingerprints fingerprints(@Nullable Commit commit) {
     Node tree = commit == null ? null : node.child(TREE + commit.tree());
     return tree == null ? new Fingerprints(new TreeMap<>()) : Fingerprints.decode(tree.data());
-  }
-
-  /** Returns the revision at which a sync last planned a commit's files, or 0. */
-  long plannedRevision(Commit commit) {
-    Node tree = node.child(TREE + commit.tree());
-    return tree == null ? 0 : tree.stat().modifiedRevision();
   }
 
   /** Returns the key for the fingerprints of secrets, or "" if none was needed yet. May block. */
@@ -207,14 +263,23 @@ public record Source(String namespace, Node node) {
     return put(path().child(TREE + commit.tree()), fingerprints.encode());
   }
 
-  /** Returns the changes that store a status and delete the fingerprints that it does not need. */
+  /** Returns the changes that store a status, and keep the backlog. */
   List<Change> putStatus(SourceStatus status) {
+    return putStatus(status, Backlog.find(node, STATUS));
+  }
+
+  /** Returns the changes that store a status and delete the fingerprints that it does not need. */
+  List<Change> putStatus(SourceStatus status, @Nullable Backlog backlog) {
+    SourceStatus.Proposal proposal = status.proposal();
     List<String> needed =
-        Stream.of(status.current(), status.latest())
+        Stream.of(status.current(), status.latest(), proposal == null ? null : proposal.commit())
             .filter(Objects::nonNull)
             .map(commit -> TREE + commit.tree())
             .toList();
     List<Change> changes = new ArrayList<>(List.of(put(path().child(STATUS), encode(status))));
+    if (backlog != null) {
+      changes.add(backlog.put(path()));
+    }
     node.children().keySet().stream()
         .filter(name -> name.startsWith(TREE) && !needed.contains(name))
         .forEach(name -> changes.add(new Change.Delete(path().child(name))));
@@ -223,17 +288,5 @@ public record Source(String namespace, Node node) {
 
   private static Change put(Path path, Bytes data) {
     return new Change.Put(path, data, Change.attributes(Map.of()));
-  }
-
-  private static Bytes encode(Object value) {
-    return Bytes.utf8(JSON.valueToTree(value).toString());
-  }
-
-  private static <T> T decode(Bytes json, Class<T> type) {
-    try {
-      return JSON.readValue(json.array(), type);
-    } catch (IOException corrupt) {
-      throw new UncheckedIOException(corrupt);
-    }
   }
 }

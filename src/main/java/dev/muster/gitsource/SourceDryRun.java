@@ -1,9 +1,14 @@
 package dev.muster.gitsource;
 
+import dev.muster.config.change.Blocker;
 import dev.muster.config.change.Plan;
+import dev.muster.config.change.Planner;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
+import dev.muster.config.change.source.Backlog;
+import dev.muster.config.change.source.PendingChange;
+import dev.muster.config.change.source.PendingChange.Stage;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.TransferException.FileError;
 import dev.muster.error.ErrorCode;
@@ -62,11 +67,23 @@ public class SourceDryRun {
     try (var fetch = new SourceFetch(git.get(), secrets, state, source, id -> {})) {
       SourceFiles files = Objects.requireNonNull(fetch.files(source.status().latest(), false));
       commit = files.commit();
-      var pipeline = new ChangePipeline(new ChangeRequests(store, secrets));
-      var plan = new CommitPlan(pipeline, state, source, files, 0, "");
-      plan.checkFiles();
-      plan.checkApplications();
-      return describe(commit, plan);
+      var commitPlan = new CommitPlan(state, source, files, "");
+      var planner = new Planner(secrets);
+      Backlog backlog =
+          commitPlan.addTo(SourceProgress.of(state, source), planner, fetch::stepsTo, files);
+      Plan plan = commitPlan.plan(planner, PendingChange.merge(backlog.at(Stage.NEW)).items());
+      commitPlan.check(plan);
+      SourceSettings.Canary canary = settings.canary();
+      var route =
+          new ChangePipeline.Route(
+              ChangePipeline.ReviewMode.AUTO,
+              canary == null || plan.asRollback() != null ? null : canary.toPlan(),
+              CommitPlan.EDITOR,
+              0);
+      return describe(
+          commit,
+          commitPlan,
+          new ChangePipeline(new ChangeRequests(store, secrets)).prepare(plan, route));
     } catch (IOException | RuntimeException thrown) {
       var failure = FailureReport.of(source, GuardedStore.unwrap(thrown), commit, 0).failure();
       throw new MusterException(ErrorCode.SYNC_FAILED, failure.message())
@@ -78,11 +95,11 @@ public class SourceDryRun {
     }
   }
 
-  private static SourcePreview describe(Commit commit, CommitPlan plan) {
-    Submission submission = plan.submission();
+  private static SourcePreview describe(Commit commit, CommitPlan plan, Submission submission) {
     List<String> warnings = new ArrayList<>(plan.warnings());
     try {
-      plan.checkBlockers();
+      Blocker.throwFirstWithItem(submission.blockers());
+      Blocker.throwFirstWithItem(submission.requestBlockers());
     } catch (MusterException blocked) {
       if (blocked.code() != ErrorCode.FROZEN && blocked.code() != ErrorCode.ROLLOUT_UNDER_WAY) {
         throw blocked;
@@ -92,15 +109,16 @@ public class SourceDryRun {
     List<String> created = new ArrayList<>();
     List<String> replaced = new ArrayList<>();
     List<String> deleted = new ArrayList<>();
-    int unchanged = 0;
-    for (Plan.Step step : submission.plan().steps()) {
+
+    for (Plan.Step step : submission.plan().changedSteps()) {
       switch (step.action()) {
         case CREATE -> created.add(step.item());
         case DELETE -> deleted.add(step.item());
-        case UNCHANGED -> unchanged++;
+
         default -> replaced.add(step.item());
       }
     }
+    int unchanged = plan.fileCount() - created.size() - replaced.size();
     return new SourcePreview(
         commit.id(), created, replaced, deleted, unchanged, submission.opensRequest(), warnings);
   }

@@ -7,6 +7,7 @@ import dev.muster.gitsource.git.Checkout;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.gitsource.git.Exclusions;
 import dev.muster.gitsource.git.GitClient;
+import dev.muster.gitsource.git.GitClient.BranchStep;
 import dev.muster.gitsource.git.MissingRefException;
 import dev.muster.gitsource.git.Remote;
 import dev.muster.store.core.State;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,11 @@ import org.jspecify.annotations.Nullable;
  * memory. Blocks throughout.
  */
 final class SourceFetch implements AutoCloseable {
+  /** More commits than this between two syncs become one change. */
+  private static final int HISTORY_DEPTH = 50;
+
+  private static final Logger LOG = Logger.getLogger(SourceFetch.class);
+
   private final GitClient git;
   private final Credentials credentials;
   private final State state;
@@ -36,7 +43,7 @@ final class SourceFetch implements AutoCloseable {
   private final Source credentialHolder;
   private final Consumer<String> beforeDownload;
 
-  /** The repositories whose download is more than one commit away from the current one. */
+  /** The repositories whose download is more than one commit away from the last accepted one. */
   private final Set<SourceRepository> farAhead = new HashSet<>();
 
   private final Map<String, Commit> current;
@@ -64,7 +71,7 @@ final class SourceFetch implements AutoCloseable {
       throw new ObsoleteSyncException();
     }
     this.credentialHolder = holder;
-    this.current = SourceFiles.parts(SourceProgress.of(state, source).current());
+    this.current = SourceFiles.parts(source.status().latest());
   }
 
   /**
@@ -142,25 +149,31 @@ final class SourceFetch implements AutoCloseable {
   }
 
   /**
-   * Returns the commits that lead from the current one to a fetched one. Downloads up to {@code
-   * depth} generations of a repository's history if it has gained more than one.
+   * Returns the steps by which a repository got from the last accepted commit to a fetched one, or
+   * nothing if they are unknown or only one. Downloads more of its history for that.
    */
-  List<Commit> commitsUpTo(Commit fetched, int depth) throws IOException {
-    List<Commit> commits = new ArrayList<>();
-    for (SourceRepository repository : settings.allRepositories()) {
-      Commit before = current.get(repository.name());
-      Commit after = SourceFiles.parts(fetched).get(repository.name());
-      if (before != null && after != null && farAhead.contains(repository)) {
-        close();
-        download =
-            git.fetch(
-                remote(repository), repository.ref(), after.id(), null, depth, beforeDownload);
-        commits.addAll(Objects.requireNonNull(download).commitsSince(before.id()));
-      } else if (after != null && (before == null || !before.id().equals(after.id()))) {
-        commits.add(after);
-      }
+  List<BranchStep> stepsTo(SourceRepository repository, Commit fetched) {
+    Commit before = current.get(repository.name());
+    if (before == null || !farAhead.contains(repository)) {
+      return List.of();
     }
-    return commits;
+    close();
+    try {
+      download =
+          git.fetch(
+              remote(repository),
+              repository.ref(),
+              fetched.id(),
+              null,
+              HISTORY_DEPTH,
+              beforeDownload);
+      return Objects.requireNonNull(download).stepsSince(before.id());
+    } catch (IOException failure) {
+      LOG.warnf(
+          "The commits up to %s become one change, because their history is unavailable. %s",
+          fetched.id(), failure.getMessage());
+      return List.of();
+    }
   }
 
   /** Lists the branches and tags of each repository, by its name. */

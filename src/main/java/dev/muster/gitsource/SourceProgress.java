@@ -1,9 +1,14 @@
 package dev.muster.gitsource;
 
+import dev.muster.config.change.source.Backlog;
+import dev.muster.config.change.source.Backlog.FoundCommit;
+import dev.muster.config.change.source.PendingChange;
+import dev.muster.config.change.source.PendingChange.Obstacle;
+import dev.muster.config.change.source.PendingChange.Stage;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
-import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
-import dev.muster.config.rollout.Rollout;
 import dev.muster.config.transfer.TransferException.FileError;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -11,33 +16,37 @@ import dev.muster.gitsource.SourceStatus.Failure;
 import dev.muster.gitsource.SourceStatus.Proposal;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.State;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A source's status together with the fate of its change request. The fate is derived from the
- * state, so a commit is current from the very revision that publishes or promotes it.
- *
- * @param status has no proposal once that has reached all clients
- * @param stage ignores failures and triggers, unlike {@link #phase}
- * @param rollouts those of the proposal that have not ended
+ * A source's status and backlog, with what has become of its changes since they were stored. A
+ * commit is therefore current from the very revision that publishes or promotes it.
  */
-public record SourceProgress(
-    State state, Source source, SourceStatus status, Phase stage, List<Rollout> rollouts) {
+public record SourceProgress(State state, Source source, SourceStatus status, Backlog backlog) {
+  /** Stands for the id of the newest commit that a sync has accepted. */
+  public static final String NEWEST = "newest";
+
+  private static final String REMEDY = " Fix or revert it in Git, or sync with reapply=true.";
+
   /** The one-word summary of a source. */
   public enum Phase {
     SYNCING,
     SYNCED,
     IN_REVIEW,
     ROLLING_OUT,
-    /** The rollout has halted, or the commit has files that were stopped or rolled back. */
+
+    /** A rollout has halted, or files of earlier commits were stopped or rolled back. */
     HALTED,
-    /** The request was rejected or withdrawn, or its rollout was aborted. */
+
+    /** The newest request was rejected or withdrawn, or its rollout was aborted. */
     REJECTED,
     BLOCKED,
     FAILED;
@@ -48,71 +57,112 @@ public record SourceProgress(
   }
 
   public static SourceProgress of(State state, Source source) {
-    SourceStatus status = source.status();
+    Backlog backlog = source.backlogUpdate(state).applyTo(source.backlog(state));
+    return new SourceProgress(state, source, source.status().following(backlog, state), backlog);
+  }
+
+  /**
+   * Returns the commit with an id or its first 7 characters, or null if it is not known.
+   *
+   * @param id may be {@link #NEWEST}, which is unknown while a sync is due or could not accept it
+   */
+  public @Nullable FoundCommit findCommit(String id) {
+    Commit head = status.latest();
+    if (id.equals(NEWEST)) {
+      return head == null || source.isTriggered() || failsAsWhole() ? null : findCommit(head.id());
+    }
+    return backlog.commits().stream()
+        .filter(at -> id.length() >= 7 && at.commit().id().startsWith(id))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private boolean failsAsWhole() {
+    Failure failure = status.failure();
+    return failure != null
+        && backlog.changes().stream()
+            .noneMatch(change -> failure.message().equals(change.reason()));
+  }
+
+  /**
+   * Returns the progress of one push, without the changes of other teams. A push is a commit and
+   * those of the same author that arrived with it.
+   *
+   * @throws MusterException if a successful sync has not found the commit
+   */
+  public SourceProgress ofPush(String id) {
+    FoundCommit commit = findCommit(id);
+    if (commit == null) {
+      if (id.equals(NEWEST) || source.isTriggered() || failsAsWhole()) {
+        return this;
+      }
+      throw new MusterException(
+          ErrorCode.NOT_FOUND,
+          "The commit is not among the last %d that the source has found. Push it to '%s' first."
+              .formatted(Backlog.COMMITS_MAX, source.settings().ref()));
+    }
+    List<FoundCommit> ofAuthor =
+        backlog.commits().stream()
+            .filter(at -> at.commit().author().equals(commit.commit().author()))
+            .toList();
+    List<FoundCommit> push =
+        ofAuthor.stream().filter(at -> at.arrival() == commit.arrival()).toList();
+    // A push that changes no item, as to repeat a pipeline, stands for its author's earlier ones.
+    boolean isEmpty =
+        changesOf(push).isEmpty() && push.stream().allMatch(at -> at.published() == 0);
+    Backlog own = backlog.withChanges(changesOf(isEmpty ? ofAuthor : push));
+    SourceStatus ownStatus = status.withResult(failureOf(commit, own), status.handledTrigger());
+    return new SourceProgress(state, source, ownStatus, own);
+  }
+
+  private List<PendingChange> changesOf(List<FoundCommit> commits) {
+    return backlog.changes().stream()
+        .filter(change -> commits.stream().anyMatch(commit -> Backlog.contains(change, commit)))
+        .toList();
+  }
+
+  private @Nullable Failure failureOf(FoundCommit commit, Backlog own) {
+    Failure all = status.failure();
+    for (PendingChange change : own.changes()) {
+      Obstacle obstacle = change.obstacle();
+      if (obstacle != null && obstacle.kind() != Obstacle.Kind.HALTED) {
+        return all != null && all.message().equals(obstacle.reason())
+            ? all
+            : failure(obstacle.reason(), obstacle.kind() == Obstacle.Kind.BLOCKED);
+      }
+    }
+    return commit.published() == FoundCommit.REVERTED
+        ? failure("A later commit reverted this one before it reached all clients.", false)
+        : null;
+  }
+
+  private Failure failure(String message, boolean blocked) {
+    return new Failure(status.latest(), message, List.of(), blocked, source.statusMillis(), null);
+  }
+
+  /**
+   * Returns the change that stands for all: the newest in a request, or else one that is stopped.
+   */
+  public @Nullable PendingChange leadingChange() {
     Proposal proposal = status.proposal();
-    if (proposal == null) {
-      return new SourceProgress(state, source, status, Phase.SYNCED, List.of());
-    }
-    String namespace = source.namespace();
-    ChangeRequest request = ChangeRequest.find(state, namespace, proposal.request());
-    if (request == null || request.resolution() != ChangeRequest.Resolution.PUBLISHED) {
-      boolean open = request != null && request.resolution() == null;
-      // A sync publishes a request that needs no approval.
-      Phase waiting =
-          ChangeRule.of(state, namespace).approvals() == 0 ? Phase.SYNCING : Phase.IN_REVIEW;
-      return new SourceProgress(state, source, status, open ? waiting : Phase.REJECTED, List.of());
-    }
-    List<Rollout> rollouts =
-        request
-            .itemNames()
-            .map(item -> request.rollout(state, namespace, item))
-            .filter(Objects::nonNull)
-            .toList();
-    if (!rollouts.isEmpty()) {
-      boolean halted = rollouts.stream().anyMatch(Rollout::isHalted);
-      return new SourceProgress(
-          state, source, status, halted ? Phase.HALTED : Phase.ROLLING_OUT, rollouts);
-    }
-    return wasPromoted(state, source, proposal, request)
-        ? new SourceProgress(
-            state, source, status.withCommits(proposal.commit(), null), Phase.SYNCED, List.of())
-        : new SourceProgress(state, source, status, Phase.REJECTED, List.of());
+    return backlog.changes().stream()
+        .max(
+            Comparator.comparing(
+                    (PendingChange change) ->
+                        proposal != null && proposal.request() == change.request())
+                .thenComparing(change -> change.stage() != Stage.NEW)
+                .thenComparingLong(PendingChange::request))
+        .orElse(null);
   }
 
-  private static boolean wasPromoted(
-      State state, Source source, Proposal proposal, ChangeRequest request) {
-    if (request.outcome() != null) {
-      return request.publishedRevision() != 0;
-    }
-    Fingerprints expected = source.fingerprints(proposal.commit());
-    return request.items().stream()
-        .filter(item -> item.plan() != null)
-        .allMatch(
-            item ->
-                expected.matches(
-                    item.name(), Configs.find(state, source.namespace(), item.name())));
-  }
-
-  boolean hasOpenRequest() {
-    return stage == Phase.IN_REVIEW || stage == Phase.SYNCING;
-  }
-
-  /** Returns the files of the current commit that clients do not get. May be slow. */
-  private List<String> stoppedItems() {
-    Commit current = status.current();
-    return current == null || !status.withheld().isEmpty()
-        ? status.withheld()
-        : StoppedFiles.rolledBackSince(current, state, source);
-  }
-
-  /** Returns the recorded warnings, after one about a rollback that no sync has seen. */
+  /** Returns the warnings about stopped changes, followed by the recorded ones. */
   public List<String> warnings() {
-    List<String> rolledBack =
-        stage == Phase.SYNCED && status.withheld().isEmpty() ? stoppedItems() : List.of();
-    return rolledBack.isEmpty()
-        ? status.warnings()
-        : Stream.concat(Stream.of(StoppedFiles.describe(rolledBack)), status.warnings().stream())
-            .toList();
+    return Stream.concat(
+            backlog.stopped().stream()
+                .limit(CommitPlan.LISTED_MAX)
+                .map(change -> change.reason() + REMEDY),
+            status.warnings().stream())
+        .toList();
   }
 
   public Phase phase() {
@@ -123,10 +173,20 @@ public record SourceProgress(
     if (failure != null) {
       return failure.blocked() ? Phase.BLOCKED : Phase.FAILED;
     }
-    if (stage == Phase.SYNCED && !stoppedItems().isEmpty()) {
-      return Phase.HALTED;
+    PendingChange leading = leadingChange();
+    if (leading == null || backlog.at(Stage.NEW).stream().anyMatch(at -> at.obstacle() == null)) {
+      return leading != null || status.deletionsPostponed() ? Phase.SYNCING : Phase.SYNCED;
     }
-    return stage == Phase.SYNCED && status.deletionsPostponed() ? Phase.SYNCING : stage;
+    return switch (leading.stage()) {
+      // A sync publishes a request that needs no approval.
+      case IN_REVIEW ->
+          ChangeRule.of(state, source.namespace()).approvals() == 0
+              ? Phase.SYNCING
+              : Phase.IN_REVIEW;
+      case ROLLING_OUT -> Phase.ROLLING_OUT;
+      case ABORTED, REJECTED -> status.proposal() == null ? Phase.HALTED : Phase.REJECTED;
+      case NEW, HALTED, OVERRIDDEN, ROLLED_BACK -> Phase.HALTED;
+    };
   }
 
   /**
@@ -138,7 +198,6 @@ public record SourceProgress(
   public void requireNoFailure(boolean withItems) {
     Phase phase = phase();
     Failure failure = status.failure();
-    Proposal proposal = status.proposal();
     if (failure != null && phase != Phase.SYNCING) {
       ErrorCode code = failure.blocked() ? ErrorCode.SYNC_BLOCKED : ErrorCode.SYNC_FAILED;
       throw withItems
@@ -146,21 +205,15 @@ public record SourceProgress(
           : new MusterException(
               code, "The sync did not succeed. Seeing why needs the permission to read all items.");
     }
-    if (proposal == null && phase == Phase.HALTED) {
+    PendingChange leading = leadingChange();
+    if (leading != null && (phase == Phase.HALTED || phase == Phase.REJECTED)) {
+      String request =
+          leading.request() == 0 ? "" : " See change request " + leading.request() + ".";
       throw new MusterException(
           ErrorCode.SYNC_FAILED,
-          withItems
-              ? StoppedFiles.describe(stoppedItems())
-              : "Some files of the commit were stopped, and stay unpublished.");
-    }
-    if (proposal != null && (phase == Phase.HALTED || phase == Phase.REJECTED)) {
-      String detail =
-          phase == Phase.HALTED
-              ? "The rollout of commit %s (change request %d) has halted. Push a fix, or revert it."
-              : "Commit %s (change request %d) was rejected, withdrawn or aborted. Push a fix, or"
-                  + " sync with reapply=true.";
-      throw new MusterException(
-          ErrorCode.SYNC_FAILED, detail.formatted(proposal.commit().id(), proposal.request()));
+          (withItems ? leading.reason() : "A change was stopped, and stays unpublished.")
+              + REMEDY
+              + request);
     }
   }
 
@@ -172,19 +225,34 @@ public record SourceProgress(
     return status.current();
   }
 
-  /** Returns the items that differ from the current commit. May be slow. */
+  /**
+   * Returns the fingerprints of the newest commit, with the current one's for unpublished files.
+   */
+  Fingerprints published() {
+    SortedMap<String, String> hashes = new TreeMap<>(source.fingerprints(status.latest()).hashes());
+    Map<String, String> older = source.fingerprints(status.current()).hashes();
+    backlog.items().forEach(item -> hashes.compute(item, (key, newest) -> older.get(item)));
+    return new Fingerprints(hashes);
+  }
+
+  /** Returns the items that an operator has made differ from Git. May be slow. */
   public SortedMap<String, Fingerprints.Drift> drift(State state) {
-    Commit current = status.current();
-    if (current == null) {
+    Commit head = status.latest();
+    if (head == null || !source.hasFingerprints(head)) {
       return new TreeMap<>();
     }
     String namespace = source.namespace();
-    var drift = source.fingerprints(current).drift(state, namespace, source.settings().prefix());
-    Proposal proposal = status.proposal();
-    if (proposal != null && !rollouts.isEmpty()) {
-      // Some of the proposal's changes have already reached all clients.
-      Fingerprints next = source.fingerprints(proposal.commit());
-      drift.keySet().removeIf(item -> next.matches(item, Configs.find(state, namespace, item)));
+    var drift = source.fingerprints(head).drift(state, namespace, source.settings().prefix());
+    Fingerprints published = published();
+    for (PendingChange change : backlog.changes()) {
+      for (String item : change.stage() == Stage.ROLLED_BACK ? Set.<String>of() : change.items()) {
+        Release latest = Releases.latest(state, namespace, item);
+        if (latest == null
+            || !latest.kind().isManual()
+            || published.matches(item, Configs.find(state, namespace, item))) {
+          drift.remove(item); // It differs only because its change is not published.
+        }
+      }
     }
     return drift;
   }

@@ -1,6 +1,8 @@
 package dev.muster.gitsource;
 
 import dev.muster.concurrent.Threads;
+import dev.muster.config.change.source.Backlog;
+import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
@@ -169,21 +171,26 @@ public final class SourceScheduler implements LeaderTask {
           || (failure != null
               && failure.commit() != null
               && !obstacles(state, source.namespace()).equals(obstaclesAtStart))
-          || hasJustBeenPublished(state, source);
+          || hasBacklogChanged(state, source);
     }
 
-    /** Returns true once for a proposal that has reached all clients, so that a sync records it. */
-    private boolean hasJustBeenPublished(State state, Source source) {
-      if (status.proposal() == null) {
-        return false;
-      }
+    /**
+     * Returns true once after a review, canary or rollback has moved one of the source's changes.
+     */
+    private boolean hasBacklogChanged(State state, Source source) {
+      String namespace = source.namespace();
       List<Long> revisions =
           List.of(
-              state.tree().subtreeRevision(ChangeRequest.path(source.namespace())),
-              Rollouts.lastChanged(state, source.namespace()));
+              state.tree().subtreeRevision(ChangeRequest.path(namespace)),
+              state.tree().subtreeRevision(ChangeRecord.path(namespace)),
+              Rollouts.lastChanged(state, namespace));
       boolean changed = !revisions.equals(progressRevisions);
       progressRevisions = revisions;
-      return changed && SourceProgress.of(state, source).status().proposal() == null;
+      if (!changed) {
+        return false;
+      }
+      Backlog backlog = SourceProgress.of(state, source).backlog();
+      return backlog.needsSync() || !backlog.equals(source.backlog(state));
     }
 
     private void sync(ReplicatedStore guarded, Source source, boolean isOrphan) {

@@ -155,6 +155,15 @@ public record SourceSettings(
     };
   }
 
+  /** Returns the name of the repository that an item comes from, which is empty for the first. */
+  String repositoryOf(String item) {
+    return repositories.stream()
+        .filter(repository -> item.startsWith(repository.prefix()))
+        .map(SourceRepository::name)
+        .findFirst()
+        .orElse("");
+  }
+
   /** Returns the prefix of the items that the source manages. */
   public String prefix() {
     return into.isEmpty() ? "" : into + '/';

@@ -1,25 +1,33 @@
 package dev.muster.gitsource;
 
+import dev.muster.config.change.source.Backlog;
+import dev.muster.config.change.source.PendingChange;
+import dev.muster.config.change.source.PendingChange.Stage;
 import dev.muster.gitsource.git.Commit;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.State;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader has recorded about a source. It changes only when a sync has a new result.
+ * What the leader has recorded about a source, apart from its {@link Backlog}. It changes only when
+ * a sync has a new result.
  *
  * @param current the last commit that was published to all clients
- * @param proposal a later commit that went into a change request
+ * @param fetched the newest commit that a sync has accepted; null if an older member wrote this
+ * @param proposal a later commit than the current one, and the newest of its change requests
  * @param warnings about the files of the last commit that was applied
  * @param deletionsPostponed whether an older version needs that commit applied again after its
  *     rollout
- * @param stopped the halted and aborted changes of earlier commits that stay stopped
- * @param withheld the files of that commit that were left out because they are stopped
+ * @param stopped the backlog's halted and aborted changes, for older members
+ * @param withheld the items of those and of its rollbacks, for older members
  * @param failure why the last sync did not succeed
  * @param handledTrigger the revision of the last trigger that a sync has responded to
  */
 public record SourceStatus(
     @Nullable Commit current,
+    @Nullable Commit fetched,
     @Nullable Proposal proposal,
     List<String> warnings,
     boolean deletionsPostponed,
@@ -28,7 +36,7 @@ public record SourceStatus(
     @Nullable Failure failure,
     long handledTrigger) {
   static final SourceStatus NEW =
-      new SourceStatus(null, null, List.of(), false, List.of(), List.of(), null, 0);
+      new SourceStatus(null, null, null, List.of(), false, List.of(), List.of(), null, 0);
 
   public SourceStatus { // Older versions store neither list.
     stopped = Objects.requireNonNullElse(stopped, List.of());
@@ -40,11 +48,7 @@ public record SourceStatus(
    *
    * @param culprits the items that clients have reported as the cause
    */
-  public record Stopped(long request, List<String> items, List<String> culprits) {
-    List<String> suspects() {
-      return culprits.isEmpty() ? items : culprits;
-    }
-  }
+  public record Stopped(long request, List<String> items, List<String> culprits) {}
 
   /** A commit and the number of its change request. */
   public record Proposal(Commit commit, long request) {}
@@ -75,14 +79,22 @@ public record SourceStatus(
   }
 
   /** Returns the newest commit that a sync has accepted. */
-  @Nullable Commit latest() {
-    return proposal != null ? proposal.commit : current;
+  public @Nullable Commit latest() {
+    return fetched != null ? fetched : proposal != null ? proposal.commit : current;
   }
 
-  SourceStatus withCommits(@Nullable Commit newCurrent, @Nullable Proposal newProposal) {
+  /** Returns the status after a sync has accepted a commit. */
+  SourceStatus withFetched(Commit commit, List<String> newWarnings) {
     return new SourceStatus(
-        newCurrent,
-        newProposal,
+        current, commit, proposal, newWarnings, false, stopped, withheld, failure, handledTrigger);
+  }
+
+  /** Forgets which files were applied, so that the next commit that is fetched counts as new. */
+  SourceStatus withoutFiles() {
+    return new SourceStatus(
+        null,
+        null,
+        proposal == null ? null : new Proposal(proposal.commit.withoutTree(), proposal.request),
         warnings,
         deletionsPostponed,
         stopped,
@@ -91,27 +103,61 @@ public record SourceStatus(
         handledTrigger);
   }
 
-  SourceStatus withStopped(List<Stopped> changes) {
+  SourceStatus withResult(@Nullable Failure newFailure, long trigger) {
     return new SourceStatus(
         current,
+        fetched,
         proposal,
         warnings,
         deletionsPostponed,
-        changes,
+        stopped,
         withheld,
+        newFailure,
+        trigger);
+  }
+
+  /** Returns the status whose commits and request agree with a backlog. */
+  SourceStatus following(Backlog backlog, State state) {
+    Commit head = latest();
+    if (head == null) {
+      return this;
+    }
+    List<PendingChange> underWay = backlog.at(Stage.IN_REVIEW, Stage.ROLLING_OUT);
+    List<PendingChange> unpublished =
+        backlog.at(Stage.HALTED, Stage.ABORTED, Stage.REJECTED, Stage.OVERRIDDEN);
+    boolean hasNew = !backlog.at(Stage.NEW).isEmpty();
+    // Changes that were stopped earlier do not keep a published commit from being current.
+    boolean isCurrent =
+        !hasNew
+            && underWay.isEmpty()
+            && (unpublished.isEmpty()
+                || (head.hasFilesOf(current) && proposal == null)
+                || backlog.commits().stream()
+                    .anyMatch(at -> at.commit().id().equals(head.id()) && at.published() > 0));
+    long request =
+        (underWay.isEmpty() && !isCurrent ? unpublished : underWay)
+            .stream().mapToLong(PendingChange::request).max().orElse(0);
+    List<PendingChange> earlier =
+        backlog.stopped().stream()
+            .filter(change -> request == 0 || change.request() != request)
+            .filter(change -> !state.settings().has(Feature.CHANGE_RECORDS))
+            .toList();
+    return new SourceStatus(
+        isCurrent ? head : current,
+        head,
+        request == 0
+            ? null
+            : new Proposal(hasNew && proposal != null ? proposal.commit : head, request),
+        warnings,
+        deletionsPostponed,
+        earlier.stream()
+            .filter(change -> change.request() != 0)
+            .map(
+                change ->
+                    new Stopped(change.request(), List.copyOf(change.items()), change.suspects()))
+            .toList(),
+        List.copyOf(PendingChange.merge(earlier).items()),
         failure,
         handledTrigger);
-  }
-
-  /** Forgets which files were applied, so that the next commit that is fetched counts as new. */
-  SourceStatus withoutFiles() {
-    return withCommits(
-        null,
-        proposal == null ? null : new Proposal(proposal.commit.withoutTree(), proposal.request));
-  }
-
-  SourceStatus withResult(@Nullable Failure newFailure, long trigger) {
-    return new SourceStatus(
-        current, proposal, warnings, deletionsPostponed, stopped, withheld, newFailure, trigger);
   }
 }

@@ -2,48 +2,47 @@ package dev.muster.gitsource;
 
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
-import dev.muster.config.WriteResult;
-import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.change.ItemChange;
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.Planner;
 import dev.muster.config.change.SecretCopies;
-import dev.muster.config.change.request.ChangePipeline;
-import dev.muster.config.change.request.ChangeRequests;
-import dev.muster.config.change.request.Submission;
+import dev.muster.config.change.source.Backlog;
+import dev.muster.config.change.source.BacklogUpdate;
+import dev.muster.config.change.source.ChangeSource;
+import dev.muster.config.change.source.PendingChange.Obstacle;
+import dev.muster.config.change.source.Reconciler;
+import dev.muster.config.history.Origin.GitCommit;
 import dev.muster.config.item.Publication;
-import dev.muster.config.review.ChangeRequest;
-import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
-import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.gitsource.SourceStatus.Failure;
-import dev.muster.gitsource.SourceStatus.Proposal;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.gitsource.git.GitClient;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Guard;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.leader.GuardedStore.ObsoleteSyncException;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One sync of a source: fetches the ref, applies a new commit and records the result. A commit and
- * its status are written in the same transaction, so the next leader neither skips nor repeats it.
- * Blocks throughout.
+ * One sync of a source: fetches the ref, adds the new commits to the backlog, lets the {@link
+ * Reconciler} deliver them, and records the result. Blocks throughout.
  */
 final class SourceSync {
   /** The reason why a fetch fails can vary with each attempt. It is updated at most this often. */
@@ -56,9 +55,6 @@ final class SourceSync {
   private final Source atStart;
   private final String namespace;
   private @Nullable Commit fetched;
-
-  /** The request that this sync has opened or updated. */
-  private @Nullable Proposal proposed;
 
   /**
    * Prepares a sync.
@@ -86,19 +82,18 @@ final class SourceSync {
    */
   void run(Consumer<String> beforeDownload) {
     SourceProgress progress = progress(store.local());
-    record(progress.source(), progress.status(), List.of());
+    record(progress.source(), progress.status(), progress.backlog(), List.of());
     try {
       var fetch = new SourceFetch(git, secrets, store.local(), atStart, beforeDownload);
       Heap.FETCHES.run(() -> fetchAndApply(fetch, progress));
-      if (proposed != null) {
-        RequestCommits.add(store, fetch, namespace, proposed);
-      }
       LinkSecrets.triggerIfNeeded(store, namespace);
     } catch (IOException | RuntimeException thrown) {
       if (thrown instanceof RuntimeException unchecked && GuardedStore.isInterruption(unchecked)) {
         throw unchecked;
       }
-      recordFailure(GuardedStore.unwrap(thrown));
+      SourceProgress after = progress(store.local());
+      recordFailure(
+          after.source(), after.status(), after.backlog(), GuardedStore.unwrap(thrown), List.of());
     }
   }
 
@@ -114,216 +109,202 @@ final class SourceSync {
     Commit latest = before.status().latest();
     // A trigger may come from new settings, under which the same commit has other files.
     boolean isRoutine =
-        !atStart.isTriggered() && before.status().failure() == null && !mustReapply(before);
+        !atStart.isTriggered() && before.status().failure() == null && !needsFiles(before);
     try (fetch) {
       new LabelNamespaces(store, before.source()).update(fetch);
       SourceFiles files = fetch.files(latest, isRoutine);
       if (files != null) {
         LinkSecrets.encrypt(new SecretCopies(store, secrets), progress(store.local()), files);
-        apply(files);
+        apply(fetch::stepsTo, files);
       }
     }
   }
 
   /** Returns whether the commit must be planned even if its files have been seen before. */
-  private boolean mustReapply(SourceProgress progress) {
-    SourceStatus status = progress.status();
+  private boolean needsFiles(SourceProgress progress) {
     return atStart.wantsReapply()
-        || (status.deletionsPostponed() && status.proposal() == null)
-        || progress.stage() == Phase.SYNCING;
+        || (progress.status().deletionsPostponed() && progress.status().proposal() == null)
+        || progress.backlog().mayAdvance();
   }
 
-  private void apply(SourceFiles checkout) {
-    Commit commit = checkout.commit();
+  /** Delivers fetched files, and records the result. */
+  void apply(NewCommits.History history, SourceFiles files) {
+    Commit commit = files.commit();
     fetched = commit;
     State state = store.linearizable().join();
     SourceProgress progress = progress(state);
-    SourceStatus status = progress.status().withResult(null, atStart.trigger());
-    Proposal proposal = status.proposal();
-    Failure failure = progress.status().failure();
-    boolean wasBlocked =
-        failure != null && failure.blocked() && commit.hasFilesOf(failure.commit());
-    if (!commit.hasFilesOf(status.latest()) || wasBlocked || mustReapply(progress)) {
-      submit(state, progress, checkout);
-    } else if (proposal == null) {
+    Source source = progress.source();
+    SourceStatus status = progress.status();
+    Commit before = status.latest();
+    if (before != null && commit.hasFilesOf(before) && !needsFiles(progress)) {
       // The same files keep their drift, their approvals and their rejection.
-      record(progress.source(), status.withCommits(commit, null), List.of());
-    } else {
-      var same = new Proposal(commit, proposal.request());
-      record(progress.source(), status.withCommits(status.current(), same), List.of());
+      var commits =
+          commit.id().equals(before.id())
+              ? List.<GitCommit>of()
+              : List.of(NewCommits.describe(commit));
+      record(
+          source,
+          status.withFetched(commit, status.warnings()).withResult(null, atStart.trigger()),
+          progress.backlog().plus(List.of(), commits, state.revision()),
+          List.of());
+      return;
     }
-  }
-
-  private void submit(State state, SourceProgress progress, SourceFiles checkout) {
-    Proposal earlier = progress.status().proposal();
-    ChangeRequest open =
-        earlier != null && progress.hasOpenRequest()
-            ? ChangeRequest.find(state, namespace, earlier.request())
-            : null;
-    // The commit must be planned again after a rollback, or if the earlier request is published.
-    ReplicatedStore fenced = new GuardedStore(store, StoppedFiles.noRollback(state, atStart));
-    ReplicatedStore guarded = open == null ? fenced : new GuardedStore(fenced, unchanged(open));
-    var pipeline = new ChangePipeline(new ChangeRequests(guarded, secrets));
     var plan =
         new CommitPlan(
-            pipeline,
-            state,
-            progress.source(),
-            checkout,
-            open == null ? 0 : open.number(),
-            progress.source().fingerprintKey(state, new Credentials(secrets)));
-    plan.checkFiles();
-    plan.checkApplications();
+            state, source, files, source.fingerprintKey(state, new Credentials(secrets)));
     if (plan.lacksFingerprintKey()) {
-      var key = progress.source().newFingerprintKey(state, new Credentials(secrets));
-      RejectedException.requireDone(store.submit(key).join());
-      apply(checkout);
+      RejectedException.requireDone(
+          store.submit(source.newFingerprintKey(state, new Credentials(secrets))).join());
+      apply(history, files);
       return;
     }
-    if (!progress.rollouts().isEmpty()) {
-      endRollouts(state, progress, plan, checkout.commit());
-      apply(checkout);
-      return;
-    }
-    plan.checkBlockers();
-    if (open != null
-        && plan.publishesOwnRequest()
-        && checkout.commit().equals(progress.status().latest())
-        && plan.isStoredIn(open)) {
-      // An earlier sync could store the request, but not publish it.
-      publish(fenced, open.number());
-      return;
-    }
-    Submission.Outcome outcome =
-        plan.submission()
-            .run(request -> alongside(progress, plan, checkout.commit(), open, request))
-            .join();
-    WriteResult.Rejected.throwIfPresent(outcome.rejection());
-    proposed = outcome.request() == 0 ? null : new Proposal(checkout.commit(), outcome.request());
-    if (plan.publishesOwnRequest()) {
-      publish(fenced, outcome.request());
+    Backlog backlog = plan.addTo(progress, new Planner(secrets), history, files);
+    var changes = new GitChanges(plan, commit, status);
+    Reconciler.Result result = new Reconciler(store, secrets, changes, backlog).run();
+
+    Source after = progress(store.local()).source();
+    // A failure takes precedence over a change that only waits.
+    RuntimeException cause =
+        result.failures().stream()
+            .max(
+                Comparator.comparing(
+                    failure -> changes.describe(failure).kind() == Obstacle.Kind.FAILED))
+            .orElse(null);
+    if (cause == null) {
+      record(
+          after,
+          changes.status().withResult(null, atStart.trigger()),
+          result.backlog(),
+          changes.fingerprints(after));
+    } else {
+      recordFailure(after, changes.status(), result.backlog(), cause, changes.fingerprints(after));
     }
   }
 
-  /** Publishes a request that only carries the canary, and records that the sync has succeeded. */
-  private void publish(ReplicatedStore fenced, long request) {
-    var actor = new ChangeRequests.Actor(CommitPlan.EDITOR, any -> {});
-    requireDone(
-        new ChangeRequests(fenced, secrets).publish(namespace, request, actor, null).join());
-    SourceProgress progress = progress(store.local());
-    record(progress.source(), progress.status().withResult(null, atStart.trigger()), List.of());
-  }
+  /** A commit as the source of changes. */
+  private final class GitChanges implements ChangeSource {
+    private final CommitPlan plan;
+    private final Commit commit;
+    private final SourceStatus before;
 
-  private static void requireDone(WriteResult result) {
-    if (result instanceof WriteResult.Rejected rejected) {
-      throw rejected.toException();
+    GitChanges(CommitPlan plan, Commit commit, SourceStatus before) {
+      this.plan = plan;
+      this.commit = commit;
+      this.before = before;
     }
-  }
 
-  private Guard unchanged(ChangeRequest request) {
-    return new Guard.Unchanged(
-        ChangeRequest.path(namespace, request.number()), request.node().stat().subtreeRevision());
-  }
-
-  /** Aborts the previous commit's rollout if it has halted or is partly reverted, or else waits. */
-  private void endRollouts(State state, SourceProgress progress, CommitPlan plan, Commit commit) {
-    List<String> items = progress.rollouts().stream().map(Rollout::item).toList();
-    if (progress.stage() == Phase.ROLLING_OUT && plan.differing().containsAll(items)) {
-      throw new SyncException(
-          "The previous commit is still being rolled out. Wait, or promote or abort its rollout.",
-          List.of(),
-          true);
+    SourceStatus status() {
+      List<String> warnings = plan.warnings();
+      SourceStatus stored = Source.require(store.local(), namespace).status();
+      // Files that were checked in an earlier sync keep their warnings.
+      return stored.withFetched(
+          commit,
+          commit.hasFilesOf(before.latest()) && warnings.isEmpty() ? before.warnings() : warnings);
     }
-    // The reports that name the culprits cannot be found after the abort.
-    record(
-        progress.source(),
-        progress.status().withStopped(StoppedFiles.changesOf(state, progress)),
-        List.of());
-    var reason = new Publication(commit.author(), "Superseded by commit " + commit.id());
-    requireDone(
-        new RolloutWriter(store, secrets)
-            .abort(namespace, items.get(0), reason, new Precondition.None())
-            .join());
-  }
 
-  /** Returns the changes that record a commit as published or, given a request, as proposed. */
-  private List<Change> alongside(
-      SourceProgress progress,
-      CommitPlan plan,
-      Commit commit,
-      @Nullable ChangeRequest superseded,
-      long request) {
-    Source source = progress.source();
-    var status =
-        new SourceStatus(
-            request == 0 ? commit : progress.current(),
-            request == 0 ? null : new Proposal(commit, request),
-            plan.warnings(),
-            false,
-            plan.stopped().changes(),
-            List.copyOf(plan.stopped().items()),
-            // The sync has no result until it has published its own request.
-            plan.publishesOwnRequest() ? progress.status().failure() : null,
-            plan.publishesOwnRequest() ? progress.status().handledTrigger() : atStart.trigger());
-    List<Change> changes = new ArrayList<>();
-    if (superseded != null && request == 0) {
-      changes.addAll(
-          ChangeRequests.withdrawal(plan.submission().plan().state(), namespace, superseded));
+    List<Change> fingerprints(Source source) {
+      return source.hasFingerprints(commit)
+              && source.fingerprints(commit).equals(plan.fingerprints())
+          ? List.of()
+          : List.of(source.putFingerprints(commit, plan.fingerprints()));
     }
-    if (plan.submission().hasChanges()) {
-      Map<String, String> facts = new HashMap<>(Map.of("commit", commit.id()));
+
+    @Override
+    public BacklogUpdate update(State state) {
+      return atStart.backlogUpdate(state);
+    }
+
+    @Override
+    public String editor() {
+      return CommitPlan.EDITOR;
+    }
+
+    @Override
+    public List<ItemChange> changes(Set<String> items) {
+      return plan.changes(items);
+    }
+
+    @Override
+    public Publication publication(List<GitCommit> commits) {
+      GitCommit last = newest(commits);
+      return new Publication(last.author(), last.subject() + " (commit " + last.id() + ")");
+    }
+
+    private GitCommit newest(List<GitCommit> commits) {
+      return commits.isEmpty() ? NewCommits.describe(commit) : commits.get(commits.size() - 1);
+    }
+
+    @Override
+    public @Nullable RolloutPlan canary(State state) {
+      SourceSettings.Canary canary = atStart.settings().canary();
+      return canary == null ? null : canary.toPlan();
+    }
+
+    @Override
+    public void check(Plan change) {
+      plan.check(change);
+    }
+
+    @Override
+    public Obstacle describe(RuntimeException cause) {
+      Failure failure = FailureReport.of(atStart, cause, commit, 0).failure();
+      return new Obstacle(
+          failure.blocked() ? Obstacle.Kind.BLOCKED : Obstacle.Kind.FAILED, failure.message());
+    }
+
+    @Override
+    public List<Change> store(Backlog backlog) {
+      State state = store.local();
+      Source source = Source.require(state, namespace);
+      List<Change> changes = new ArrayList<>(fingerprints(source));
+      changes.addAll(source.putStatus(status().following(backlog, state), backlog));
+      return changes;
+    }
+
+    @Override
+    public List<Change> audit(Plan change, long request) {
+      GitCommit last = newest(change.changeSet().origin().commits());
+      Map<String, String> facts = new HashMap<>(Map.of("commit", last.id()));
       if (request != 0) {
         facts.put("request", Long.toString(request));
       }
       String subject = "namespaces/" + namespace + "/source";
-      changes.addAll(
-          AuditOutbox.recordSuccess(
-              new AuditedOperation(
-                  "source.apply", subject, commit.author(), commit.subject(), "", facts)));
+      return AuditOutbox.recordSuccess(
+          new AuditedOperation("source.apply", subject, last.author(), last.subject(), "", facts));
     }
-    changes.add(source.putFingerprints(commit, plan.fingerprints()));
-    changes.addAll(statusChanges(source, status));
-    return changes;
   }
 
   /** Records a failure. Only its first occurrence is logged and sent to webhooks. */
-  private void recordFailure(Throwable cause) {
-    State state = store.local();
-    SourceProgress progress = progress(state);
-    Source source = progress.source();
-    long nowMillis = clockMillis.getAsLong();
-    var report = FailureReport.of(source, cause, fetched, nowMillis);
-    SourceStatus status = progress.status().withResult(report.failure(), atStart.trigger());
+  private void recordFailure(
+      Source source, SourceStatus before, Backlog backlog, Throwable cause, List<Change> more) {
+    var report = FailureReport.of(source, cause, fetched, clockMillis.getAsLong());
+    List<Change> changes = new ArrayList<>(more);
     if (report.isNew()) {
       report.log();
-      record(source, status, Outbox.emit(state, report.notification()));
-    } else if (fetched != null
-        || atStart.isTriggered()
-        || store.clock().ageMillis(source.statusMillis()) >= REASON_UPDATE_MILLIS) {
-      record(source, status, List.of());
+      changes.addAll(Outbox.emit(store.local(), report.notification()));
+    } else if (fetched == null
+        && !atStart.isTriggered()
+        && store.clock().ageMillis(source.statusMillis()) < REASON_UPDATE_MILLIS) {
+      return;
     }
+    record(source, before.withResult(report.failure(), atStart.trigger()), backlog, changes);
   }
 
-  /** Returns the changes that store a status and, if it ends a failure, tell the webhooks. */
-  private List<Change> statusChanges(Source source, SourceStatus status) {
-    List<Change> changes = new ArrayList<>(source.putStatus(status));
-    Commit latest = status.latest();
-    if (source.status().failure() != null && status.failure() == null && latest != null) {
-      changes.addAll(Outbox.emit(store.local(), FailureReport.recovery(source, latest)));
-    }
-    return changes;
-  }
-
-  /** Writes a status, unless it is the one that is stored. */
-  private void record(Source source, SourceStatus status, List<Change> more) {
-    if (status.equals(source.status())) {
+  /**
+   * Writes a status unless it is the one that is stored. If it ends a failure, tells the webhooks.
+   */
+  private void record(Source source, SourceStatus recorded, Backlog backlog, List<Change> more) {
+    State state = store.local();
+    SourceStatus status = recorded.following(backlog, state);
+    if (more.isEmpty() && status.equals(source.status()) && backlog.equals(source.backlog(state))) {
       return;
     }
     List<Change> changes = new ArrayList<>(more);
-    changes.addAll(statusChanges(source, status));
-    if (store.submit(new Command.Transact(List.of(), changes)).join()
-        instanceof Reply.Rejected rejected) {
-      throw new RejectedException(rejected);
+    changes.addAll(source.putStatus(status, backlog));
+    Commit latest = status.latest();
+    if (source.status().failure() != null && status.failure() == null && latest != null) {
+      changes.addAll(Outbox.emit(state, FailureReport.recovery(source, latest)));
     }
+    RejectedException.requireDone(store.submit(new Command.Transact(List.of(), changes)).join());
   }
 }

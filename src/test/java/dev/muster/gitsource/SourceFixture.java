@@ -215,15 +215,17 @@ abstract class SourceFixture {
   }
 
   void setRule(int approvals, ChangeRule.Freeze... freezes) {
-    var update =
-        new Namespaces.NamespaceUpdate(
-            null,
-            Retention.Update.NONE,
-            null,
-            NamespaceQuota.Update.NONE,
-            new ChangeRule.Update(approvals, List.of(freezes)),
-            null);
-    done(new Namespaces(store).put(NS, update, NONE));
+    var rule = new ChangeRule.Update(approvals, List.of(freezes));
+    done(new Namespaces(store).put(NS, ruleUpdate(rule), NONE));
+  }
+
+  static Namespaces.NamespaceUpdate ruleUpdate(ChangeRule.Update rule) {
+    return new Namespaces.NamespaceUpdate(
+        null, Retention.Update.NONE, null, NamespaceQuota.Update.NONE, rule, null);
+  }
+
+  static SourceSettings.Canary canary(String service) {
+    return new SourceSettings.Canary("10:1h,100", "", 0, service);
   }
 
   static void done(CompletableFuture<WriteResult> write) {

@@ -233,7 +233,6 @@ class SourceReviewTest extends SourceFixture {
     push(files.toArray(String[]::new));
     assertEquals(Phase.FAILED, progress().phase());
     assertNull(request(1).resolution());
-    assertEquals(Phase.SYNCING, progress().stage());
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.change.ChangeSet;
-import dev.muster.config.change.Undo;
+import dev.muster.config.change.Rollback;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.history.Releases;
@@ -51,7 +51,9 @@ class StoppedFilesTest extends CanaryFixture {
   }
 
   private void rollBack(long revision) {
-    var undo = new ChangeSet(NS, Undo.of(store.local(), NS, revision), Publication.ANONYMOUS);
+    var undo =
+        new ChangeSet(
+            NS, new Rollback(store.local(), NS, any -> {}).undo(revision), Publication.ANONYMOUS);
     var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.NEVER, null, "ann", 0);
     new ChangePipeline(new ChangeRequests(store, secrets))
         .prepare(store.local(), undo, route)

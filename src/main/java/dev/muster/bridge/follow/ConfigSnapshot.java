@@ -3,6 +3,7 @@ package dev.muster.bridge.follow;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion.Validation;
+import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
@@ -10,10 +11,13 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +91,17 @@ public record ConfigSnapshot(
   /** Returns the revision of the latest change to any of the items, or 0 if there are none. */
   long latestRevision() {
     return items.stream().mapToLong(SnapshotItem::revision).max().orElse(0);
+  }
+
+  /** Returns the items that each retained revision after this one has changed. */
+  List<PendingChange> changesAfter(long revision) {
+    SortedMap<Long, Set<String>> changed = new TreeMap<>();
+    for (SnapshotItem item : items) {
+      Stream.concat(Stream.of(item.revision), item.sharedRevisions.stream())
+          .filter(at -> at > revision)
+          .forEach(at -> changed.computeIfAbsent(at, first -> new HashSet<>()).add(item.name));
+    }
+    return changed.values().stream().map(names -> PendingChange.of(names, List.of())).toList();
   }
 
   boolean isSecret(String name) {

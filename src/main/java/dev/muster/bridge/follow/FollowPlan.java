@@ -15,6 +15,9 @@ import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.Submission;
+import dev.muster.config.change.source.BacklogUpdate;
+import dev.muster.config.change.source.PendingChange;
+import dev.muster.config.history.Origin;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
@@ -62,6 +65,7 @@ public final class FollowPlan {
   private final RemoteKeys.Listing listing;
   private final long forcedRevision;
   private final Map<String, Long> marks;
+  private final Set<String> pending;
   private final List<Change> markChanges = new ArrayList<>();
   private final SortedMap<String, String> problems = new TreeMap<>();
   private final List<Step> steps = new ArrayList<>();
@@ -90,6 +94,17 @@ public final class FollowPlan {
     /** Returns the rollout that delivers each change, or null if all clients get it at once. */
     @Nullable RolloutPlan canary() {
       return region == null || region.rollout() == null ? null : region.rollout().toPlan("rollout");
+    }
+
+    /** Returns what brings the backlog of a followed region up to date in a state. */
+    BacklogUpdate backlogUpdate(State state) {
+      List<String> prefixes = region == null ? List.of() : region.prefixes();
+      return new BacklogUpdate(
+          state, namespace, Origin.Kind.REGION, item -> ConfigSnapshot.selects(prefixes, item));
+    }
+
+    Publication publication() {
+      return new Publication(author(), "Followed from " + server());
     }
 
     /** Returns the changes that audit a publication or, given its number, a change request. */
@@ -125,6 +140,10 @@ public final class FollowPlan {
     this.listing = listing;
     this.forcedRevision = forcedRevision;
     this.marks = record.marks();
+    this.pending =
+        target.region == null
+            ? Set.of()
+            : target.backlogUpdate(state).applyTo(record.backlog(state, target.namespace)).items();
   }
 
   /**
@@ -272,18 +291,12 @@ public final class FollowPlan {
   }
 
   /**
-   * Returns whether the latest change of an item that follows a region is a rollback. That is not
-   * an edit: {@link HeldChanges} keeps the item as it is, but only until the region changes it.
+   * Returns whether the latest change of an item is the rollback of a region's change. That is not
+   * an edit: the {@link Backlog} keeps the item as it is, but only until the region changes it.
    */
-  boolean isRolledBack(String item) {
-    Release latest = target.region == null ? null : latestRelease(item);
-    if (latest == null || !latest.isRollback() || latest.revision() != Math.abs(version(item))) {
-      return false;
-    }
-    // An item that the bridge has deleted has no mark.
-    Release undone = Releases.find(state, target.namespace, item, latest.number() - 1);
-    return marks.containsKey(item)
-        || (undone != null && undone.publication().author().equals(target.author()));
+  private boolean isRolledBack(String item) {
+    Release latest = pending.contains(item) ? latestRelease(item) : null;
+    return latest != null && latest.isRollback() && latest.revision() == Math.abs(version(item));
   }
 
   /** Returns whether this bridge published the release that gave an item its version. */
@@ -357,6 +370,26 @@ public final class FollowPlan {
     problems.put(problem.item(), problem.reason());
   }
 
+  /**
+   * Reports an item of a change that waits for one with a problem. Returns whether there is one.
+   */
+  boolean reportIfInseparable(PendingChange change) {
+    String other = change.items().stream().filter(problems::containsKey).findFirst().orElse(null);
+    Step step =
+        other == null
+            ? null
+            : steps.stream()
+                .filter(each -> change.items().contains(each.item()))
+                .findFirst()
+                .orElse(null);
+    if (step != null) {
+      report(
+          new KeyProblem(
+              step.item(), "It changed together with '" + other + "', which is not followed."));
+    }
+    return step != null;
+  }
+
   /** Returns the changes to the marks, which must be written before the steps. */
   List<Change> markChanges() {
     return markChanges;
@@ -393,10 +426,12 @@ public final class FollowPlan {
   }
 
   private Submission prepare(List<ItemChange> changes, long request) {
-    var publication = new Publication(target.author(), "Followed from " + target.server());
+
     return pipeline.prepare(
         state,
-        new ChangeSet(target.namespace, changes, publication).withReveal(item -> true),
+        new ChangeSet(target.namespace, changes, target.publication())
+            .withOrigin(Origin.of(target.region == null ? Origin.Kind.BRIDGE : Origin.Kind.REGION))
+            .withReveal(item -> true),
         new ChangePipeline.Route(ChangePipeline.ReviewMode.AUTO, null, target.author(), request));
   }
 
@@ -409,13 +444,13 @@ public final class FollowPlan {
       return publishedStatus();
     }
     ConfigSnapshot snapshot = listing.snapshot();
-    if (snapshot != null) {
-      KeyProblem inseparable =
-          HeldChanges.none(snapshot).findInseparable(whole(), problemItems(), record.progress());
-      if (inseparable != null) {
-        report(inseparable);
+    for (PendingChange change :
+        snapshot == null
+            ? List.<PendingChange>of()
+            : snapshot.changesAfter(record.progress().submittedRevision())) {
+      if (reportIfInseparable(change)) {
         return status(FollowState.BLOCKED, 0, null)
-            .withState(FollowState.BLOCKED, HeldChanges.INSEPARABLE);
+            .withState(FollowState.BLOCKED, "Only a part of a change can be followed.");
       }
     }
     Submission first = submission(snapshot == null ? batches().get(0) : steps, 0);

@@ -2,9 +2,9 @@ package dev.muster.bridge.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.muster.bridge.follow.FollowStatus.FollowState;
+import dev.muster.config.JsonRecords;
+import dev.muster.config.change.source.Backlog;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
@@ -12,8 +12,6 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.hash.Sha256;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * matched its key.
  *
  * <p>A bridge to another region also has marks for schemas, the {@link RegionProgress} in {@code
- * progress}, and the last stored confirmation of the {@link RegionLag} in {@code confirmed}.
+ * progress}, the {@link Backlog} in {@code backlog}, and the last stored confirmation of the {@link
+ * RegionLag} in {@code confirmed}.
  *
  * @param id the bridge's id and generation. It changes when the bridge is pointed at another
  *     server, so no mark carries over.
@@ -48,8 +47,6 @@ public record FollowRecord(String id, @Nullable Node node) {
   private static final String SCHEMA = "schema";
   private static final String FORCE = "force";
   private static final String VERSION = "version";
-  private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   /**
    * The stored result of a sync.
@@ -85,6 +82,12 @@ public record FollowRecord(String id, @Nullable Node node) {
     return read(PROGRESS, RegionProgress.class, RegionProgress.NEW);
   }
 
+  /** Returns the recorded backlog, or the one that an older member's progress describes. */
+  Backlog backlog(State state, String namespace) {
+    Backlog stored = node == null ? null : Backlog.find(node, PROGRESS);
+    return stored != null ? stored : progress().toBacklog(state, namespace);
+  }
+
   /** Returns the cluster's time of the stored confirmation, or null unless it has this key. */
   @Nullable Long confirmedMillis(String key) {
     Node confirmed = child(CONFIRMED);
@@ -94,11 +97,7 @@ public record FollowRecord(String id, @Nullable Node node) {
 
   private <T> T read(String name, Class<T> type, T absent) {
     Node stored = child(name);
-    try {
-      return stored == null ? absent : JSON.readValue(stored.data().array(), type);
-    } catch (IOException corrupt) {
-      throw new UncheckedIOException(corrupt);
-    }
+    return stored == null ? absent : JsonRecords.decode(stored.data(), type);
   }
 
   /** Returns when the result was last stored, or 0 if there is none. */
@@ -153,11 +152,13 @@ public record FollowRecord(String id, @Nullable Node node) {
   }
 
   List<Change> putResult(SyncResult result) {
-    return withParents(Stream.of(put(RESULT, JSON.valueToTree(result).toString(), Map.of())));
+    return withParents(Stream.of(put(RESULT, JsonRecords.encode(result).utf8(), Map.of())));
   }
 
-  List<Change> putProgress(RegionProgress progress) {
-    return withParents(Stream.of(put(PROGRESS, JSON.valueToTree(progress).toString(), Map.of())));
+  List<Change> putProgress(RegionProgress progress, Backlog backlog) {
+    return withParents(
+        Stream.of(
+            put(PROGRESS, JsonRecords.encode(progress).utf8(), Map.of()), backlog.put(path())));
   }
 
   List<Change> putConfirmed(String key, long millis) {

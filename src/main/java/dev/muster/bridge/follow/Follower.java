@@ -268,17 +268,7 @@ public final class Follower {
         && Math.abs(clockMillis.getAsLong() - record.resultMillis()) < FULL_READ_MILLIS) {
       return;
     }
-    // An unexpected exception is named only by its class. Its message could contain a secret.
-    boolean isExpected =
-        cause instanceof RemoteException
-            || cause instanceof MusterException
-            || cause instanceof RejectedException
-            || cause instanceof LimitExceededException;
-    String error =
-        isExpected
-            ? DisplayText.oneLine(String.valueOf(cause.getMessage()), ERROR_CHARS_MAX)
-            : "Unexpected " + cause.getClass().getName() + ".";
-    FollowStatus failed = last.status().withState(FollowState.FAILED, error);
+    FollowStatus failed = last.status().withState(FollowState.FAILED, describe(cause));
     save(record, new SyncResult(failed, revision, last.proposal()));
   }
 
@@ -300,6 +290,20 @@ public final class Follower {
     } else if (status.problemCount() > last.status().problemCount()) {
       LOG.warnf("%s: %d keys are not followed. See its status.", subject, status.problemCount());
     }
+  }
+
+  /**
+   * Names an unexpected exception only by its class, because its message could contain a secret.
+   */
+  static String describe(Throwable cause) {
+    boolean isExpected =
+        cause instanceof RemoteException
+            || cause instanceof MusterException
+            || cause instanceof RejectedException
+            || cause instanceof LimitExceededException;
+    return isExpected
+        ? DisplayText.oneLine(String.valueOf(cause.getMessage()), ERROR_CHARS_MAX)
+        : "Unexpected " + cause.getClass().getName() + ".";
   }
 
   static void writeMarks(ReplicatedStore store, FollowRecord record, FollowPlan plan) {

@@ -1,42 +1,51 @@
 package dev.muster.bridge.follow;
 
 import dev.muster.bridge.engine.SyncContext;
+import dev.muster.bridge.follow.ConfigSnapshot.SnapshotItem;
 import dev.muster.bridge.follow.FollowStatus.FollowState;
-import dev.muster.bridge.follow.RegionProgress.Stopped;
-import dev.muster.config.WriteResult;
 import dev.muster.config.change.Blocker;
+import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
-import dev.muster.config.change.Plan.Step;
-import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.SecretCopies;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
-import dev.muster.config.change.request.Submission;
+import dev.muster.config.change.source.Backlog;
+import dev.muster.config.change.source.BacklogUpdate;
+import dev.muster.config.change.source.ChangeSource;
+import dev.muster.config.change.source.PendingChange;
+import dev.muster.config.change.source.PendingChange.Obstacle;
+import dev.muster.config.change.source.PendingChange.Stage;
+import dev.muster.config.change.source.Reconciler;
 import dev.muster.config.effective.Preview;
+import dev.muster.config.history.Origin.GitCommit;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Secrets;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.outbound.RemoteException;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Guard;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the difference to another region's snapshot as one change, or publishes nothing. The
- * {@link RegionProgress} commits with the change, so a new leader neither skips nor repeats it. All
- * methods block, and syncs must not overlap.
+ * Adds the changes in another region's snapshot to the {@link Backlog}, and lets the {@link
+ * Reconciler} deliver them. All methods block, and syncs must not overlap.
  */
 final class RegionSync {
   private final ReplicatedStore store;
@@ -44,12 +53,11 @@ final class RegionSync {
   private final FollowPlan.Target target;
   private final RegionLag lag;
   private final String namespace;
-  private final ChangeRequests.Actor actor;
 
-  /** The request that holds all differences that a read found, or null. */
-  private @Nullable Proposed proposed;
+  /** The requests that hold all differences that a read found, with their versions. */
+  private Map<Long, Long> proposed = Map.of();
 
-  private record Proposed(long request, long version, long readMillis) {}
+  private long proposedReadMillis;
 
   RegionSync(ReplicatedStore store, Secrets secrets, FollowPlan.Target target, RegionLag lag) {
     this.store = store;
@@ -57,7 +65,6 @@ final class RegionSync {
     this.target = target;
     this.lag = lag;
     this.namespace = target.namespace();
-    this.actor = new ChangeRequests.Actor(target.author(), any -> {});
   }
 
   /**
@@ -65,7 +72,7 @@ final class RegionSync {
    * Fails if the region cannot be read, may have lost data, or follows this one.
    */
   FollowStatus run(RemoteKeys keys, long forcedRevision) {
-    confirmPublishedRequest();
+    confirmPublishedRequests();
     long readMillis = lag.nowMillis();
     RemoteKeys.Listing listing = keys.list(store.local(), namespace);
     ConfigSnapshot snapshot = Objects.requireNonNull(listing.snapshot());
@@ -77,18 +84,14 @@ final class RegionSync {
               + " one has. Cut over, or force a sync to follow it anyway.");
     }
     // This precedes the refusal, so that every region in a cycle learns of the cycle.
-    save(record, record.progress().afterReading(snapshot));
+    save(record.progress().afterReading(snapshot), record.backlog(store.local(), namespace));
     if (snapshot.upstream().contains(target.recordId())) {
       throw new RemoteException(
           "The regions follow each other's configuration. Cut over in the one where it is edited.");
     }
     List<KeyProblem> problems = new ArrayList<>(encryptCopies(snapshot));
     problems.addAll(new FollowedSchemas(store, target, keys).sync(snapshot, forcedRevision != 0));
-    FollowStatus status = null;
-    while (status == null) {
-      status = new Pass(keys, listing, snapshot, problems, forcedRevision, readMillis).run();
-    }
-    return status;
+    return new Pass(keys, listing, snapshot, forcedRevision).run(problems, readMillis);
   }
 
   /**
@@ -126,246 +129,220 @@ final class RegionSync {
   }
 
   /** Lets the lag shrink even if the region changes again during every review or canary. */
-  private void confirmPublishedRequest() {
-    Proposed last = proposed;
-    if (last != null) {
-      ChangeRequest request = ChangeRequest.find(store.local(), namespace, last.request);
-      if (request != null
-          && request.version() == last.version
-          && request.publishedRevision() != 0) {
-        lag.confirm(target, last.readMillis);
-      }
+  private void confirmPublishedRequests() {
+    boolean arePublished =
+        proposed.entrySet().stream()
+            .allMatch(
+                each -> {
+                  ChangeRequest request =
+                      ChangeRequest.find(store.local(), namespace, each.getKey());
+                  return request != null
+                      && request.version() == each.getValue()
+                      && request.publishedRevision() != 0;
+                });
+    if (arePublished && !proposed.isEmpty()) {
+      lag.confirm(target, proposedReadMillis);
     }
   }
 
-  private void save(FollowRecord record, RegionProgress progress) {
-    if (!progress.equals(record.progress())) {
-      Follower.write(store, record.putProgress(progress));
+  private void save(RegionProgress progress, Backlog backlog) {
+    State state = store.local();
+    FollowRecord record = FollowRecord.find(state, target.recordId());
+    if (!progress.equals(record.progress()) || !backlog.equals(record.backlog(state, namespace))) {
+      Follower.write(store, record.putProgress(progress, backlog));
     }
   }
 
-  private static void requireDone(WriteResult result) {
-    if (result instanceof WriteResult.Rejected rejected) {
-      throw rejected.toException();
-    }
-  }
-
-  /** The items of one snapshot, planned against one state of this cluster. */
-  private final class Pass {
+  /** The items of one snapshot, as the source of changes. */
+  private final class Pass implements ChangeSource {
     private final State state = store.local();
     private final FollowRecord record = FollowRecord.find(state, target.recordId());
-    private final RegionProgress before = record.progress();
-    private final ChangeRequests requests = new ChangeRequests(store, secrets);
-    private final @Nullable ChangeRequest open;
-    private final @Nullable ChangeRollout rollout;
+    private final Backlog before = update(state).applyTo(record.backlog(state, namespace));
+    private final ConfigSnapshot snapshot;
+    private final boolean isForced;
     private final FollowPlan plan;
-    private final Plan whole;
-    private final HeldChanges held;
-    private final long latestRevision;
-    private final long readMillis;
+    private final Set<String> unavailable;
 
-    /** The steps that are not held. */
-    private final List<Step> steps;
-
-    private final @Nullable KeyProblem inseparable;
-
-    /** Whether the steps are all that the two regions differ in. */
-    private final boolean isComplete;
+    /** The edits of the items that differ, which fail if an item is written in the meantime. */
+    private final Map<String, ItemChange> changes = new HashMap<>();
 
     Pass(
-        RemoteKeys keys,
-        RemoteKeys.Listing listing,
-        ConfigSnapshot snapshot,
-        List<KeyProblem> problems,
-        long forcedRevision,
-        long readMillis) {
-      ChangeRequest request = ChangeRequest.find(state, namespace, before.request());
-      this.open = request != null && request.resolution() == null ? request : null;
-      this.rollout =
-          request == null ? null : ChangeRollout.ofRequest(state, namespace, request.number());
-      this.latestRevision = snapshot.latestRevision();
-      this.readMillis = readMillis;
-      // The bridge's own rollout would block its items, and so hide whether they still differ.
-      State planned = rollout == null ? state : Preview.apply(state, rollout.delete()).state();
-      this.plan =
-          FollowPlan.of(
-              new ChangePipeline(requests), planned, target, keys, listing, forcedRevision);
-      this.whole = plan.whole();
-      this.held =
-          forcedRevision == 0
-              ? HeldChanges.of(state, namespace, before, snapshot, plan)
-              : HeldChanges.none(snapshot);
-      this.steps =
-          plan.steps().stream().filter(step -> !held.items().contains(step.item())).toList();
-      this.inseparable = held.findInseparable(whole, plan.problemItems(), before);
-      problems.forEach(plan::reportInstead);
-      for (String item : held.items()) {
-        plan.report(
-            new KeyProblem(
-                item,
-                "Its change was rejected, halted or rolled back here. Fix or revert it in the"
-                    + " followed region, or force a sync."));
-      }
-      this.isComplete = plan.problemItems().isEmpty();
+        RemoteKeys keys, RemoteKeys.Listing listing, ConfigSnapshot snapshot, long forcedRevision) {
+      this.snapshot = snapshot;
+      this.isForced = forcedRevision != 0;
+      // A rollout would block its items, and so hide whether they still differ.
+      List<Change> rollouts =
+          ChangeRollout.list(state, namespace).stream()
+              .flatMap(rollout -> rollout.delete().stream())
+              .toList();
+      State planned = rollouts.isEmpty() ? state : Preview.apply(state, rollouts).state();
+      var pipeline = new ChangePipeline(new ChangeRequests(store, secrets));
+      this.plan = FollowPlan.of(pipeline, planned, target, keys, listing, forcedRevision);
+      this.unavailable = Set.copyOf(plan.problemItems());
+      plan.whole().pinnedChanges().steps().forEach(step -> changes.put(step.item(), step.change()));
     }
 
-    /** Returns the status, or null if the pass has aborted a rollout and must be repeated. */
-    @Nullable FollowStatus run() {
+    FollowStatus run(List<KeyProblem> problems, long readMillis) {
       Follower.writeMarks(store, record, plan);
-      if (inseparable != null) {
-        plan.report(inseparable);
-        return blocked(HeldChanges.INSEPARABLE);
+      Backlog backlog = new Reconciler(store, secrets, this, withNewChanges()).run().backlog();
+      save(progress(backlog), backlog);
+
+      problems.forEach(plan::reportInstead);
+      for (PendingChange change : backlog.changes()) {
+        report(change, backlog);
       }
-      if (rollout != null) {
-        return awaitOrAbort(rollout);
+      List<PendingChange> underWay = backlog.at(Stage.IN_REVIEW, Stage.ROLLING_OUT);
+      if (plan.problemItems().isEmpty()
+          && !underWay.isEmpty()
+          && underWay.equals(backlog.changes())) {
+        proposed =
+            underWay.stream()
+                .flatMap(
+                    change ->
+                        Stream.ofNullable(
+                            ChangeRequest.find(store.local(), namespace, change.request())))
+                .collect(Collectors.toMap(ChangeRequest::number, ChangeRequest::version));
+        proposedReadMillis = readMillis;
       }
-      if (!steps.isEmpty()) {
-        return submit();
-      }
-      if (open != null) {
-        requireDone(requests.withdraw(namespace, open.number(), actor).join());
-      }
-      save(record, submitted(0));
-      return finished();
+      return status(backlog, underWay);
     }
 
-    /**
-     * Returns the status while the previous change's rollout goes on or stays halted. Aborts the
-     * rollout, and returns null, if the region has reverted a part of it or it has halted and is in
-     * the way.
-     */
-    private @Nullable FollowStatus awaitOrAbort(ChangeRollout current) {
-      long number = before.request();
-      save(record, waiting());
-      if (current.first().isHalted()) {
-        if (steps.isEmpty() && held.stopped().stream().anyMatch(at -> at.request() == number)) {
-          return plan.status(FollowState.HALTED, 0, number);
+    /** Returns the backlog with the region's new changes, and whatever else has come to differ. */
+    private Backlog withNewChanges() {
+      Backlog backlog = isForced ? before.retrying(state.revision()) : before;
+      Set<String> pending = backlog.items();
+      Set<String> differing = new HashSet<>(changes.keySet());
+      differing.addAll(unavailable);
+      List<PendingChange> added = new ArrayList<>();
+      for (PendingChange change : snapshot.changesAfter(record.progress().submittedRevision())) {
+        List<String> items =
+            change.items().stream()
+                .filter(item -> differing.contains(item) || pending.contains(item))
+                .toList();
+        added.add(PendingChange.of(items, List.of()));
+      }
+      // An item without a history in the region may have been part of any of these changes.
+      Set<String> traced =
+          snapshot.items().stream().map(SnapshotItem::name).collect(Collectors.toSet());
+      differing.removeAll(pending);
+      if (!traced.containsAll(differing)) {
+        added.add(PendingChange.of(differing, List.of()));
+        return backlog.plus(List.of(PendingChange.merge(added)), List.of(), state.revision());
+      }
+      differing.retainAll(changes.keySet());
+      differing.forEach(item -> added.add(PendingChange.of(List.of(item), List.of())));
+      return backlog.plus(added, List.of(), state.revision());
+    }
+
+    /** Lists the items of a change as problems if it needs an operator. */
+    private void report(PendingChange change, Backlog backlog) {
+      if (change.stage().isStopped()) {
+        String reason =
+            "Its change was rejected, halted or rolled back here. Fix or revert it in the followed region, or force a sync.";
+        change.items().forEach(item -> plan.report(new KeyProblem(item, reason)));
+      } else if (change.obstacle() != null
+          && !plan.reportIfInseparable(change)
+          && !backlog.stopped().isEmpty()) {
+        plan.report(new KeyProblem(change.items().first(), String.valueOf(change.reason())));
+      }
+    }
+
+    private FollowStatus status(Backlog backlog, List<PendingChange> underWay) {
+      Set<String> pending = backlog.items();
+      int published =
+          (int) changes.keySet().stream().filter(item -> !pending.contains(item)).count();
+      PendingChange last =
+          (underWay.isEmpty() ? backlog.stopped() : underWay)
+              .stream().max(Comparator.comparingLong(PendingChange::request)).orElse(null);
+      Long request = last == null || last.request() == 0 ? null : last.request();
+      for (PendingChange change : backlog.changes()) {
+        Obstacle obstacle = change.obstacle();
+        if (obstacle != null && obstacle.kind() != Obstacle.Kind.HALTED) {
+          return plan.status(FollowState.BLOCKED, published, request)
+              .withState(FollowState.BLOCKED, obstacle.reason());
         }
-      } else if (names(plan.steps()).containsAll(current.itemNames())) {
-        return plan.status(FollowState.ROLLING_OUT, 0, number);
       }
-      var reason = new Publication(target.author(), "Superseded in the followed region");
-      requireDone(
-          new RolloutWriter(store, secrets)
-              .abort(namespace, current.first().item(), reason, new Precondition.None())
-              .join());
-      return null;
-    }
-
-    private FollowStatus submit() {
-      // If the open request is published meanwhile, the changes must be planned again.
-      var pipeline =
-          new ChangePipeline(
-              open == null ? requests : requests.withStore(new GuardedStore(store, same(open))));
-      Plan changes = whole.withSteps(steps);
-      RolloutPlan canary = target.canary();
-      // A revert restores what all clients had before, so it needs no canary.
-      Plan revert = canary == null ? null : changes.asRollback();
-      var route =
-          new ChangePipeline.Route(
-              ChangePipeline.ReviewMode.AUTO,
-              revert == null ? canary : null,
-              target.author(),
-              open == null ? 0 : open.number());
-      Submission submission = pipeline.prepare(revert == null ? changes : revert, route);
-      boolean needsApproval = ChangeRule.of(state, namespace).approvals() > 0;
-      List<Blocker> blockers = new ArrayList<>(submission.blockers());
-      if (!submission.opensRequest()) {
-        // A submission would split what does not fit in one transaction.
-        blockers.addAll(
-            Blocker.from(null, () -> submission.plan().pinnedChanges().checkSize(alongside(0))));
-      } else if (!needsApproval) {
-        blockers.addAll(submission.requestBlockers());
-      }
-      if (!blockers.isEmpty()) {
-        return blocked("Nothing is published. " + blockers.get(0).detail());
-      }
-      long number = before.request();
-      if (!submission.opensRequest() || !isStored(route.canary())) {
-        Submission.Outcome outcome = submission.run(this::alongside).join();
-        WriteResult.Rejected.throwIfPresent(outcome.rejection());
-        number = outcome.request();
-      }
-      if (number == 0) {
-        return finished();
-      }
-      ChangeRequest request = ChangeRequest.find(store.local(), namespace, number);
-      if (isComplete && request != null) {
-        proposed = new Proposed(number, request.version(), readMillis);
-      }
-      if (needsApproval) {
-        return plan.status(FollowState.IN_REVIEW, 0, number);
-      }
-      requireDone(requests.publish(namespace, number, actor, null).join());
-      return plan.status(FollowState.ROLLING_OUT, 0, number);
-    }
-
-    /** Returns whether the open request has these changes, so that it keeps its approvals. */
-    private boolean isStored(@Nullable RolloutPlan canary) {
-      return open != null
-          && before.submittedRevision() == latestRevision
-          && open.itemNames().collect(Collectors.toSet()).equals(names(steps))
-          && open.items().stream()
-              .allMatch(
-                  item ->
-                      Objects.equals(item.plan(), canary) && !item.isOutdated(state, namespace));
-    }
-
-    /** Returns the changes that commit with the items or, given its number, with the request. */
-    private List<Change> alongside(long request) {
-      List<Change> changes = new ArrayList<>(record.putProgress(submitted(request)));
-      changes.addAll(lag.put(record, target));
-      changes.addAll(target.audit(steps.size(), request));
-      if (open != null && request == 0) {
-        changes.addAll(ChangeRequests.withdrawal(state, namespace, open));
-      }
-      return changes;
-    }
-
-    private RegionProgress submitted(long request) {
-      long complete = isComplete && request == 0 ? latestRevision : before.completeRevision();
-      return new RegionProgress(
-          latestRevision, complete, request, held.stopped(), before.epoch(), before.upstream());
-    }
-
-    /** Returns the progress if nothing is submitted. A request that has ended is forgotten. */
-    private RegionProgress waiting() {
-      return new RegionProgress(
-          before.submittedRevision(),
-          before.completeRevision(),
-          open == null && rollout == null ? 0 : before.request(),
-          held.stopped(),
-          before.epoch(),
-          before.upstream());
-    }
-
-    private FollowStatus blocked(String error) {
-      save(record, waiting());
-      long request = waiting().request();
-      return plan.status(FollowState.BLOCKED, 0, request == 0 ? null : request)
-          .withState(FollowState.BLOCKED, error);
-    }
-
-    /** Returns the status once all steps that are not held have been published. */
-    private FollowStatus finished() {
-      if (held.items().isEmpty()) {
+      if (last == null) {
         return plan.publishedStatus();
       }
-      List<Stopped> stopped = held.stopped();
-      Stopped last = stopped.isEmpty() ? null : stopped.get(stopped.size() - 1);
-      return plan.status(
-          last != null && last.rejected() ? FollowState.REJECTED : FollowState.HALTED,
-          steps.size(),
-          last == null ? null : last.request());
+      FollowState summary =
+          switch (last.stage()) {
+            case IN_REVIEW -> FollowState.IN_REVIEW;
+            case ROLLING_OUT -> FollowState.ROLLING_OUT;
+            case REJECTED -> FollowState.REJECTED;
+            default -> FollowState.HALTED;
+          };
+      return plan.status(summary, published, request);
     }
 
-    private Guard same(ChangeRequest request) {
-      return new Guard.Unchanged(
-          ChangeRequest.path(namespace, request.number()), request.node().stat().subtreeRevision());
+    private RegionProgress progress(Backlog backlog) {
+      return record.progress().following(backlog, snapshot.latestRevision(), state);
     }
 
-    private Set<String> names(List<Step> some) {
-      return some.stream().map(Step::item).collect(Collectors.toSet());
+    @Override
+    public BacklogUpdate update(State at) {
+      return target.backlogUpdate(at);
+    }
+
+    @Override
+    public String editor() {
+      return target.author();
+    }
+
+    @Override
+    public List<ItemChange> changes(Set<String> items) {
+      return items.stream().map(changes::get).filter(Objects::nonNull).toList();
+    }
+
+    @Override
+    public Set<String> unavailable() {
+      return unavailable;
+    }
+
+    @Override
+    public Publication publication(List<GitCommit> commits) {
+      return target.publication();
+    }
+
+    @Override
+    public @Nullable RolloutPlan canary(State at) {
+      return target.canary();
+    }
+
+    /** Without a review or canary nothing waits, and one change keeps the order of all writes. */
+    @Override
+    public boolean combinesChanges(State at) {
+      return (canary(at) == null && ChangeRule.of(at, namespace).approvals() == 0)
+          || record.progress().submittedRevision() == 0;
+    }
+
+    @Override
+    public void check(Plan change) {
+      Blocker.throwFirstWithItem(change.problems());
+    }
+
+    @Override
+    public Obstacle describe(RuntimeException failure) {
+      // The error of a parser or a schema can quote a secret.
+      boolean mayQuote =
+          failure instanceof MusterException error
+              && (error.code() == ErrorCode.INVALID_CONTENT
+                  || error.code() == ErrorCode.SCHEMA_VIOLATION);
+      return new Obstacle(
+          Obstacle.Kind.BLOCKED,
+          mayQuote ? "The content of an item is invalid." : Follower.describe(failure));
+    }
+
+    @Override
+    public List<Change> store(Backlog backlog) {
+      List<Change> all = new ArrayList<>(record.putProgress(progress(backlog), backlog));
+      all.addAll(lag.put(record, target));
+      return all;
+    }
+
+    @Override
+    public List<Change> audit(Plan change, long request) {
+      return target.audit(change.changedSteps().size(), request);
     }
   }
 }

@@ -1,10 +1,13 @@
 package dev.muster.config.change;
 
+import dev.muster.config.history.Origin;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -17,18 +20,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param changes of distinct items; sorted by name, so that a folder precedes its children
  * @param publication the author and message of the releases
+ * @param origin where the changes come from
  * @param mayReveal whether the caller may read a secret item. Only then can an edit change part of
  *     it or make it plain, and only then is identical content reported as unchanged: otherwise the
  *     result would confirm a guess
  * @param reviewStatus the approval that the changes have
  * @param request the number of the change request that is published, or 0
- * @param abortAuthorizer receives each item of a halted rollout that the changes would abort, and
- *     throws if the caller may not abort it
+ * @param abortAuthorizer receives each item of a rollout that the changes would abort, and throws
+ *     if the caller may not abort it
  */
 public record ChangeSet(
     String namespace,
     List<ItemChange> changes,
     Publication publication,
+    Origin origin,
     Predicate<String> mayReveal,
     ReviewStatus reviewStatus,
     long request,
@@ -42,41 +47,86 @@ public record ChangeSet(
   }
 
   public ChangeSet(String namespace, List<ItemChange> changes, Publication publication) {
-    this(namespace, changes, publication, item -> false, ReviewStatus.NONE, 0, item -> {});
+    this(
+        namespace,
+        changes,
+        publication,
+        Origin.DIRECT,
+        item -> false,
+        ReviewStatus.NONE,
+        0,
+        item -> {});
+  }
+
+  public ChangeSet withOrigin(Origin other) {
+    return new ChangeSet(
+        namespace, changes, publication, other, mayReveal, reviewStatus, request, abortAuthorizer);
+  }
+
+  public ChangeSet withPublication(Publication other) {
+    return new ChangeSet(
+        namespace, changes, other, origin, mayReveal, reviewStatus, request, abortAuthorizer);
   }
 
   public ChangeSet withReveal(Predicate<String> other) {
     return new ChangeSet(
-        namespace, changes, publication, other, reviewStatus, request, abortAuthorizer);
+        namespace, changes, publication, origin, other, reviewStatus, request, abortAuthorizer);
   }
 
   public ChangeSet withReviewStatus(ReviewStatus other) {
     return new ChangeSet(
-        namespace, changes, publication, mayReveal, other, request, abortAuthorizer);
+        namespace, changes, publication, origin, mayReveal, other, request, abortAuthorizer);
   }
 
   public ChangeSet withRequest(long number) {
     return new ChangeSet(
-        namespace, changes, publication, mayReveal, reviewStatus, number, abortAuthorizer);
+        namespace, changes, publication, origin, mayReveal, reviewStatus, number, abortAuthorizer);
   }
 
   public ChangeSet withAbortAuthorizer(Consumer<String> other) {
-    return new ChangeSet(namespace, changes, publication, mayReveal, reviewStatus, request, other);
+    return new ChangeSet(
+        namespace, changes, publication, origin, mayReveal, reviewStatus, request, other);
   }
 
   public ChangeSet withChanges(List<ItemChange> other) {
     return new ChangeSet(
-        namespace, other, publication, mayReveal, reviewStatus, request, abortAuthorizer);
+        namespace, other, publication, origin, mayReveal, reviewStatus, request, abortAuthorizer);
   }
 
-  /** Returns the plan of the one rollout that delivers all changes, or null if there is none. */
+  /**
+   * Returns the plan of the one rollout that delivers all changes, or null if there is none. Of
+   * several plans, the one that takes longest applies, with the first {@code service} that any
+   * names.
+   */
   public @Nullable RolloutPlan wholeRollout(State state) {
-    List<RolloutPlan> plans =
-        changes.stream()
-            .filter(change -> !change.replacesRollout())
-            .map(ItemChange::canary)
-            .filter(Objects::nonNull)
-            .toList();
-    return Rollouts.isWholeChange(state, plans) ? plans.get(0) : null;
+    List<RolloutPlan> plans = canaries();
+    if (plans.isEmpty() || !state.settings().has(Feature.WHOLE_CHANGES)) {
+      return null;
+    }
+    RolloutPlan slowest =
+        Collections.max(
+            plans,
+            Comparator.comparingLong(ChangeSet::durationMillis)
+                .thenComparingInt(plan -> -plan.failuresMax()));
+    return plans.stream()
+        .map(RolloutPlan::service)
+        .filter(service -> !service.isEmpty())
+        .findFirst()
+        .map(slowest::withHealthGate)
+        .orElse(slowest);
+  }
+
+  /** Returns the distinct plans of the rollouts that the changes start. */
+  List<RolloutPlan> canaries() {
+    return changes.stream()
+        .filter(change -> !change.replacesRollout())
+        .map(ItemChange::canary)
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList();
+  }
+
+  private static long durationMillis(RolloutPlan plan) {
+    return plan.steps().steps().stream().mapToLong(RolloutSteps.Step::waitMillis).sum();
   }
 }

@@ -248,7 +248,7 @@ public class ItemWriter {
           // The guard fails if this node has not applied the newest release yet.
           return PlannedWrite.deletion(
               List.of(new Guard.Unchanged(path, history.stat().subtreeRevision())),
-              Histories.purge(path, history));
+              Histories.purge(state, path, history));
         });
   }
 

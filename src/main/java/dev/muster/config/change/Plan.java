@@ -2,9 +2,11 @@ package dev.muster.config.change;
 
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.history.Origin;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.ChangeRollout;
@@ -19,10 +21,13 @@ import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link ChangeSet} does to one state, and what prevents it. Immutable. */
@@ -129,12 +134,49 @@ public final class Plan {
     return problems;
   }
 
+  /** Returns the items that have {@link #problems}. */
+  public List<String> invalidItems() {
+    return problems.stream().map(Blocker::item).filter(Objects::nonNull).distinct().toList();
+  }
+
+  /** Returns whether the plan gives all clients earlier releases at once. */
+  public boolean isRollback() {
+    for (Step step : steps) {
+      if (step.isRollback() && step.change.canary() == null && !step.change.replacesRollout()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns the rollouts that a rollback ends: those of its items and of their applications, whose
+   * canaries would otherwise get a mix of two changes. Call it on a worker.
+   */
+  public List<ChangeRollout> endedRollouts() {
+    List<ChangeRollout> all = isRollback() ? ChangeRollout.list(state, namespace()) : List.of();
+    if (all.isEmpty()) {
+      return all;
+    }
+    Set<String> items = steps.stream().map(Step::item).collect(Collectors.toSet());
+    Set<String> applications = PlanReaders.names(PlanReaders.of(this).readers());
+    return all.stream()
+        .filter(
+            rollout ->
+                !Collections.disjoint(items, rollout.itemNames())
+                    || !Collections.disjoint(applications, PlanReaders.of(state, rollout)))
+        .toList();
+  }
+
   /** Returns the rollouts that block an item, followed by the {@link #problems}. */
   public List<Blocker> itemBlockers() {
     List<Blocker> blockers = new ArrayList<>();
+    boolean isRollback = isRollback();
     for (ItemChange change : changeSet.changes()) {
       Rejected rollout =
-          change.replacesRollout() ? null : Rollouts.findBlocker(state, namespace(), change.item());
+          change.replacesRollout() || isRollback
+              ? null
+              : Rollouts.findBlocker(state, namespace(), change.item());
       if (rollout != null) {
         blockers.add(Blocker.of(change.item(), rollout));
       }
@@ -145,15 +187,22 @@ public final class Plan {
   }
 
   /**
-   * Returns a blocker for each halted rollout that a step would end, but the caller may not abort.
+   * Returns a blocker for each rollout of a changed item that would end, but the caller may not
+   * abort.
    */
   private List<Blocker> abortBlockers() {
     List<Blocker> blockers = new ArrayList<>();
     Set<Long> requests = new HashSet<>();
+    boolean isRollback = isRollback();
     for (Step step : steps) {
       Rollout part =
-          step.action == Action.UNCHANGED ? null : Rollouts.find(state, namespace(), step.item());
-      if (part != null && part.isWholeChange() && part.isHalted() && requests.add(part.request())) {
+          step.action == Action.UNCHANGED && !isRollback
+              ? null
+              : Rollouts.find(state, namespace(), step.item());
+      if (part != null
+          && part.isWholeChange()
+          && (part.isHalted() || isRollback)
+          && requests.add(part.request())) {
         var rollout = Objects.requireNonNull(ChangeRollout.find(state, namespace(), step.item()));
         blockers.addAll(
             Blocker.from(
@@ -204,7 +253,16 @@ public final class Plan {
    * item that was written in the meantime is a conflict instead of being overwritten.
    */
   public Plan pinnedChanges() {
-    return withSteps(changedSteps().stream().map(Step::pinned).toList());
+    // A rollback that leaves an item as it is still ends the item's rollout.
+    boolean isRollback = isRollback();
+    return withSteps(
+        steps.stream()
+            .filter(
+                step ->
+                    step.action != Action.UNCHANGED
+                        || (isRollback && Rollouts.find(state, namespace(), step.item()) != null))
+            .map(Step::pinned)
+            .toList());
   }
 
   /** Returns the plan that delivers all changes through one rollout. */
@@ -222,15 +280,32 @@ public final class Plan {
     return new Plan(planner, state, withSteps(delivered).changeSet, delivered, invalid);
   }
 
-  /**
-   * Returns this plan as a rollback if it does nothing but undo one earlier change, or else null.
-   * Undoing a rollback is a new change.
-   */
+  /** Returns this plan as a rollback if {@link PastStates} finds that it is one, or else null. */
   public @Nullable Plan asRollback() {
-    List<ItemChange> undo = Undo.equivalentTo(planner, pinnedChanges());
-    return undo.isEmpty() || !problems.isEmpty()
-        ? null
-        : planner.plan(state, changeSet.withChanges(undo));
+    List<ItemChange> rollback =
+        problems.isEmpty() ? PastStates.asRollback(planner, this) : List.of();
+    return rollback.isEmpty() ? null : planner.plan(state, changeSet.withChanges(rollback));
+  }
+
+  /** Returns the steps and problems of some items, as a change of its own. */
+  public Plan part(Set<String> items, Publication publication, Origin origin) {
+    List<Step> own = steps.stream().filter(step -> items.contains(step.item())).toList();
+    return new Plan(
+        planner,
+        state,
+        withSteps(own).changeSet.withPublication(publication).withOrigin(origin),
+        own,
+        problems.stream().filter(at -> at.item() == null || items.contains(at.item())).toList());
+  }
+
+  /** Returns a copy that has another problem. */
+  public Plan withProblem(Blocker problem) {
+    return new Plan(
+        planner,
+        state,
+        changeSet,
+        steps,
+        Stream.concat(problems.stream(), Stream.of(problem)).toList());
   }
 
   /** Returns the steps that change something. */

@@ -3,6 +3,8 @@ package dev.muster.config.change;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan.Step;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.Origin;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -31,13 +33,15 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The transaction that publishes a plan: the items with their releases or rollouts, and its event.
+ * The transaction that publishes a plan: the items with their releases or rollouts, its record and
+ * its event.
  *
  * @param blockers the failures of encryption and of the quota check
  */
@@ -72,10 +76,14 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
     private final List<Step> steps;
     private final boolean mayMerge;
     private final boolean startsWholeRollout;
-    private final Set<Long> endedRequests = new HashSet<>();
+    private final Set<Path> endedRollouts = new HashSet<>();
+    private final Plan plan;
+    private final int releaseCount;
 
     Builder(Planner planner, Plan plan) {
       this.planner = planner;
+      this.plan = plan;
+      this.releaseCount = plan.changedSteps().size();
       this.state = plan.state();
       this.namespace = plan.namespace();
       this.changeSet = plan.changeSet();
@@ -93,6 +101,14 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       if (!steps.isEmpty()) {
         guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
       }
+      if (plan.isRollback()) {
+        guards.add(
+            state.tree().find(Rollouts.path(namespace)) == null
+                ? new Guard.Absent(Rollouts.path(namespace))
+                : new Guard.Unchanged(Rollouts.path(namespace), state.revision()));
+        plan.endedRollouts().forEach(this::abort);
+      }
+      record();
       for (int i = steps.size() - 1; i >= 0; i--) { // Children are deleted before their folder.
         prepare(steps.get(i));
       }
@@ -176,19 +192,40 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       }
     }
 
+    /** Records a change that its releases do not describe. A promotion has its own record. */
+    private void record() {
+      boolean publishes =
+          releaseCount > 0
+              && steps.stream()
+                  .map(Step::change)
+                  .allMatch(change -> change.canary() == null && !change.replacesRollout());
+      if (publishes && (changeSet.origin().kind() != Origin.Kind.DIRECT || plan.isRollback())) {
+        List<String> items = plan.changedSteps().stream().map(Step::item).toList();
+        changes.addAll(
+            new ChangeRecord(
+                    changeSet.origin(), changeSet.publication(), changeSet.request(), items, null)
+                .put(state, namespace));
+      }
+    }
+
     /** Ends the rollout of a changed item, for all of its items. */
     private void end(Rollout part, ItemChange change) {
-      boolean isHandled =
-          part.isWholeChange()
-              ? !endedRequests.add(part.request())
-              // A replaced canary keeps its node, whose creation decides which clients are
-              // targeted.
-              : change.replacesRollout() && change.canary() != null;
-      ChangeRollout rollout = isHandled ? null : ChangeRollout.find(state, namespace, part.item());
-      if (rollout != null && change.promotesRollout()) {
+      // A replaced canary keeps its node, whose creation decides which clients are targeted.
+      if (!part.isWholeChange() && change.replacesRollout() && change.canary() != null) {
+        return;
+      }
+      ChangeRollout rollout =
+          Objects.requireNonNull(ChangeRollout.find(state, namespace, part.item()));
+      if (!change.promotesRollout()) {
+        abort(rollout);
+      } else if (endedRollouts.add(rollout.path())) {
         changes.addAll(rollout.delete());
-      } else if (rollout != null) {
-        changes.addAll(RolloutWriter.discard(state, rollout));
+      }
+    }
+
+    private void abort(ChangeRollout rollout) {
+      if (endedRollouts.add(rollout.path())) {
+        changes.addAll(RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED));
         events.add(ConfigEvents.aborted(namespace, rollout.itemNames(), changeSet.publication()));
       }
     }
@@ -289,7 +326,13 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       releases.put(step.item(), action);
       Releases.prepare(state, namespace, step.item(), action, data.length(), changes);
       return Releases.create(
-          namespace, step.item(), action, data, attributes, origin, changeSet.publication());
+          namespace,
+          step.item(),
+          action,
+          data,
+          Releases.withChange(attributes, changeSet.origin().kind(), releaseCount),
+          origin,
+          changeSet.publication());
     }
 
     private static Releases.Action releaseAction(Step step, ItemVersion version) {

@@ -44,6 +44,13 @@ public final class Planner {
     List<Step> steps = new ArrayList<>();
     List<Blocker> problems = new ArrayList<>();
     RolloutPlan whole = changeSet.wholeRollout(state);
+    if (whole != null
+        && changeSet.canaries().stream()
+            .anyMatch(plan -> !plan.audience().where().equals(whole.audience().where()))) {
+      String detail =
+          "A change has one rollout, so its items need the same 'where'. Or open separate requests.";
+      problems.add(Blocker.of(null, new Rejected(ErrorCode.INAPPLICABLE_CHANGE, detail)));
+    }
     for (ItemChange requested : changeSet.changes()) {
       ItemChange change = whole == null ? requested : requested.withCanary(whole);
       Runnable planItem =
@@ -115,7 +122,7 @@ public final class Planner {
       throw new Rejected(
               before == null ? ErrorCode.UNKNOWN_ITEM : ErrorCode.INAPPLICABLE_CHANGE,
               "This canary can only change the content of an existing item. Additions, deletions and"
-                  + " metadata need the same rollout for all changes, and every member upgraded.")
+                  + " metadata need every member upgraded.")
           .toException();
     }
   }
@@ -173,7 +180,7 @@ public final class Planner {
   }
 
   /** Returns stored content as plain text. */
-  Content decrypt(State state, String namespace, String item, Content stored) {
+  public Content decrypt(State state, String namespace, String item, Content stored) {
     return stored.isEncrypted()
         ? stored.withData(secrets.decrypt(state, namespace, item, stored.data()), false)
         : stored;

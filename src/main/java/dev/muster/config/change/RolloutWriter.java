@@ -4,12 +4,11 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ItemVersion.Validation;
+import dev.muster.config.history.ChangeRecord.End;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
-import dev.muster.config.review.ChangeRequest;
-import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
@@ -23,7 +22,6 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -238,15 +236,16 @@ public class RolloutWriter {
             .toList();
     var changeSet =
         new ChangeSet(
-            rollout.namespace(),
-            changes,
-            publication.withDefaultsFrom(rollout.first().publication()));
+                rollout.namespace(),
+                changes,
+                publication.withDefaultsFrom(rollout.first().publication()))
+            .withOrigin(RolloutEnd.origin(state, rollout));
     Path history = Releases.path(rollout.namespace(), item);
     return planner
         .plan(state, changeSet)
         .toWrite()
         .with(List.of(), notePromotion(state, rollout))
-        .with(List.of(), record(state, rollout, wasTried ? Outcome.PROMOTED : Outcome.UNTRIED))
+        .with(List.of(), RolloutEnd.record(state, rollout, wasTried ? End.PROMOTED : End.UNTRIED))
         .withResult(done -> PlannedWrite.released(done, history));
   }
 
@@ -270,34 +269,7 @@ public class RolloutWriter {
         namespace,
         item,
         precondition,
-        (state, rollout) ->
-            PlannedWrite.deletion(List.of(rollout.unchanged()), discard(state, rollout))
-                .withEvent(ConfigEvents.aborted(namespace, rollout.itemNames(), publication)));
-  }
-
-  /** Returns the changes that end a rollout without publishing it. */
-  static List<Change> discard(State state, ChangeRollout rollout) {
-    List<Change> changes = new ArrayList<>(rollout.delete());
-    for (String item : rollout.itemNames()) {
-      Path history = Releases.path(rollout.namespace(), item);
-      Node node = state.tree().find(history);
-      if (node != null) {
-        changes.add(new Change.SetData(history, node.data()));
-      }
-    }
-    changes.addAll(record(state, rollout, Outcome.ABORTED));
-    return changes;
-  }
-
-  /** Returns the change that stores the end of a rollout in its change request, if it has one. */
-  private static List<Change> record(State state, ChangeRollout rollout, Outcome outcome) {
-    long number = rollout.first().request();
-    ChangeRequest request = ChangeRequest.find(state, rollout.namespace(), number);
-    return request == null
-        ? List.of()
-        : List.of(
-            new Change.SetAttributes(
-                ChangeRequest.path(rollout.namespace(), number), request.withOutcome(outcome)));
+        (state, rollout) -> RolloutEnd.abort(state, rollout, End.ABORTED, publication));
   }
 
   /** Runs a write to an existing rollout. */

@@ -1,6 +1,7 @@
 package dev.muster.config.change;
 
 import dev.muster.config.WriteResult;
+import dev.muster.config.history.Origin;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
@@ -65,6 +66,8 @@ public final class SecretCopies {
               .withPrecondition(new Precondition.Modified(node.stat().modifiedRevision()));
       ChangeSet changeSet =
           new ChangeSet(namespace, List.of(change), publication)
+              // Neither an edit by hand nor a change of the source.
+              .withOrigin(Origin.of(Origin.Kind.UNKNOWN))
               .withReviewStatus(ChangeRule.ReviewStatus.FORCED);
       var planner = new Planner(secrets);
       requireDone(

@@ -1,9 +1,9 @@
 package dev.muster.config.effective;
 
+import dev.muster.config.NamespaceAttributes;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.namespace.Namespaces;
 import dev.muster.store.core.ApplyResult;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -91,7 +91,7 @@ public final class Preview {
         List.of(
             new Change.SetAttributes(
                 NamespaceNodes.path(namespace),
-                Namespaces.withAppNamedLayers(node.attributes(), enabled))));
+                NamespaceAttributes.withAppNamedLayers(node.attributes(), enabled))));
   }
 
   /** Returns a copy of a state in which no preview is rejected for the amount of its data. */

@@ -31,6 +31,7 @@ final class EvictionPlan {
   private final List<Candidate> deleted = new ArrayList<>();
   private final List<Candidate> deletedSecrets = new ArrayList<>();
   private final List<Candidate> superseded = new ArrayList<>();
+  private final State state;
   private long evictableBytes;
 
   private record Candidate(Path namespace, String name, Node history) {
@@ -57,13 +58,14 @@ final class EvictionPlan {
 
   /** Scans all histories, which takes time in proportion to the number of items. */
   EvictionPlan(State state) {
+    this.state = state;
     Node all = state.tree().find(Releases.ALL);
     if (all != null) {
-      all.children().forEach((namespace, histories) -> scan(state, namespace, histories));
+      all.children().forEach((namespace, histories) -> scan(namespace, histories));
     }
   }
 
-  private void scan(State state, String namespace, Node histories) {
+  private void scan(String namespace, Node histories) {
     if (!NamespaceNodes.exists(state, namespace)) {
       return; // HistoryReaper is removing them.
     }
@@ -99,14 +101,14 @@ final class EvictionPlan {
     return commands;
   }
 
-  private static long removeHistories(
+  private long removeHistories(
       List<Candidate> candidates, long bytes, List<Command.Transact> commands) {
     candidates.sort(
         Comparator.comparingLong(candidate -> candidate.history.stat().childrenRevision()));
     long bytesToFree = bytes;
     for (Iterator<Candidate> next = candidates.iterator(); bytesToFree > 0 && next.hasNext(); ) {
       Candidate candidate = next.next();
-      commands.add(removal(candidate.path(), candidate.history));
+      commands.add(removal(state, candidate.path(), candidate.history));
       bytesToFree -= candidate.history.subtreeBytes();
     }
     return bytesToFree;
@@ -138,10 +140,10 @@ final class EvictionPlan {
   }
 
   /** Returns the transaction that removes a history, unless its item is restored first. */
-  static Command.Transact removal(Path path, Node history) {
+  static Command.Transact removal(State state, Path path, Node history) {
     return new Command.Transact(
         List.of(new Guard.Unchanged(path, history.stat().subtreeRevision())),
-        List.of(new Change.DeleteSubtree(path)));
+        LostHistories.removal(state, path, history));
   }
 
   /** Returns the transaction that removes a history's oldest releases. */

@@ -74,9 +74,9 @@ public final class Histories {
   /**
    * Returns the changes that delete superseded releases, or the whole history of a deleted item.
    */
-  public static List<Change> purge(Path path, Node history) {
+  public static List<Change> purge(State state, Path path, Node history) {
     return Releases.endsInDeletion(history)
-        ? EvictionPlan.removal(path, history).changes()
+        ? LostHistories.removal(state, path, history)
         : EvictionPlan.pruning(path, history, history.children().size() - 1).changes();
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.config.history;
 
+import dev.muster.config.ConfigLimits;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,14 +143,15 @@ public final class HistoryReaper implements LeaderTask {
     for (Map.Entry<String, Node> entry : all.children().tailMap(resumeNamespace, true).entrySet()) {
       String from = entry.getKey().equals(resumeNamespace) ? resumeHistory : "";
       Node namespaceNode = NamespaceNodes.find(state, entry.getKey());
-      if (namespaceNode != null && !scan(entry.getKey(), namespaceNode, entry.getValue(), from)) {
+      if (namespaceNode != null
+          && !scan(state, entry.getKey(), namespaceNode, entry.getValue(), from)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean scan(String name, Node namespaceNode, Node histories, String from) {
+  private boolean scan(State state, String name, Node namespaceNode, Node histories, String from) {
     Retention retention = Retention.of(namespaceNode);
     Guard retentionUnchanged =
         new Guard.Modified(NamespaceNodes.path(name), namespaceNode.stat().modifiedRevision());
@@ -160,16 +163,52 @@ public final class HistoryReaper implements LeaderTask {
       }
       Command command =
           pruningCommand(
-              path.child(entry.getKey()), entry.getValue(), retention, retentionUnchanged);
+              state, path.child(entry.getKey()), entry.getValue(), retention, retentionUnchanged);
       if (command != null) {
         propose(path.child(entry.getKey()), command);
       }
     }
+    pruneRecords(state, name);
     return true;
   }
 
+  /**
+   * Deletes the {@link ChangeRecord}s whose releases are all gone. Those of aborted canaries have
+   * no releases, and are kept as long as closed change requests.
+   */
+  private void pruneRecords(State state, String namespace) {
+    Path path = ChangeRecord.path(namespace);
+    Node all = state.tree().find(path);
+    List<Change> deletions = new ArrayList<>();
+    int aborted = 0;
+    for (var entry :
+        all == null
+            ? Set.<Map.Entry<String, Node>>of()
+            : all.children().descendingMap().entrySet()) {
+      Node node = entry.getValue();
+      long revision = node.stat().createdRevision();
+      boolean isRetained =
+          ChangeRecord.hasReleases(node)
+              ? ChangeRecord.read(node).items().stream()
+                  .anyMatch(item -> Releases.createdBy(state, namespace, item, revision) != null)
+              : ++aborted <= ConfigLimits.RETAINED_ABORTS_MAX
+                  && clock.ageMillis(node.stat().createdMillis())
+                      < TimeUnit.DAYS.toMillis(ConfigLimits.REQUEST_RETENTION_DAYS);
+      if (!isRetained && deletions.size() < Limits.BATCH_CHANGES_MAX) {
+        deletions.add(new Change.Delete(path.child(entry.getKey())));
+      }
+    }
+    if (!deletions.isEmpty() && !inFlight.contains(path)) {
+      propose(path, new Command.Transact(List.of(leaderTerm.fence()), deletions));
+    }
+    Command folding = LostHistories.folding(state, namespace, leaderTerm.fence());
+    if (folding != null && !inFlight.contains(LostHistories.path(namespace))) {
+      propose(LostHistories.path(namespace), folding);
+    }
+  }
+
   private @Nullable Command pruningCommand(
-      Path path, Node releases, Retention retention, Guard retentionUnchanged) {
+      State state, Path path, Node releases, Retention retention, Guard retentionUnchanged) {
     if (releases.children().isEmpty() || inFlight.contains(path)) {
       return null;
     }
@@ -177,7 +216,7 @@ public final class HistoryReaper implements LeaderTask {
     if (retention.isExpired(releases, clock::ageMillis)) {
       // A concurrent restore adds a release, which fails this guard.
       guards.add(new Guard.Unchanged(path, releases.stat().subtreeRevision()));
-      return new Command.Transact(guards, List.of(new Change.DeleteSubtree(path)));
+      return new Command.Transact(guards, LostHistories.removal(state, path, releases));
     }
     List<String> pruned = retention.selectPrunable(releases, clock::ageMillis, RELEASE_BATCH_MAX);
     if (pruned.isEmpty()) {

@@ -39,6 +39,12 @@ public final class Releases {
   private static final String MESSAGE = "message";
   private static final String ORIGIN = "origin";
 
+  /** Holds the kind of the release's change and its number of items, as in "GIT 3". */
+  private static final String CHANGE = "change";
+
+  /** Most releases have this value, and share one string. */
+  private static final String PLAIN_WRITE = Origin.Kind.DIRECT + " 1";
+
   /** A transaction with more changes leaves further deletions to the {@link HistoryReaper}. */
   private static final int PRUNING_CHANGES_MAX = 2_048;
 
@@ -72,6 +78,8 @@ public final class Releases {
    * @param revision the revision that created it
    * @param origin for a rollback, the number of the release that it republishes or, if it deletes
    *     the item, undoes; otherwise 0
+   * @param kind where its change came from
+   * @param changeSize the number of releases that its change created; 0 if the kind is unknown
    */
   public record Release(
       long number,
@@ -82,7 +90,12 @@ public final class Releases {
       long origin,
       String contentType,
       Bytes content,
-      ItemMetadata metadata) {
+      ItemMetadata metadata,
+      Origin.Kind kind,
+      int changeSize) {
+    public boolean isDeletion() {
+      return action == Action.DELETED;
+    }
 
     /** Returns whether a rollback made this release, which may be a deletion. */
     public boolean isRollback() {
@@ -96,6 +109,7 @@ public final class Releases {
 
     static Release of(String name, Node node) {
       PSortedMap<String, String> attributes = node.attributes();
+      String[] change = attributes.getOrDefault(CHANGE, "UNKNOWN 0").split(" ", 2);
       return new Release(
           numberOf(name),
           node.stat().createdRevision(),
@@ -105,7 +119,9 @@ public final class Releases {
           Releases.origin(node),
           attributes.getOrDefault(Configs.CONTENT_TYPE, ""),
           node.data(),
-          ItemMetadata.of(attributes));
+          ItemMetadata.of(attributes),
+          Origin.Kind.valueOf(change[0]),
+          Integer.parseInt(change[1]));
     }
   }
 
@@ -186,9 +202,7 @@ public final class Releases {
   /** Returns the retained releases that a revision created, by item. Visits every history. */
   public static SortedMap<String, Release> createdBy(State state, String namespace, long revision) {
     SortedMap<String, Release> releases = new TreeMap<>();
-    ListPage.childrenAfter(state.tree().find(path(namespace)), "")
-        .filter(history -> history.getValue().stat().subtreeRevision() >= revision)
-        .map(history -> Segments.decode(history.getKey()))
+    changedAfter(state, namespace, revision - 1)
         .forEach(
             item ->
                 releases.compute(item, (key, none) -> createdBy(state, namespace, item, revision)));
@@ -218,7 +232,25 @@ public final class Releases {
     return false;
   }
 
-  private static Stream<Release> newestFirst(State state, String namespace, String item) {
+  /** Returns the items whose history has changed after a revision. */
+  public static Stream<String> changedAfter(State state, String namespace, long revision) {
+    return ListPage.childrenAfter(state.tree().find(path(namespace)), "")
+        .filter(history -> history.getValue().stat().subtreeRevision() > revision)
+        .map(history -> Segments.decode(history.getKey()));
+  }
+
+  /** Returns the items that have had a rollback after a revision. */
+  public static Stream<String> rolledBackAfter(State state, String namespace, long revision) {
+    return changedAfter(state, namespace, revision)
+        .filter(
+            item ->
+                newestFirst(state, namespace, item)
+                    .takeWhile(release -> release.revision() > revision)
+                    .anyMatch(Release::isRollback));
+  }
+
+  /** Returns the retained releases of an item. */
+  public static Stream<Release> newestFirst(State state, String namespace, String item) {
     Node history = state.tree().find(path(namespace, item));
     return history == null
         ? Stream.empty()
@@ -283,6 +315,13 @@ public final class Releases {
     return with(with(attributes, AUTHOR, publication.author()), MESSAGE, publication.message());
   }
 
+  /** Adds the kind and the number of items of a change to the attributes of one of its releases. */
+  public static PSortedMap<String, String> withChange(
+      PSortedMap<String, String> attributes, Origin.Kind kind, int size) {
+    boolean isPlain = kind == Origin.Kind.DIRECT && size == 1;
+    return attributes.plus(CHANGE, isPlain ? PLAIN_WRITE : kind + " " + size);
+  }
+
   /** Marks content as a rollback to the release with this number, unless it is 0. */
   public static PSortedMap<String, String> withOrigin(
       PSortedMap<String, String> attributes, long origin) {
@@ -318,9 +357,7 @@ public final class Releases {
    * revision.
    */
   public static List<String> secretsSince(State state, String namespace, long revision) {
-    return ListPage.childrenAfter(state.tree().find(path(namespace)), "")
-        .filter(history -> history.getValue().stat().subtreeRevision() > revision)
-        .map(history -> Segments.decode(history.getKey()))
+    return changedAfter(state, namespace, revision)
         .filter(item -> wasSecret(state, namespace, item))
         .toList();
   }

@@ -1,5 +1,6 @@
 package dev.muster.config.namespace;
 
+import static dev.muster.config.NamespaceAttributes.withAppNamedLayers;
 import static dev.muster.store.namespace.NamespaceNodes.ALL;
 import static dev.muster.store.namespace.NamespaceNodes.INSTANCES_MAX;
 import static dev.muster.store.namespace.NamespaceNodes.bridges;
@@ -18,6 +19,8 @@ import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.Preconditions;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.LostHistories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
 import dev.muster.config.review.ChangeRequest;
@@ -63,7 +66,6 @@ public class Namespaces {
   private static final int DELETE_BATCH_SUBTREES_MAX = 256;
 
   private static final String DESCRIPTION = "description";
-  private static final String APP_NAMED_LAYERS = "app-named-layers";
 
   private final ReplicatedStore store;
 
@@ -79,21 +81,6 @@ public class Namespaces {
 
   public static String description(Node namespace) {
     return namespace.attributes().getOrDefault(DESCRIPTION, "");
-  }
-
-  /**
-   * Returns whether items named after an application, or after a profile that the client did not
-   * request, are layers. Namespaces that predate the setting have it off, so that an upgrade adds
-   * no layers.
-   */
-  public static boolean hasAppNamedLayers(Node namespace) {
-    return namespace.attributes().containsKey(APP_NAMED_LAYERS);
-  }
-
-  /** Returns a namespace's attributes with {@link #hasAppNamedLayers} set. */
-  public static PSortedMap<String, String> withAppNamedLayers(
-      PSortedMap<String, String> attributes, boolean enabled) {
-    return enabled ? attributes.plus(APP_NAMED_LAYERS, "true") : attributes.minus(APP_NAMED_LAYERS);
   }
 
   /** Returns the matching namespaces after a name, which is {@code ""} for the first page. */
@@ -151,7 +138,9 @@ public class Namespaces {
           NamespaceAttributes.withSetting(withDescription, INSTANCES_MAX, instancesMax, before);
       return withAppNamedLayers(
           rule.addTo(history.addTo(quota.addTo(withInstancesMax, before), before), before),
-          appNamedLayers == null ? before.containsKey(APP_NAMED_LAYERS) : appNamedLayers);
+          appNamedLayers == null
+              ? before.containsKey(NamespaceAttributes.APP_NAMED_LAYERS)
+              : appNamedLayers);
     }
   }
 
@@ -236,10 +225,10 @@ public class Namespaces {
    * for one revision, {@code HistoryReaper} removes them afterwards. Until then they are hidden,
    * and the name cannot be reused.
    *
-   * <p>If the rest is still too large, the records of processes, change requests, coordination
-   * objects and services are deleted first, in batches. The items always go in one revision, so
-   * that no client reads a part of them. If they exceed {@link Limits#SUBTREE_DELETE_NODES_MAX},
-   * nothing is deleted.
+   * <p>If the rest is still too large, the records of processes and changes, change requests,
+   * coordination objects and services are deleted first, in batches. The items always go in one
+   * revision, so that no client reads a part of them. If they exceed {@link
+   * Limits#SUBTREE_DELETE_NODES_MAX}, nothing is deleted.
    *
    * @param force whether to delete the contents too. Otherwise the namespace must be empty and have
    *     no restorable items
@@ -326,6 +315,8 @@ public class Namespaces {
                 webhooks(name),
                 NamespaceNodes.processes(name),
                 NamespaceNodes.reads(name),
+                ChangeRecord.path(name),
+                LostHistories.path(name),
                 ChangeRequest.path(name)));
     long nodes =
         Stream.concat(
@@ -365,6 +356,8 @@ public class Namespaces {
         Stream.of(
                 NamespaceNodes.processes(name),
                 NamespaceNodes.reads(name),
+                ChangeRecord.path(name),
+                LostHistories.path(name),
                 ChangeRequest.path(name),
                 coordination(name),
                 services(name))

@@ -3,6 +3,9 @@ package dev.muster.config.review;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.ListPage;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.Lineage;
+import dev.muster.config.history.Origin;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
@@ -73,6 +76,7 @@ public record ChangeRequest(
   private static final String REJECTED = "rejected";
   private static final String SCHEDULE_FAILURE = "missed";
   private static final String OUTCOME = "outcome";
+  private static final String ORIGIN = "change";
   private static final String BASE = "base";
   private static final String DELETE = "delete";
 
@@ -105,7 +109,8 @@ public record ChangeRequest(
   /**
    * The proposed change to one item.
    *
-   * @param content null for a deletion, and after the request is closed
+   * @param content null for a deletion, and after the request is closed unless its rollout was
+   *     aborted
    * @param base the item's revision that the change is based on; 0 for a new item
    * @param origin the number of the release that the change rolls back to, or 0
    * @param plan the rollout to start; null to publish to all clients at once
@@ -129,8 +134,8 @@ public record ChangeRequest(
           path(request), content == null ? Bytes.EMPTY : content.data(), attributes());
     }
 
-    public Item asSecret(Content encrypted) {
-      return new Item(name, false, encrypted, metadata.withSecret(true), base, origin, plan);
+    public Item withContent(Content other, ItemMetadata otherMetadata) {
+      return new Item(name, false, other, otherMetadata, base, origin, plan);
     }
 
     public PSortedMap<String, String> attributes() {
@@ -323,14 +328,40 @@ public record ChangeRequest(
       String item = Segments.decode(segment);
       Release own = Releases.createdBy(state, namespace, item, node.stat().modifiedRevision());
       if (own != null) {
-        Release next = Releases.find(state, namespace, item, own.number() + 1);
-        if (next == null || !next.isRollback()) {
+        Release rollback = Lineage.of(state, namespace, item).undoneBy(own);
+        if (rollback == null) {
           return 0;
         }
-        revision = Math.max(revision, next.revision());
+        revision = Math.max(revision, rollback.revision());
       }
     }
     return revision == 0 || publishedRevision() == 0 ? 0 : revision;
+  }
+
+  /** Returns how its canary ended, or null if it has had none or that was not recorded. */
+  public ChangeRecord.@Nullable Canary endedCanary(State state, String namespace) {
+    return ChangeRecord.at(state, namespace, node.stat().modifiedRevision())
+        .filter(record -> record.request() == number)
+        .flatMap(record -> Stream.ofNullable(record.canary()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns where this version comes from. */
+  public Origin origin() {
+    String stored = node.attributes().get(ORIGIN);
+    return stored == null ? Origin.of(Origin.Kind.UNKNOWN) : Origin.decode(stored);
+  }
+
+  /** Returns the revision that stored this version's items. A rebase does not change it. */
+  public long plannedRevision() {
+    return node.children().values().stream().findAny().orElse(node).stat().createdRevision();
+  }
+
+  /** Returns whether its rollout was aborted and it still has its contents, to be tried again. */
+  public boolean canBeRetried() {
+    return outcome() == Outcome.ABORTED
+        && items().stream().allMatch(item -> item.isDeletion || item.content != null);
   }
 
   /** Returns the message of the request's releases. */
@@ -377,14 +408,15 @@ public record ChangeRequest(
 
   /** Returns the attributes of a new version, which has no approvals. */
   public static PSortedMap<String, String> versionAttributes(
-      long version, Set<String> editors, Publication publication) {
+      long version, Set<String> editors, Publication publication, Origin origin) {
     Limits.requireAtMost(
         "request.message",
         Bytes.utf8(publication.message()).length(),
         ConfigLimits.REQUEST_MESSAGE_BYTES_MAX,
         "bytes");
     PSortedMap<String, String> attributes =
-        Releases.with(TreePMap.singleton(VERSION, Long.toString(version)), publication);
+        Releases.with(TreePMap.singleton(VERSION, Long.toString(version)), publication)
+            .plus(ORIGIN, origin.encode());
     for (String editor : editors) {
       attributes = attributes.plus(EDITOR_PREFIX + editor, "");
     }
@@ -394,10 +426,10 @@ public record ChangeRequest(
   /**
    * Returns the next version's attributes. Earlier editors stay, since their changes may remain.
    */
-  public PSortedMap<String, String> revised(String user, Publication publication) {
+  public PSortedMap<String, String> revised(String user, Publication publication, Origin origin) {
     Set<String> all = new TreeSet<>(editors);
     all.add(user);
-    return versionAttributes(version + 1, all, publication);
+    return versionAttributes(version + 1, all, publication, origin);
   }
 
   public PSortedMap<String, String> approved(String user, long millis) {
@@ -424,7 +456,11 @@ public record ChangeRequest(
         resolution == Resolution.REJECTED
             ? Map.of(RESOLUTION, Resolution.WITHDRAWN.text(), REJECTED, "")
             : Map.of(RESOLUTION, resolution.text());
-    return node.attributes().minus(SCHEDULED_AT).minus(SCHEDULE_FAILURE).plusAll(end);
+    return node.attributes()
+        .minus(SCHEDULED_AT)
+        .minus(SCHEDULE_FAILURE)
+        .minus(OUTCOME)
+        .plusAll(end);
   }
 
   /**

@@ -144,6 +144,11 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return null;
   }
 
+  /** Returns the error for a write now, or null if the namespace is not frozen. */
+  public @Nullable Rejected freezeRejection(State state, String namespace) {
+    return freezeRejection(namespace, state.plausibleMillis(System.currentTimeMillis()));
+  }
+
   /** How a write was authorized. */
   public enum ReviewStatus {
     /** A direct write. */
@@ -204,7 +209,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
                   .formatted(namespace, approvals, approvals == 1 ? "" : "s"),
               Map.of("approvals", approvals)));
     }
-    Rejected frozen = freezeRejection(namespace, state.plausibleMillis(System.currentTimeMillis()));
+    Rejected frozen = freezeRejection(state, namespace);
     if (frozen != null && reviewStatus != ReviewStatus.FORCED) {
       all.add(frozen);
     }

@@ -27,7 +27,7 @@ public record ReviewComment(String by, long atMillis, long version, String actio
   }
 
   /** Returns the data of the request's node with this comment appended. */
-  public Bytes appendedTo(Node request) {
+  public Bytes appendedTo(Bytes comments) {
     JsonNode line =
         JSON.createObjectNode()
             .put("by", by)
@@ -35,7 +35,7 @@ public record ReviewComment(String by, long atMillis, long version, String actio
             .put("version", version)
             .put("action", action)
             .put("message", message);
-    return Bytes.utf8(request.data().utf8() + line + "\n");
+    return Bytes.utf8(comments.utf8() + line + "\n");
   }
 
   private static ReviewComment parse(String line) {

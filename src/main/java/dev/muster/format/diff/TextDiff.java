@@ -5,8 +5,10 @@ import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import com.github.difflib.patch.AbstractDelta;
 import dev.muster.format.FormatLimits;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,48 @@ public final class TextDiff {
 
   public static TextDiff between(String before, String after) {
     return new TextDiff(before, after);
+  }
+
+  /**
+   * Applies the edits of two versions to their common base. Edits of adjacent lines do not
+   * conflict.
+   *
+   * @return null if they change the same line in different ways
+   */
+  public static @Nullable String merge(String base, String first, String second) {
+    record Edit(int start, int end, List<String> lines) {}
+    List<Edit> edits =
+        Stream.of(between(base, second), between(base, first))
+            .flatMap(
+                diff ->
+                    diff.blocks.stream()
+                        .map(
+                            at ->
+                                new Edit(
+                                    at.oldStart,
+                                    at.oldEnd,
+                                    diff.newLines.subList(at.newStart, at.newEnd))))
+            .distinct()
+            .sorted(Comparator.comparingInt(Edit::start).thenComparingInt(Edit::end))
+            .toList();
+    List<String> baseLines = lines(base);
+    List<String> merged = new ArrayList<>();
+    int next = 0;
+    for (Edit edit : edits) {
+      if (edit.start < next) {
+        return null;
+      }
+      merged.addAll(baseLines.subList(next, edit.start));
+      merged.addAll(edit.lines);
+      next = edit.end;
+    }
+    merged.addAll(baseLines.subList(next, baseLines.size()));
+    // Only the last line may lack a line feed.
+    return merged.stream()
+            .limit(Math.max(0, merged.size() - 1))
+            .allMatch(line -> line.endsWith("\n"))
+        ? String.join("", merged)
+        : null;
   }
 
   /** Returns whether the texts are identical. */

@@ -9,8 +9,10 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +34,8 @@ import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevWalk;
+import org.eclipse.jgit.treewalk.TreeWalk;
+import org.eclipse.jgit.treewalk.filter.TreeFilter;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches the newest commit of a branch or tag into memory. Thread-safe. Its methods block. */
@@ -39,6 +43,8 @@ import org.jspecify.annotations.Nullable;
 public final class GitClient {
   /** JGit's global cache outlives a fetch, and only duplicates a pack that is in memory anyway. */
   private static final int BLOCK_CACHE_BYTES = 1 << 20;
+
+  private static final int CHANGED_PATHS_MAX = 20_000;
 
   private static final String MAIN = "main";
 
@@ -64,6 +70,14 @@ public final class GitClient {
     NoGitConfiguration.install();
     DfsBlockCache.reconfigure(new DfsBlockCacheConfig().setBlockLimit(BLOCK_CACHE_BYTES));
   }
+
+  /**
+   * A commit of a branch's first-parent history.
+   *
+   * @param commits those that it has merged, followed by itself
+   * @param paths the files in which it differs from its first parent
+   */
+  public record BranchStep(List<Commit> commits, Set<String> paths) {}
 
   /** A downloaded commit. Until it is closed, other fetches may have to wait for its memory. */
   public static final class Download implements AutoCloseable {
@@ -96,25 +110,64 @@ public final class GitClient {
       }
     }
 
-    /** Returns the downloaded commits that an earlier one does not include, nearest first. */
-    public List<Commit> commitsSince(String id) throws IOException {
+    /**
+     * Returns the steps by which the branch got here from an earlier commit, oldest first. Returns
+     * nothing if that commit is not among the downloaded first parents.
+     */
+    public List<BranchStep> stepsSince(String id) throws IOException {
       try (RevWalk walk = new RevWalk(repository)) {
-        Set<RevCommit> commits = ancestry(walk, ref.getObjectId());
-        commits.removeAll(ancestry(walk, ObjectId.fromString(id)));
-        return commits.stream()
-            .map(commit -> Commit.of(commit, commit.getTree().name(), refNames))
-            .toList();
+        Deque<RevCommit> chain = new ArrayDeque<>();
+        RevCommit at = walk.parseCommit(ref.getObjectId());
+        for (; !at.name().equals(id); at = walk.parseCommit(at.getParent(0))) {
+          if (at.getParentCount() == 0 || !walk.getObjectReader().has(at.getParent(0))) {
+            return List.of();
+          }
+          chain.addFirst(at);
+        }
+        Set<RevCommit> known = ancestry(walk, at, Set.of());
+        List<BranchStep> steps = new ArrayList<>();
+        for (RevCommit commit : chain) {
+          Set<RevCommit> added = ancestry(walk, commit, known);
+          known.addAll(added);
+          List<Commit> commits = new ArrayList<>();
+          added.forEach(each -> commits.add(0, Commit.of(each, each.getTree().name(), refNames)));
+          steps.add(new BranchStep(commits, changedPaths(commit.getParent(0), commit)));
+        }
+        return steps;
       }
     }
 
-    /** Returns a commit and its ancestors, as far as they have been downloaded. */
-    private static Set<RevCommit> ancestry(RevWalk walk, ObjectId start) throws IOException {
+    private Set<String> changedPaths(RevCommit before, RevCommit after) throws IOException {
+      try (TreeWalk trees = new TreeWalk(repository)) {
+        trees.reset(before.getTree(), after.getTree());
+
+        trees.setFilter(TreeFilter.ANY_DIFF);
+        Set<String> paths = new HashSet<>();
+        int visited = 0;
+        while (trees.next()) {
+          if (trees.isSubtree()) {
+            trees.enterSubtree();
+          } else {
+            paths.add(trees.getPathString());
+          }
+          // Small trees that refer to each other can describe any number of files.
+          if (++visited > CHANGED_PATHS_MAX) {
+            throw new IOException("Commit " + after.name() + " changes too many files.");
+          }
+        }
+        return paths;
+      }
+    }
+
+    /** Returns a commit and its downloaded ancestors, nearest first, up to the known ones. */
+    private static Set<RevCommit> ancestry(RevWalk walk, ObjectId start, Set<RevCommit> known)
+        throws IOException {
       Set<RevCommit> found = new LinkedHashSet<>();
       Deque<ObjectId> next = new ArrayDeque<>(List.of(start));
       while (!next.isEmpty()) {
         ObjectId id = next.removeFirst();
         RevCommit commit = walk.getObjectReader().has(id) ? walk.parseCommit(id) : null;
-        if (commit != null && found.add(commit)) {
+        if (commit != null && !known.contains(commit) && found.add(commit)) {
           next.addAll(List.of(commit.getParents()));
         }
       }

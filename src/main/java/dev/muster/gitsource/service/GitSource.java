@@ -1,6 +1,9 @@
 package dev.muster.gitsource.service;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.muster.config.change.source.Backlog;
+import dev.muster.config.change.source.PendingChange;
+import dev.muster.config.history.Origin;
 import dev.muster.gitsource.LabelNamespaces;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceProgress;
@@ -43,11 +46,15 @@ public record GitSource(
     @Nullable SourceCommit proposed,
     @Nullable Long request,
     @Nullable SourceError error,
+    @Nullable String followed,
+    List<UnpublishedChange> changes,
     List<String> warnings,
     int driftCount,
     List<DriftedItem> drift,
     long revision) {
   public static final int DRIFT_LISTED_MAX = 200;
+  private static final int CHANGES_LISTED_MAX = 200;
+  private static final int CHANGE_ITEMS_LISTED_MAX = 20;
 
   public record SourceCommit(String id, String author, String subject, String time) {
     static @Nullable SourceCommit of(@Nullable Commit commit) {
@@ -95,22 +102,49 @@ public record GitSource(
     }
   }
 
+  /** Commits that clients do not get, as one change. */
+  public record UnpublishedChange(
+      String state,
+      List<Origin.GitCommit> commits,
+      List<String> items,
+      int itemCount,
+      @Nullable Long request,
+      @Nullable String reason) {
+    static UnpublishedChange of(Backlog backlog, PendingChange change, boolean withItems) {
+      return new UnpublishedChange(
+          change.state(),
+          backlog.commitsOf(change),
+          change.items().stream().limit(withItems ? CHANGE_ITEMS_LISTED_MAX : 0).toList(),
+          change.items().size(),
+          change.request() == 0 ? null : change.request(),
+          withItems ? change.reason() : null);
+    }
+  }
+
   public record DriftedItem(String item, String change) {}
 
   /**
    * Describes a source. Finding its drift can be slow.
    *
    * @param withItems whether the caller may read the names and errors of the namespace's items
+   * @param commit limits the state, request, error and changes to those of its push
    */
-  static GitSource of(State state, Source source, boolean withItems) {
+  static GitSource of(State state, Source source, boolean withItems, @Nullable String commit) {
     Source.Definition definition = source.definition();
     SourceSettings settings = definition.settings();
     SourceSettings.Canary canary = settings.canary();
-    SourceProgress progress = SourceProgress.of(state, source);
+    SourceProgress whole = SourceProgress.of(state, source);
+    SourceProgress progress = commit == null ? whole : whole.ofPush(commit);
+    Backlog.FoundCommit followed = commit == null ? null : whole.findCommit(commit);
+    PendingChange leading = progress.leadingChange();
     SourceStatus status = progress.status();
     SourceStatus.Proposal proposal = status.proposal();
+    long request =
+        followed != null
+            ? (leading == null ? 0 : leading.request())
+            : proposal == null ? 0 : proposal.request();
     SourceStatus.Failure failure = withItems ? status.failure() : null;
-    var drift = progress.drift(state);
+    var drift = whole.drift(state);
     drift.keySet().removeIf(settings.excludedItems());
     return new GitSource(
         source.namespace(),
@@ -139,8 +173,13 @@ public record GitSource(
         progress.phase().text(),
         SourceCommit.of(status.current()),
         proposal == null ? null : SourceCommit.of(proposal.commit()),
-        proposal == null ? null : proposal.request(),
+        request == 0 ? null : request,
         failure == null ? null : SourceError.of(failure),
+        followed == null ? null : followed.commit().id(),
+        progress.backlog().changes().stream()
+            .limit(CHANGES_LISTED_MAX)
+            .map(change -> UnpublishedChange.of(whole.backlog(), change, withItems))
+            .toList(),
         withItems
             ? Stream.concat(source.labelWarnings().stream(), progress.warnings().stream()).toList()
             : List.of(),

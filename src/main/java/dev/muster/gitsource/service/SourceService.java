@@ -76,9 +76,12 @@ public class SourceService {
     Uni<Void> read(Consumer<byte[]> parts);
   }
 
-  public Uni<Versioned<GitSource>> get(Call call, String namespace, ReadOptions options) {
+  public Uni<Versioned<GitSource>> get(
+      Call call, String namespace, @Nullable String commit, ReadOptions options) {
     return call.perform(Action.READ, configs(namespace))
-        .run(() -> queries.readOnWorker(call, options, state -> view(call, state, namespace)));
+        .run(
+            () ->
+                queries.readOnWorker(call, options, state -> view(call, state, namespace, commit)));
   }
 
   /** Stores a source. The leader then syncs it in the background. */
@@ -159,25 +162,29 @@ public class SourceService {
    * sync takes too long and goes on in the background. Fails if the commit is not on its way.
    *
    * @param reapply whether to apply the commit even if it is not new, which reverts drift
+   * @param commit the commit whose push decides the result; null for all of the source
    */
-  public Uni<Versioned<GitSource>> sync(Call call, String namespace, boolean reapply) {
+  public Uni<Versioned<GitSource>> sync(
+      Call call, String namespace, boolean reapply, @Nullable String commit) {
     return call.perform(Action.SOURCE_SYNC, configs(namespace))
         .run(
             () ->
                 trigger(namespace, reapply)
                     .call(revision -> awaitSync(namespace, revision))
-                    .chain(() -> syncResult(call, namespace)));
+                    .chain(() -> syncResult(call, namespace, commit)));
   }
 
-  private Uni<Versioned<GitSource>> syncResult(Call call, String namespace) {
+  private Uni<Versioned<GitSource>> syncResult(
+      Call call, String namespace, @Nullable String commit) {
     return queries
         .readOnWorker(
             call,
             ReadOptions.LOCAL,
             state -> {
-              SourceProgress.of(state, Source.require(state, namespace))
+              var whole = SourceProgress.of(state, Source.require(state, namespace));
+              (commit == null ? whole : whole.ofPush(commit))
                   .requireNoFailure(call.isAllowed(Verb.READ, configs(namespace)));
-              return view(call, state, namespace);
+              return view(call, state, namespace, commit);
             })
         .map(view -> view.acceptedIf(!view.get().state().equals(Phase.SYNCED.text())));
   }
@@ -313,13 +320,17 @@ public class SourceService {
   }
 
   private Uni<Versioned<GitSource>> current(Call call, String namespace) {
-    return queries.readOnWorker(call, ReadOptions.LOCAL, state -> view(call, state, namespace));
+    return queries.readOnWorker(
+        call, ReadOptions.LOCAL, state -> view(call, state, namespace, null));
   }
 
-  private static GitSource view(Call call, State state, String namespace) {
+  private static GitSource view(Call call, State state, String namespace, @Nullable String commit) {
     NamespaceChecks.requireExists(state, namespace);
     return GitSource.of(
-        state, Source.require(state, namespace), call.isAllowed(Verb.READ, configs(namespace)));
+        state,
+        Source.require(state, namespace),
+        call.isAllowed(Verb.READ, configs(namespace)),
+        commit);
   }
 
   private static Address configs(String namespace) {

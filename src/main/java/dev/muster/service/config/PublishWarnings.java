@@ -5,6 +5,7 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.HarmlessWrites;
+import dev.muster.config.change.PastStates;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.item.Configs;
@@ -21,7 +22,6 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -53,21 +53,20 @@ public class PublishWarnings {
   }
 
   public Uni<Versioned<ItemWritten>> rolledBack(Call call, ItemKey key, WriteResult writeResult) {
-    return written(call, key, writeResult, false, ofRollback(store.local(), key.namespace()));
+    State state = store.local();
+    long revision = WriteResults.written(writeResult).stat().modifiedRevision();
+    return Workers.run(true, () -> PastStates.mixedBy(state, key.namespace(), key.name(), revision))
+        .map(mixed -> concat(gitWarning(key, true), SourceWarnings.ofMix(mixed)))
+        .flatMap(notes -> written(call, key, writeResult, false, notes));
   }
 
-  /** Returns what the author of a rollback must know if the namespace follows Git. */
-  public static List<String> ofRollback(State state, String namespace) {
-    return state.tree().find(NamespaceNodes.source(namespace)) == null
-        ? List.of()
-        : List.of(
-            "This namespace follows Git. The rollback stays until a commit changes one of its files, and"
-                + " holds back commits that affect the same applications. Revert the change in Git too.");
+  private List<String> gitWarning(ItemKey key, boolean isRollback) {
+    return SourceWarnings.ofGit(store.local(), key.namespace(), List.of(key.name()), isRollback);
   }
 
   Uni<Versioned<ItemWritten>> written(
       Call call, ItemKey key, WriteResult writeResult, boolean patch) {
-    return written(call, key, writeResult, patch, List.of());
+    return written(call, key, writeResult, patch, gitWarning(key, false));
   }
 
   private Uni<Versioned<ItemWritten>> written(
@@ -95,7 +94,7 @@ public class PublishWarnings {
     return withWarnings(
         call,
         key,
-        List.of(),
+        gitWarning(key, false),
         warnings -> Versioned.at(revision, new Deleted(key.name(), revision, "deleted", warnings)));
   }
 

@@ -2,6 +2,7 @@ package dev.muster.service.namespace;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.NamespaceAttributes;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.Retention;
 import dev.muster.config.namespace.Namespaces;
@@ -76,7 +77,7 @@ public record Namespace(
         quota.bytesMax(),
         reviewPolicy.approvals(),
         reviewPolicy.freezes().stream().map(Freeze::of).toList(),
-        Namespaces.hasAppNamedLayers(node),
+        NamespaceAttributes.hasAppNamedLayers(node),
         usage == null ? null : usage.items(),
         usage == null ? null : usage.services(),
         usage == null ? null : usage.bytes(),

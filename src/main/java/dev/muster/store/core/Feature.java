@@ -37,7 +37,10 @@ public enum Feature {
   /** Allows bridges to other Muster clusters and to Kubernetes. */
   REGIONS(9),
   /** Allows the records of processes, of their applications' reads and of rejected items. */
-  PROCESSES(10);
+  PROCESSES(10),
+
+  /** Allows the records of changes, and several changes of one source in progress at once. */
+  CHANGE_RECORDS(11);
 
   private final int number;
 

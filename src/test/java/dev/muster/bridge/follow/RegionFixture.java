@@ -15,7 +15,7 @@ import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.NamespaceQuota;
-import dev.muster.config.change.Undo;
+import dev.muster.config.change.Rollback;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.history.Retention;
@@ -175,7 +175,7 @@ abstract class RegionFixture {
 
     /** Rolls back the change that last wrote an item. */
     void rollBack(String item) {
-      publish(Undo.of(store.local(), NS, revision(item)));
+      publish(new Rollback(store.local(), NS, any -> {}).undo(revision(item)));
     }
 
     void setRule(int approvals, ChangeRule.Freeze... freezes) {

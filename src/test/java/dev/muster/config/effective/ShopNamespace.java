@@ -2,6 +2,7 @@ package dev.muster.config.effective;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.muster.config.NamespaceAttributes;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.ObservedRead;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -9,7 +10,6 @@ import dev.muster.config.effective.layer.Layer;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.config.item.Configs;
-import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.discovery.catalog.StoredInstance;
@@ -54,7 +54,7 @@ public final class ShopNamespace implements AutoCloseable {
         new Change.Put(
             NamespaceNodes.path(NAMESPACE),
             Bytes.EMPTY,
-            Namespaces.withAppNamedLayers(TreePMap.empty(), enabled)));
+            NamespaceAttributes.withAppNamedLayers(TreePMap.empty(), enabled)));
     return this;
   }
 

@@ -8,15 +8,20 @@ import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.Plan;
+import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.Planner;
 import dev.muster.config.change.Preconditions;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.Origin;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Item;
+import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.review.ChangeRequest.Resolution;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.config.review.ReviewComment;
 import dev.muster.config.review.ReviewEvent;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
@@ -37,6 +42,7 @@ import dev.muster.store.replicated.WhenFull;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +50,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -55,6 +62,8 @@ import org.pcollections.PSortedMap;
  */
 @Singleton
 public class ChangeRequests {
+  private static final int LISTED_COMMITS_MAX = 20;
+
   private final ReplicatedStore store;
   private final Planner planner;
   private final RequestContents contents;
@@ -119,8 +128,13 @@ public class ChangeRequests {
 
   private Plan plan(
       State state, String namespace, ChangeRequest request, Consumer<String> abortAuthorizer) {
-    return planner.plan(
-        state, RequestContents.changeSet(namespace, request).withAbortAuthorizer(abortAuthorizer));
+    Plan plan =
+        planner.plan(
+            state,
+            RequestContents.changeSet(namespace, request).withAbortAuthorizer(abortAuthorizer));
+    return request.origin().kind().isSource()
+        ? RequestContents.checkNoRollbackSince(request, plan)
+        : plan;
   }
 
   /**
@@ -188,7 +202,7 @@ public class ChangeRequests {
     return new Submission(this, route, plan, plan);
   }
 
-  /** Replaces the changes of a request, which resets its approvals. */
+  /** Replaces the changes of an open or aborted request, which resets its approvals. */
   public CompletableFuture<WriteResult> revise(
       String namespace,
       long number,
@@ -200,6 +214,7 @@ public class ChangeRequests {
         namespace,
         number,
         actor,
+        request -> request.outcome() == Outcome.ABORTED,
         (state, request) ->
             planVersion(
                 planner.plan(state, changeSet),
@@ -223,6 +238,7 @@ public class ChangeRequests {
       LongFunction<List<Change>> alongside) {
     String namespace = plan.namespace();
     Publication publication = plan.changeSet().publication();
+    Origin origin = plan.changeSet().origin();
     Path all = ChangeRequest.path(namespace);
     Node existing = plan.state().tree().find(all);
     long next = existing == null ? 1 : existing.stat().childrenCreated() + 1L;
@@ -232,7 +248,7 @@ public class ChangeRequests {
     List<Change> changes = new ArrayList<>(alongside.apply(number));
     PSortedMap<String, String> attributes;
     if (replaced == null) {
-      attributes = ChangeRequest.versionAttributes(1, Set.of(editor), publication);
+      attributes = ChangeRequest.versionAttributes(1, Set.of(editor), publication, origin);
       guards.add(new Guard.Absent(path));
       changes.add(new Change.Ensure(all, NodeLifetime.persistent()));
       if (existing != null) {
@@ -241,7 +257,7 @@ public class ChangeRequests {
       changes.add(
           new Change.Create(path, Bytes.EMPTY, attributes, NodeLifetime.persistent(), false));
     } else {
-      attributes = replaced.revised(editor, publication);
+      attributes = replaced.revised(editor, publication, origin);
       guards.add(unchangedGuard(namespace, replaced));
       replaced
           .node()
@@ -250,7 +266,7 @@ public class ChangeRequests {
           .forEach(item -> changes.add(new Change.Delete(path.child(item))));
     }
     contents.add(plan, bases, path, guards, changes);
-    changes.add(new Change.SetAttributes(path, attributes));
+    changes.add(new Change.Put(path, withCommits(plan, replaced, editor), attributes));
     // Closing the request writes its nodes again, without their contents.
     plan.checkSize(changes.stream().map(ChangeRequests::withoutData).toList());
     ReviewEvent event = replaced == null ? ReviewEvent.OPENED : ReviewEvent.UPDATED;
@@ -260,6 +276,29 @@ public class ChangeRequests {
         .withWhenFull(WhenFull.EVICT);
   }
 
+  /** Returns the comments of a request, and one that lists its commits if there are several. */
+  private static Bytes withCommits(Plan plan, @Nullable ChangeRequest replaced, String editor) {
+    Bytes before = replaced == null ? Bytes.EMPTY : replaced.node().data();
+    List<Origin.GitCommit> commits = new ArrayList<>(plan.changeSet().origin().commits());
+    Collections.reverse(commits);
+    if (commits.size() < 2) {
+      return before;
+    }
+    String text =
+        commits.stream()
+            .limit(LISTED_COMMITS_MAX)
+            .map(at -> "%.10s %s (%s)".formatted(at.id(), at.subject(), at.author()))
+            .collect(
+                Collectors.joining(
+                    "\n", "", commits.size() > LISTED_COMMITS_MAX ? "\nand earlier commits" : ""));
+    long version = replaced == null ? 1 : replaced.version() + 1;
+    Bytes after =
+        new ReviewComment(editor, plan.state().timeMillis(), version, "commits", text)
+            .appendedTo(before);
+    // Half of the space is left to the reviewers.
+    return after.length() <= ReviewComment.TOTAL_BYTES_MAX / 2 ? after : before;
+  }
+
   private static Change withoutData(Change change) {
     return change instanceof Change.Put put
         ? new Change.Put(put.path(), Bytes.EMPTY, put.attributes())
@@ -267,14 +306,15 @@ public class ChangeRequests {
   }
 
   /**
-   * Bases a request on the current revisions of its items, and resets its approvals if any item
-   * changed. The actor does not become one of its editors.
+   * Merges what was published since into an open or aborted request, and resets its approvals if
+   * any item changed. The actor does not become one of its editors.
    */
   public CompletableFuture<WriteResult> rebase(String namespace, long number, Actor actor) {
     return update(
         namespace,
         number,
         actor,
+        ChangeRequest::canBeRetried,
         (state, request) -> {
           Path path = ChangeRequest.path(namespace, number);
           List<Guard> guards = new ArrayList<>();
@@ -282,20 +322,28 @@ public class ChangeRequests {
           for (Item item : request.items()) {
             contents.rebase(state, namespace, path, item, guards, changes);
           }
-          if (changes.isEmpty()) {
+          if (changes.isEmpty() && request.resolution() == null) {
             return planUpdate(namespace, request, request.node().attributes(), null, null);
           }
           var next =
               ChangeRequest.versionAttributes(
-                  request.version() + 1, request.editors(), request.publication());
+                  request.version() + 1,
+                  request.editors(),
+                  request.publication(),
+                  request.origin());
           return planUpdate(namespace, request, next, null, ReviewEvent.UPDATED)
               .with(guards, changes);
         });
   }
 
-  /** Closes a request without publishing it. */
+  /** Closes a request without publishing it, or drops the contents of an aborted one. */
   public CompletableFuture<WriteResult> withdraw(String namespace, long number, Actor actor) {
-    return update(namespace, number, actor, (state, request) -> planWithdrawal(namespace, request));
+    return update(
+        namespace,
+        number,
+        actor,
+        ChangeRequest::canBeRetried,
+        (state, request) -> planWithdrawal(namespace, request));
   }
 
   /** Returns the changes that withdraw an open request as part of another transaction. */
@@ -308,7 +356,7 @@ public class ChangeRequests {
   }
 
   /**
-   * Publishes a request.
+   * Publishes a request, or starts the rollout of an aborted one again.
    *
    * @param auditEvent the audit event of a forced publication, which overrides a freeze; otherwise
    *     null
@@ -320,6 +368,7 @@ public class ChangeRequests {
         namespace,
         number,
         actor,
+        ChangeRequest::canBeRetried,
         (state, request) -> {
           if (auditEvent != null
               && request.items().stream().anyMatch(item -> item.plan() != null)) {
@@ -364,6 +413,15 @@ public class ChangeRequests {
       long number,
       Actor actor,
       BiFunction<State, ChangeRequest, PlannedWrite> planner) {
+    return update(namespace, number, actor, closed -> false, planner);
+  }
+
+  private CompletableFuture<WriteResult> update(
+      String namespace,
+      long number,
+      Actor actor,
+      Predicate<ChangeRequest> acceptsClosed,
+      BiFunction<State, ChangeRequest, PlannedWrite> planner) {
     return ConfigWrites.runOnWorker(
         store,
         ConfigWrites.ATTEMPTS_MAX,
@@ -378,7 +436,7 @@ public class ChangeRequests {
                 .toException();
           }
           actor.authorizer.accept(request);
-          if (request.resolution() != null) {
+          if (request.resolution() != null && !acceptsClosed.test(request)) {
             throw alreadyClosed(request).toException();
           }
           return planner.apply(state, request);
@@ -459,11 +517,14 @@ public class ChangeRequests {
     Rejected.throwIfPresent(missingApprovals(state, namespace, request));
     Plan plan = plan(state, namespace, request, abortAuthorizer);
     PlannedWrite items = plan.toWrite().with(extraGuards, audit);
+    if (request.origin().kind().isSource()) {
+      items = items.with(List.of(ChangeRecord.noneAdded(state, namespace)), List.of());
+    }
     RolloutPlan canary = plan.changeSet().wholeRollout(state);
     var attributes = request.closed(Resolution.PUBLISHED);
     List<Change> more = new ArrayList<>(request.dropContents(namespace));
     if (canary != null && !plan.changedSteps().isEmpty()) {
-      attributes = request.withOutcome(ChangeRequest.Outcome.ROLLING_OUT);
+      attributes = request.withOutcome(Outcome.ROLLING_OUT);
       more.add(Rollouts.putPlan(namespace, request.number(), canary, PlanReaders.of(plan)));
     }
     return planUpdate(namespace, request, attributes, null, ReviewEvent.published(request))

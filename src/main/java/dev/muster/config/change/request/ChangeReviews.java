@@ -90,7 +90,8 @@ public class ChangeReviews {
         actor,
         (state, request) -> {
           checkReviewer(request, version, actor, "reject");
-          Bytes comments = newComment(request, actor, "reject", reason).appendedTo(request.node());
+          Bytes comments =
+              newComment(request, actor, "reject", reason).appendedTo(request.node().data());
           return ChangeRequests.planClosing(
               namespace,
               request,
@@ -108,7 +109,8 @@ public class ChangeReviews {
         number,
         actor,
         (state, request) -> {
-          Bytes all = newComment(request, actor, "comment", message).appendedTo(request.node());
+          Bytes all =
+              newComment(request, actor, "comment", message).appendedTo(request.node().data());
           Limits.requireAtMost(
               "request.comments", all.length(), ReviewComment.TOTAL_BYTES_MAX, "bytes");
           List<Guard> guards = new ArrayList<>();
@@ -145,7 +147,7 @@ public class ChangeReviews {
       PSortedMap<String, String> attributes,
       ReviewComment comment,
       @Nullable ReviewEvent event) {
-    Bytes all = comment.appendedTo(request.node());
+    Bytes all = comment.appendedTo(request.node().data());
     if (comment.message().isBlank() || all.length() > ReviewComment.TOTAL_BYTES_MAX) {
       return ChangeRequests.planUpdate(
           namespace, request, attributes, null, event == null ? null : event.by(comment.by(), ""));

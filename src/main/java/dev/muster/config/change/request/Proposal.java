@@ -7,6 +7,7 @@ import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.ItemVersion.Validation;
+import dev.muster.config.history.Origin;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
@@ -63,7 +64,9 @@ public record Proposal(
         proposals.stream()
             .map(each -> new ItemChange(each.item, each::apply).withCanary(each.plan))
             .toList();
-    return new ChangeSet(namespace, changes, publication).withReveal(readable::contains);
+    return new ChangeSet(namespace, changes, publication)
+        .withOrigin(Origin.of(Origin.Kind.REQUEST))
+        .withReveal(readable::contains);
   }
 
   /** Returns the declared base revisions by item. */

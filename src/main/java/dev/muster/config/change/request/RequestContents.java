@@ -13,6 +13,7 @@ import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
+import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.Planner;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
@@ -32,6 +33,8 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -58,6 +61,7 @@ final class RequestContents {
     }
     var publication = new Publication(request.publication().author(), request.releaseMessage());
     return new ChangeSet(namespace, changes, publication)
+        .withOrigin(request.origin())
         .withReviewStatus(ReviewStatus.APPROVED)
         .withRequest(request.number());
   }
@@ -161,7 +165,10 @@ final class RequestContents {
     }
   }
 
-  /** Adds the change, if any, that rebases an item. Encrypts its content if it became secret. */
+  /**
+   * Adds the change, if any, that rebases an item: it gets the edits that were published since its
+   * base, and is encrypted if the item became secret.
+   */
   void rebase(
       State state,
       String namespace,
@@ -169,17 +176,41 @@ final class RequestContents {
       Item item,
       List<Guard> guards,
       List<Change> changes) {
-    Item rebased = item.rebased(state, namespace);
-    Content content = item.content();
-    if (content != null && item.becameSecret(state, namespace)) {
+    Item rebased = ItemMerge.of(planner, state, namespace, item).rebased(state, namespace);
+    Content content = rebased.content();
+    if (content != null && rebased.becameSecret(state, namespace)) {
       Content encrypted = planner.encrypt(state, namespace, item.name(), content, guards, changes);
-      changes.add(item.asSecret(encrypted).rebased(state, namespace).put(request));
-    } else if (!rebased.equals(item)) {
-      changes.add(new Change.SetAttributes(item.path(request), rebased.attributes()));
+      rebased = rebased.withContent(encrypted, rebased.metadata().withSecret(true));
+    }
+    if (!rebased.equals(item)) {
+      changes.add(rebased.put(request));
     }
   }
 
-  /** Evicts expired and surplus closed requests, and enforces the limit on open ones. */
+  /**
+   * Returns a source's plan with a problem if one of its applications has had a rollback since the
+   * request was planned. Publishing it would then produce a state that the source never had.
+   */
+  static Plan checkNoRollbackSince(ChangeRequest request, Plan plan) {
+    State state = plan.state();
+    String namespace = plan.namespace();
+    List<String> rolledBack =
+        Releases.rolledBackAfter(state, namespace, request.plannedRevision()).toList();
+    if (rolledBack.isEmpty()
+        || Collections.disjoint(
+            PlanReaders.names(PlanReaders.of(state, namespace, rolledBack)),
+            PlanReaders.names(PlanReaders.of(plan).readers()))) {
+      return plan;
+    }
+    String detail =
+        "An application of change request %d was rolled back after the request was made, and would get a mix of two commits. The source replaces the request."
+            .formatted(request.number());
+    return plan.withProblem(Blocker.of(null, new Rejected(ErrorCode.BASE_MOVED, detail)));
+  }
+
+  /**
+   * Evicts expired and surplus closed requests and contents, and enforces the limit on open ones.
+   */
   static void evictClosed(State state, Path requestsPath, Node requestsNode, List<Change> changes) {
     long retainedMillis = TimeUnit.DAYS.toMillis(ConfigLimits.REQUEST_RETENTION_DAYS);
     int surplus = requestsNode.children().size() + 1 - ConfigLimits.RETAINED_REQUESTS_MAX;
@@ -191,6 +222,15 @@ final class RequestContents {
     int surplusItems =
         closed.stream().mapToInt(entry -> itemsIfLarge(entry.getValue())).sum()
             - ConfigLimits.RETAINED_LARGE_REQUEST_ITEMS_MAX;
+    closed.stream()
+        .map(entry -> ChangeRequest.read(entry.getKey(), entry.getValue()))
+        .filter(request -> request.outcome() == ChangeRequest.Outcome.ABORTED)
+        .sorted(Comparator.comparingLong(ChangeRequest::number).reversed())
+        .map(request -> request.dropContents(requestsPath.name()))
+        .filter(drops -> !drops.isEmpty())
+        .skip(ConfigLimits.RETAINED_ABORTED_CONTENTS_MAX)
+        .findFirst()
+        .ifPresent(changes::addAll);
     int evicted = 0;
     int evictedItems = 0;
     for (Map.Entry<String, Node> entry : closed) {

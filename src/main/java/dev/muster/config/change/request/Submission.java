@@ -10,6 +10,7 @@ import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.Preconditions;
 import dev.muster.config.change.request.ChangePipeline.ReviewMode;
 import dev.muster.config.change.request.ChangePipeline.Route;
+import dev.muster.config.history.Origin;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
@@ -84,12 +85,20 @@ public final class Submission {
     if (!opensRequest()) {
       return Stream.concat(
               changes.blockers().stream(),
-              Blocker.from(null, () -> RollbackCheck.guards(changes)).stream())
+              Blocker.from(null, this::checkSizeIfIndivisible).stream())
           .toList();
     }
     return changes.problems().isEmpty()
         ? Blocker.from(null, () -> planRequest(changes, request -> List.of()))
         : changes.problems();
+  }
+
+  /** A rollback and a region's change are never published in batches. */
+  private void checkSizeIfIndivisible() {
+    if (changes.problems().isEmpty()
+        && (changes.isRollback() || changes.changeSet().origin().kind() == Origin.Kind.REGION)) {
+      changes.checkSize(List.of());
+    }
   }
 
   /** Lets required approvals and freezes block this submission even if it changes nothing. */
@@ -168,8 +177,7 @@ public final class Submission {
       return CompletableFuture.completedFuture(earlier);
     }
     boolean isFirst = earlier.published.isEmpty();
-    return submit(
-            batch, isFirst, planned -> planned.toWrite().with(RollbackCheck.guards(planned), more))
+    return submit(batch, isFirst, planned -> planned.toWrite().with(List.of(), more))
         .thenApply(
             result -> {
               if (result instanceof Rejected rejected) {

@@ -2,6 +2,7 @@ package dev.muster.config.effective.search;
 
 import static dev.muster.config.effective.layer.EffectiveException.checkLimit;
 
+import dev.muster.config.NamespaceAttributes;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.EffectiveException.ItemLine;
@@ -19,7 +20,6 @@ import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.parse.Section;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.rollout.CanaryView;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
@@ -129,7 +129,7 @@ public final class LayerSearch {
   private Layers run() {
     Node namespace = NamespaceNodes.find(state, client.namespace());
     dependOn(namespace == null ? 0 : namespace.stat().modifiedRevision());
-    boolean optedIn = namespace != null && Namespaces.hasAppNamedLayers(namespace);
+    boolean optedIn = namespace != null && NamespaceAttributes.hasAppNamedLayers(namespace);
     List<Include> requested = client.items().stream().map(item -> Include.parse(item, 0)).toList();
     Node layout = lookUp(RepositoryLayout.ITEM);
     dependOn(layout == null ? 0 : layout.stat().modifiedRevision());

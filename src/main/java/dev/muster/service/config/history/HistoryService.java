@@ -5,8 +5,10 @@ import dev.muster.access.permission.Verb;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemWriter;
-import dev.muster.config.change.Undo;
+import dev.muster.config.change.Rollback;
 import dev.muster.config.history.Histories;
+import dev.muster.config.history.Origin;
+import dev.muster.config.history.Point;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.error.ErrorCode;
@@ -39,6 +41,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -186,20 +189,57 @@ public class HistoryService {
    */
   public Uni<Versioned<Transfer>> rollBack(
       Call call, String namespace, long revision, ChangeOptions options) {
+    return rollBack(
+        call,
+        namespace,
+        rollback -> rollback.undo(revision),
+        "the state before revision " + revision,
+        options);
+  }
+
+  /**
+   * Previews, publishes or submits the rollback to a point. Fails unless the caller may read and
+   * publish each item that has changed since.
+   *
+   * @param application limits the rollback to its items, including shared ones; null for all
+   */
+  public Uni<Versioned<Transfer>> rollBack(
+      Call call,
+      String namespace,
+      Point point,
+      @Nullable String application,
+      ChangeOptions options) {
+    return rollBack(
+        call,
+        namespace,
+        rollback -> rollback.to(point, application),
+        "the state at " + point,
+        options);
+  }
+
+  private Uni<Versioned<Transfer>> rollBack(
+      Call call,
+      String namespace,
+      Function<Rollback, List<ItemChange>> target,
+      String origin,
+      ChangeOptions options) {
     Address items = Addresses.configs(NamespaceChecks.requireName(namespace));
-    Function<State, List<ItemChange>> undo =
-        state -> {
-          // Checked first, because the errors of an undo name its items.
-          for (String item : Releases.createdBy(state, namespace, revision).keySet()) {
-            call.requireOnUnnamedItem(Verb.PUBLISH, namespace, item);
-            call.requireOnUnnamedItem(Verb.READ, namespace, item);
-          }
-          return Undo.of(state, namespace, revision);
+    Consumer<String> authorizer =
+        item -> {
+          call.requireOnUnnamedItem(Verb.PUBLISH, namespace, item);
+          call.requireOnUnnamedItem(Verb.READ, namespace, item);
         };
     return call.perform(rollbackAction(options))
         .requiringWithin(Verb.PUBLISH, items)
         .requiringWithin(Verb.READ, items)
-        .run(() -> submit(call, namespace, undo, "the state before revision " + revision, options));
+        .run(
+            () ->
+                submit(
+                    call,
+                    namespace,
+                    state -> target.apply(new Rollback(state, namespace, authorizer)),
+                    origin,
+                    options));
   }
 
   private static Action rollbackAction(ChangeOptions options) {
@@ -216,9 +256,15 @@ public class HistoryService {
         state ->
             changes.submit(
                 call,
-                changes.prepare(call, state, namespace, rollback.apply(state), origin, options),
-                new Transfer.Source(
-                    origin, List.of(), PublishWarnings.ofRollback(state, namespace)),
+                changes.prepare(
+                    call,
+                    state,
+                    namespace,
+                    rollback.apply(state),
+                    Origin.Kind.DIRECT,
+                    origin,
+                    options),
+                Transfer.Source.of(origin),
                 options);
     return changes.withLatest(namespace, work);
   }

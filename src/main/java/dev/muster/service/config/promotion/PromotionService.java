@@ -1,6 +1,7 @@
 package dev.muster.service.config.promotion;
 
 import dev.muster.config.change.request.Submission;
+import dev.muster.config.history.Origin;
 import dev.muster.config.promotion.Pick;
 import dev.muster.config.promotion.Promotion;
 import dev.muster.service.Action;
@@ -39,7 +40,13 @@ public class PromotionService {
           var source = new Transfer.Source("namespace " + from, List.of(), promotion.warnings());
           Submission submission =
               changes.prepare(
-                  call, state, to, promotion.changes(), source.origin(), options.change());
+                  call,
+                  state,
+                  to,
+                  promotion.changes(),
+                  Origin.Kind.PROMOTION,
+                  source.origin(),
+                  options.change());
           return changes.submit(call, submission, source, options.change());
         });
   }

@@ -4,6 +4,7 @@ import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.controller.CanaryProgress.CanaryFailure;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.Releases;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Outcome;
@@ -56,6 +57,7 @@ public class ChangeProgressQueries {
       @Nullable RolloutSummary rollout,
       List<CanaryApplication> applications,
       List<CanaryFailure> failures,
+      @Nullable String why,
       @Nullable Long publishedRevision,
       boolean rolledBack,
       long revision) {}
@@ -142,6 +144,7 @@ public class ChangeProgressQueries {
       State state, String namespace, ChangeRequest request, List<Rollout> parts, long version) {
     if (parts.isEmpty()) {
       long published = request.publishedRevision();
+      ChangeRecord.Canary aborted = published == 0 ? request.endedCanary(state, namespace) : null;
       return new ChangeProgress(
           namespace,
           request.number(),
@@ -149,7 +152,8 @@ public class ChangeProgressQueries {
           request.outcome() == Outcome.UNTRIED,
           null,
           List.of(),
-          List.of(),
+          aborted == null ? List.of() : failures(state, namespace, request, aborted.revision()),
+          aborted == null || aborted.reason().isEmpty() ? null : aborted.reason(),
           published == 0 ? null : published,
           request.rollbackRevision(state, namespace) != 0,
           version);
@@ -166,8 +170,22 @@ public class ChangeProgressQueries {
             .toList(),
         CanaryProgress.failures(state, rollout).stream().limit(FAILURES_MAX).toList(),
         null,
+        null,
         false,
         version);
+  }
+
+  /** Returns the reports on an aborted canary, for as long as delivery records are retained. */
+  private static List<CanaryFailure> failures(
+      State state, String namespace, ChangeRequest request, long revision) {
+    return request
+        .itemNames()
+        .flatMap(
+            item ->
+                Deliveries.failures(state, namespace, item, revision).stream()
+                    .map(each -> new CanaryFailure(each.client(), item, each.failure())))
+        .limit(FAILURES_MAX)
+        .toList();
   }
 
   /** Items with rollouts of their own leave no outcome, only releases. */

@@ -139,12 +139,14 @@ public record RequestedItem(
         .toList();
   }
 
-  /** A closed request has no contents, so its diff comes from its canary or its release. */
+  /** A published request has no contents, so its diff comes from its canary or its release. */
   private static @Nullable String diff(
       State state, String namespace, ChangeRequest request, ChangeRequest.Item item) {
     String name = item.name();
     Content current = content(Configs.find(state, namespace, name));
-    if (request.resolution() == null) {
+    if (request.resolution() == null
+        || item.content() != null
+        || (item.isDeletion() && request.outcome() == ChangeRequest.Outcome.ABORTED)) {
       return diff(name, current, item.content());
     }
     Rollout rollout = request.rollout(state, namespace, name);

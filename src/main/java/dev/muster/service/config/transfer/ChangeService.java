@@ -9,6 +9,7 @@ import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.change.request.Submission.Outcome;
+import dev.muster.config.history.Origin;
 import dev.muster.config.item.Publication;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -70,6 +71,7 @@ public class ChangeService {
       State state,
       String namespace,
       List<ItemChange> changes,
+      Origin.Kind kind,
       String origin,
       ChangeOptions options) {
     Publication publication =
@@ -77,6 +79,7 @@ public class ChangeService {
             .withDefaultsFrom(new Publication("", origin.isEmpty() ? "" : "from " + origin));
     ChangeSet changeSet =
         new ChangeSet(namespace, changes, publication)
+            .withOrigin(Origin.of(kind))
             .withAbortAuthorizer(call.publishAuthorizer(namespace))
             .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     var route =

@@ -4,7 +4,7 @@ import dev.muster.access.permission.Verb;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
-import dev.muster.config.change.request.PlanReaders;
+import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.Preview;
 import dev.muster.service.Call;
 import dev.muster.service.config.AnalysisPermits;

@@ -1,11 +1,15 @@
 package dev.muster.service.config.transfer;
 
 import dev.muster.config.application.ApplicationNames;
+import dev.muster.config.change.PastStates;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.Plan.Step;
+import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.item.Content;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.service.config.SourceWarnings;
 import dev.muster.store.core.Node;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
@@ -43,6 +47,13 @@ final class PlanWarnings {
                         + "' are not layers of any application. Import their folder with root=FOLDER,"
                         + " or name them in muster.include. Spring clients find them if the folder is in"
                         + " muster.spring.search-paths."));
+    Plan plan = submission.plan();
+    List<String> changed = plan.changedSteps().stream().map(Step::item).toList();
+    warnings.addAll(
+        SourceWarnings.ofGit(plan.state(), plan.namespace(), changed, plan.isRollback()));
+    if (plan.isRollback()) {
+      addRollbackWarnings(plan, warnings);
+    }
     if (options.canary() != null) {
 
       addServiceWarning(submission.plan(), options.canary().service(), warnings);
@@ -53,6 +64,24 @@ final class PlanWarnings {
             blocker ->
                 warnings.add("The change request cannot be published yet. " + blocker.detail()));
     return warnings;
+  }
+
+  private static void addRollbackWarnings(Plan plan, List<String> warnings) {
+    PlanReaders.of(plan).readers().entrySet().stream()
+        .filter(item -> item.getValue().size() > 1)
+        .limit(NAMES_MAX)
+        .forEach(
+            item ->
+                warnings.add(
+                    "'%s' is shared, so this rollback changes it for %s."
+                        .formatted(item.getKey(), SourceWarnings.names(item.getValue()))));
+    warnings.addAll(SourceWarnings.ofMix(PastStates.mixedBy(plan)));
+    List<ChangeRollout> ended = plan.endedRollouts();
+    if (!ended.isEmpty()) {
+      warnings.add(
+          "This rollback aborts %d rollout%s of the same applications. An aborted change request can be published again."
+              .formatted(ended.size(), ended.size() == 1 ? "" : "s"));
+    }
   }
 
   private static void addServiceWarning(Plan plan, String service, List<String> warnings) {

@@ -6,6 +6,7 @@ import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.Submission;
+import dev.muster.config.history.Origin;
 import dev.muster.config.item.Configs;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
@@ -148,7 +149,8 @@ public class TransferService {
     Bundle bundle = options.keepInvalid() ? InvalidFiles.keep(state, namespace, source) : source;
     List<ItemChange> items = BundleChanges.of(state, namespace, prefix, bundle, options.mode());
     Submission submission =
-        changes.prepare(call, state, namespace, items, bundle.origin(), options.change());
+        changes.prepare(
+            call, state, namespace, items, Origin.Kind.IMPORT, bundle.origin(), options.change());
     if (options.change().isDirect()) {
       submission.enforceRulesIfUnchanged(); // A restore also changes settings.
     }

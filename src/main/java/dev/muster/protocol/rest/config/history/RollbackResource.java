@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.config.history;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
+import dev.muster.config.history.Point;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
@@ -39,10 +40,10 @@ public class RollbackResource {
   @POST
   @Operation(
       operationId = "rollBackChange",
-      summary = "Roll back everything that one revision published, or preview that",
+      summary = "Go back to a point, or roll back one revision, or preview that",
       description =
-          "Restores each item's previous release in one transaction, and deletes the items that the revision created."
-              + " Fails if an item has changed since. Requires `read` and `publish` permission on each of these items.")
+          "Restores the items in one transaction, deletes those that did not exist, and aborts the rollouts of"
+              + " their applications. It is complete or refused. Requires `read` and `publish` permission on each of these items.")
   @Performs(
       value = Action.CONFIG_RESTORE,
       unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))
@@ -50,15 +51,35 @@ public class RollbackResource {
   @Statuses({202, 422})
   public Uni<Versioned<Transfer>> rollBackChange(
       @RestPath String namespace,
-      @Parameter(required = true, description = "The revision that published the change")
+      @Parameter(
+              description =
+                  "Rolls back what this revision published. Fails if a later change of its items stands")
           @RestQuery
           @Min(1)
           @Nullable Long revision,
+      @Parameter(
+              description =
+                  "Goes back to the state after this revision, or at a time such as `2027-01-31T14:00:00Z`")
+          @RestQuery
+          @Nullable String to,
+      @Parameter(
+              description = "Limits `to` to the items of this application, including shared ones")
+          @RestQuery
+          @Nullable String app,
       @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
+    if (to != null && revision == null) {
+      return history.rollBack(
+          attribution.call(), namespace, Point.parse("to", to), app, change.options());
+    }
     if (revision == null) {
       throw MusterException.invalidParameter(
-          "revision", "is required. Send the revision that published the change");
+          "revision",
+          "is required. Send the revision that published the change, or 'to' with a revision or time to go back to");
+    }
+    if (to != null || app != null) {
+      throw MusterException.invalidParameter(
+          to != null ? "to" : "app", "cannot be combined with 'revision'");
     }
     return history.rollBack(attribution.call(), namespace, revision, change.options());
   }

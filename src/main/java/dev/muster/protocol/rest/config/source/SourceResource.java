@@ -30,10 +30,14 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestPath;
 import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/namespaces/{namespace}/source")
 @Tag(name = "Configuration")
 public class SourceResource {
+  private static final String COMMIT =
+      "A commit id, or `newest`. Reports only on that commit and those of its author that arrived with it";
+
   private final SourceService sources;
 
   SourceResource(SourceService sources) {
@@ -42,8 +46,11 @@ public class SourceResource {
 
   @GET
   @Operation(operationId = "getSource", summary = "Get a Git source, its status and its drift")
-  public Uni<Versioned<GitSource>> get(@RestPath String namespace, @BeanParam ReadParams read) {
-    return sources.get(call(), namespace, read.options());
+  public Uni<Versioned<GitSource>> get(
+      @RestPath String namespace,
+      @Parameter(description = COMMIT) @RestQuery @Nullable String commit,
+      @BeanParam ReadParams read) {
+    return sources.get(call(), namespace, commit, read.options());
   }
 
   @PUT
@@ -93,8 +100,9 @@ public class SourceResource {
       @RestPath String namespace,
       @Parameter(description = "Applies the commit even if it is not new, which reverts drift")
           @RestQuery
-          boolean reapply) {
-    return sources.sync(call(), namespace, reapply);
+          boolean reapply,
+      @Parameter(description = COMMIT) @RestQuery @Nullable String commit) {
+    return sources.sync(call(), namespace, reapply, commit);
   }
 
   @POST

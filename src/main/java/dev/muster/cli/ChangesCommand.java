@@ -1,0 +1,122 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "changes",
+    description = "List the changes that have reached clients, newest first.")
+final class ChangesCommand implements Callable<Integer> {
+  static final String POINT =
+      "A revision, a time such as 2027-01-31T14:00:00Z, or an age such as 30m.";
+
+  private static final Pattern AGE = Pattern.compile("(\\d{1,6})([smhd])");
+
+  @Option(names = "--app", description = "Only this application's items, including shared ones.")
+  @Nullable String app;
+
+  @Option(names = "--since", paramLabel = "POINT", description = "Start after this. " + POINT)
+  @Nullable String since;
+
+  @Option(names = "--until", paramLabel = "POINT", description = "End with this.")
+  @Nullable String until;
+
+  @Option(names = "--diff", description = "Show the diff of each item.")
+  boolean diff;
+
+  @Option(names = "--limit", defaultValue = "20", description = "Default: 20.")
+  int limit;
+
+  private final ConnectionOptions connection;
+  private final Terminal terminal;
+
+  ChangesCommand(ConnectionOptions connection, Terminal terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  /** Converts an age into a time, and leaves other points to the server. */
+  static @Nullable String point(@Nullable String text) {
+    Matcher age = AGE.matcher(String.valueOf(text));
+    if (!age.matches()) {
+      return text;
+    }
+    String prefix = age.group(2).equals("d") ? "P" : "PT";
+    return Instant.now().minus(Duration.parse(prefix + text)).toString();
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    ApiRequest request =
+        connection
+            .request("GET", "changes")
+            .param("app", app)
+            .param("since", point(since))
+            .param("until", point(until))
+            .param("diff", diff)
+            .param("limit", limit)
+            .linearizable();
+    JsonNode page = connection.open().json(request);
+    JsonNode changes = page.path("changes");
+    ArrayNode rows = ApiClient.JSON.createArrayNode();
+    changes.forEach(change -> rows.add(row(change)));
+    terminal.result(
+        changes,
+        diff
+            ? changes
+                .valueStream()
+                .map(ChangesCommand::withDiffs)
+                .collect(Collectors.joining("\n\n"))
+            : Terminal.table(
+                rows, "revision", "at", "origin", "outcome", "authors", "items", "message"));
+    if (page.has("next")) {
+      terminal.note("There are older changes. Raise --limit, or set --until.");
+    }
+    if (page.path("filtered").asBoolean()) {
+      terminal.note(Terminal.FILTERED);
+    }
+    return 0;
+  }
+
+  private static ObjectNode row(JsonNode change) {
+    ObjectNode row = change.deepCopy();
+    int more = change.path("itemCount").asInt() - 1;
+    row.put("items", change.at("/items/0/name").asText() + (more > 0 ? " +" + more : ""));
+    return change.path("rollback").asBoolean()
+        ? row.put("origin", change.path("origin").asText() + " rollback")
+        : row;
+  }
+
+  private static String withDiffs(JsonNode change) {
+    return Terminal.details(
+            row(change),
+            "revision",
+            "at",
+            "origin",
+            "outcome",
+            "why",
+            "authors",
+            "message",
+            "request")
+        + change
+            .path("items")
+            .valueStream()
+            .map(
+                item ->
+                    item.path("unified").asText("").isEmpty()
+                        ? item.path("name").asText() + ": no diff"
+                        : item.path("unified").asText().stripTrailing())
+            .collect(Collectors.joining("\n", "\n", ""));
+  }
+}

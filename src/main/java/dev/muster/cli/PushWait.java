@@ -1,0 +1,55 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Syncs a Git source and follows one push, whatever becomes of other teams' commits. */
+record PushWait(ConnectionOptions connection, ChangeWait waiter) {
+  static final String NEWEST = "newest";
+
+  private static final Set<String> IN_REQUEST = Set.of("in-review", "rolling-out", "halted");
+
+  /** Returns the commit that is checked out in the working directory, or null if there is none. */
+  static @Nullable String checkedOutCommit() {
+    try {
+      Process git =
+          new ProcessBuilder("git", "rev-parse", "--verify", "--quiet", "HEAD")
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      String id = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+      return id.matches("[0-9a-f]{40}") ? id : null;
+    } catch (IOException gitIsMissing) {
+      return null;
+    }
+  }
+
+  /**
+   * Waits until the push is published or stops, and returns the source as it then describes it.
+   *
+   * @param source the response to the sync, which names the commit once it has found it
+   */
+  JsonNode follow(JsonNode source, String commit) {
+    JsonNode current = source;
+    String followed = commit;
+    long awaited = 0;
+    while (true) {
+      followed = current.path("followed").asText(followed);
+      String state = current.path("state").asText();
+      long request = current.path("request").asLong();
+      if (IN_REQUEST.contains(state) && request != 0 && request != awaited) {
+        // A later commit may replace the request, and then has this one in its own.
+        waiter.forRequest(request);
+        awaited = request;
+      } else if (!state.equals("syncing") || !waiter.pause()) {
+        return current;
+      }
+      String id = followed;
+      current =
+          ApiClient.json(
+              waiter.read(() -> connection.request("GET", "source").param("commit", id)));
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dev.muster.cli;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "rollback",
+    description = {
+      "Go back to a point in the timeline, which 'muster changes' shows.",
+      "The rollback is complete or refused, and aborts the rollouts of the same applications."
+    })
+final class RollbackCommand implements Callable<Integer> {
+  @Option(names = "--to", required = true, paramLabel = "POINT", description = ChangesCommand.POINT)
+  String to = "";
+
+  @Option(names = "--app", description = "Only this application's items, including shared ones.")
+  @Nullable String app;
+
+  @Mixin PlanOptions plan = new PlanOptions();
+  @Mixin AttributionOptions attribution = new AttributionOptions();
+
+  private final ConnectionOptions connection;
+  private final Terminal terminal;
+
+  RollbackCommand(ConnectionOptions connection, Terminal terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    ApiRequest request =
+        connection
+            .request("POST", "rollback")
+            .param("to", ChangesCommand.point(to))
+            .param("app", app);
+    return plan.run(connection, terminal, attribution.applyTo(request));
+  }
+}

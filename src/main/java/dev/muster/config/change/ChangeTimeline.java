@@ -1,0 +1,187 @@
+package dev.muster.config.change;
+
+import dev.muster.config.ListPage;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.ChangeRecord.End;
+import dev.muster.config.history.Lineage;
+import dev.muster.config.history.Origin;
+import dev.muster.config.history.Point;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Stat;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the changes of a namespace that have reached clients, newest first: those that are in their
+ * canary, were aborted or are published. Call it on a worker.
+ *
+ * @param isListed selects the items. A change is listed if it has one of them
+ * @param since excludes the changes up to this point, or null
+ * @param until excludes the changes after this point, or null
+ */
+public record ChangeTimeline(
+    State state,
+    String namespace,
+    Predicate<String> isListed,
+    @Nullable Point since,
+    @Nullable Point until) {
+
+  /** What has become of a change. */
+  public enum Outcome {
+    ROLLING_OUT,
+    PAUSED,
+    HALTED,
+    ABORTED,
+    /** A later change of the same source took the place of its canary. */
+    REPLACED,
+    PUBLISHED,
+    PARTLY_ROLLED_BACK,
+    ROLLED_BACK;
+
+    public String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /**
+   * One change.
+   *
+   * @param revision the revision that published or aborted it, or started its running canary
+   * @param record has only the selected items
+   * @param size the number of all of its items
+   * @param releases those of the selected items; empty unless it was published
+   */
+  public record Entry(
+      long revision,
+      long millis,
+      Outcome outcome,
+      ChangeRecord record,
+      int size,
+      SortedMap<String, Release> releases) {}
+
+  /** Returns the changes of the newest {@code limit} revisions below one. */
+  public ListPage<Entry> page(long belowRevision, int limit) {
+    NavigableMap<Long, List<Entry>> entries = new TreeMap<>(Comparator.reverseOrder());
+    Consumer<Entry> add =
+        entry -> {
+          if (!entry.record.items().isEmpty()) {
+            entries.computeIfAbsent(entry.revision, first -> new ArrayList<>()).add(entry);
+          }
+        };
+    releases(belowRevision, limit + 1)
+        .values()
+        .forEach(releases -> add.accept(published(releases)));
+    for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
+      Stat canary = rollout.first().content().stat();
+      if (isInRange(canary.modifiedRevision(), canary.modifiedMillis(), belowRevision)) {
+        add.accept(running(rollout, canary));
+      }
+    }
+    ChangeRecord.newestFirst(state, namespace)
+        .filter(node -> !ChangeRecord.hasReleases(node))
+        .filter(
+            node ->
+                isInRange(
+                    node.stat().createdRevision(), node.stat().createdMillis(), belowRevision))
+        .map(this::aborted)
+        .forEach(add);
+    return new ListPage<>(
+        entries.values().stream().limit(limit).flatMap(List::stream).toList(),
+        entries.size() > limit);
+  }
+
+  private boolean isInRange(long revision, long millis, long belowRevision) {
+    return revision < belowRevision
+        && (since == null || since.precedes(revision, millis))
+        && (until == null || !until.precedes(revision, millis));
+  }
+
+  /** Returns the selected releases of the newest revisions, by revision and item. */
+  private SortedMap<Long, SortedMap<String, Release>> releases(long belowRevision, int limit) {
+    NavigableMap<Long, SortedMap<String, Release>> newest = new TreeMap<>();
+    for (String item : Releases.changedAfter(state, namespace, 0).filter(isListed).toList()) {
+      Releases.newestFirst(state, namespace, item)
+          .takeWhile(release -> newest.size() < limit || release.revision() >= newest.firstKey())
+          .filter(release -> isInRange(release.revision(), release.millis(), belowRevision))
+          .forEach(
+              release -> {
+                newest
+                    .computeIfAbsent(release.revision(), first -> new TreeMap<>())
+                    .put(item, release);
+                if (newest.size() > limit) {
+                  newest.pollFirstEntry();
+                }
+              });
+    }
+    return newest;
+  }
+
+  private Entry published(SortedMap<String, Release> releases) {
+    Release any = releases.values().iterator().next();
+    ChangeRecord record =
+        ChangeRecord.at(state, namespace, any.revision())
+            .filter(ChangeRecord::hasReleases)
+            .findFirst()
+            .orElse(new ChangeRecord(Origin.of(any.kind()), any.publication(), 0, List.of(), null));
+    long standing =
+        releases.entrySet().stream()
+            .filter(at -> Lineage.of(state, namespace, at.getKey()).includes(at.getValue()))
+            .count();
+    return new Entry(
+        any.revision(),
+        any.millis(),
+        standing == 0
+            ? Outcome.ROLLED_BACK
+            : standing < releases.size() ? Outcome.PARTLY_ROLLED_BACK : Outcome.PUBLISHED,
+        new ChangeRecord(
+            record.origin(),
+            any.publication(),
+            record.request(),
+            List.copyOf(releases.keySet()),
+            record.canary()),
+        Math.max(any.changeSize(), releases.size()),
+        releases);
+  }
+
+  private Entry running(ChangeRollout rollout, Stat canary) {
+    Outcome outcome =
+        switch (rollout.plan().status()) {
+          case RUNNING -> Outcome.ROLLING_OUT;
+          case PAUSED -> Outcome.PAUSED;
+          case HALTED -> Outcome.HALTED;
+        };
+    return unpublished(
+        canary.modifiedRevision(),
+        canary.modifiedMillis(),
+        outcome,
+        RolloutEnd.describe(state, rollout, End.ABORTED));
+  }
+
+  private Entry aborted(Node node) {
+    ChangeRecord record = ChangeRecord.read(node);
+    ChangeRecord.Canary canary = record.canary();
+    Outcome outcome =
+        canary != null && canary.end() == End.REPLACED ? Outcome.REPLACED : Outcome.ABORTED;
+    return unpublished(node.stat().createdRevision(), node.stat().createdMillis(), outcome, record);
+  }
+
+  private Entry unpublished(long revision, long millis, Outcome outcome, ChangeRecord record) {
+    List<String> items = record.items().stream().filter(isListed).toList();
+    var listed =
+        new ChangeRecord(
+            record.origin(), record.publication(), record.request(), items, record.canary());
+    return new Entry(revision, millis, outcome, listed, record.items().size(), new TreeMap<>());
+  }
+}

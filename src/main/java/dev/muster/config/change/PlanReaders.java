@@ -1,0 +1,83 @@
+package dev.muster.config.change;
+
+import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.rollout.AffectedApplications;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Finds the applications whose configuration uses the items of a change. Call it on a worker. */
+public final class PlanReaders {
+
+  private PlanReaders() {}
+
+  /** Returns the readers of the items that a plan changes, or would change if they were valid. */
+  public static AffectedApplications of(Plan plan) {
+    List<Preview.Edit> edits = new ArrayList<>();
+    plan.changedSteps().forEach(step -> edits.add(edit(step)));
+    plan.invalidItems().forEach(item -> edits.add(emptied(item)));
+    ChangeAnalysis analysis = ChangeAnalysis.of(plan.state(), plan.namespace(), edits);
+    Map<String, Set<String>> readers = analysis.readers();
+    Set<String> registered = new TreeSet<>(analysis.registered());
+    registered.retainAll(names(readers));
+    return new AffectedApplications(readers, registered);
+  }
+
+  /** Returns the applications that read each of some items, or would if it had not been deleted. */
+  public static Map<String, Set<String>> of(
+      State state, String namespace, Collection<String> items) {
+    ApplicationIndex index = ApplicationIndex.of(state, namespace);
+    Map<String, Set<String>> readers = new HashMap<>();
+    List<Preview.Edit> absent = new ArrayList<>();
+    for (String item : items) {
+      if (Configs.find(state, namespace, item) == null) {
+        absent.add(emptied(item));
+      } else {
+        readers.put(item, index.readers(item));
+      }
+    }
+    if (!absent.isEmpty()) {
+      readers.putAll(ChangeAnalysis.of(state, namespace, absent).readers());
+    }
+    return readers;
+  }
+
+  /** Returns the applications that a rollout affected when it started, or affects now. */
+  public static Set<String> of(State state, ChangeRollout rollout) {
+    Set<String> names = names(rollout.applications().readers());
+    names.addAll(names(of(state, rollout.namespace(), rollout.itemNames())));
+    return names;
+  }
+
+  /** Returns all applications of a map from items to their readers. */
+  public static Set<String> names(Map<String, Set<String>> readers) {
+    return readers.values().stream()
+        .flatMap(Set::stream)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns a step as the edit of a preview. It can hold a secret's plaintext. */
+  public static Preview.Edit edit(Plan.Step step) {
+    ItemVersion after = step.after();
+    return after == null
+        ? new Preview.Edit(step.item(), null)
+        : new Preview.Edit(step.item(), after.content(), after.metadata());
+  }
+
+  /** Stands in for unknown content: an item's name decides who reads it. */
+  static Preview.Edit emptied(String item) {
+    return new Preview.Edit(item, Content.of(Content.TYPE_DEFAULT, item, Bytes.EMPTY));
+  }
+}

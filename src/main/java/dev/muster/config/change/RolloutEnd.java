@@ -1,0 +1,100 @@
+package dev.muster.config.change;
+
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.ChangeRecord.End;
+import dev.muster.config.history.Origin;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRequest.Outcome;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The changes that store how a rollout has ended, in its change request and in the timeline. */
+public final class RolloutEnd {
+  private RolloutEnd() {}
+
+  /** Plans the abort of a rollout, after which all clients receive the published items. */
+  public static PlannedWrite abort(
+      State state, ChangeRollout rollout, End end, Publication publication) {
+    return PlannedWrite.deletion(List.of(rollout.unchanged()), discard(state, rollout, end))
+        .withEvent(ConfigEvents.aborted(rollout.namespace(), rollout.itemNames(), publication));
+  }
+
+  /** Returns the changes that end a rollout without publishing it. */
+  static List<Change> discard(State state, ChangeRollout rollout, End end) {
+    List<Change> changes = new ArrayList<>(rollout.delete());
+    for (String item : rollout.itemNames()) {
+      Path history = Releases.path(rollout.namespace(), item);
+      Node node = state.tree().find(history);
+      if (node != null) {
+        changes.add(new Change.SetData(history, node.data()));
+      }
+    }
+    ChangeRequest request = request(state, rollout);
+    if (request != null && end == End.ABORTED && ChangeRecord.hasRoom(state, 0)) {
+      // The contents return to the request, where they can be corrected and tried again.
+      Path path = ChangeRequest.path(rollout.namespace(), request.number());
+      Map<String, Node> canaries = new HashMap<>();
+      rollout.items().forEach(part -> canaries.put(part.item(), part.content()));
+      for (ChangeRequest.Item item : request.items()) {
+        Node canary = Configs.asItem(canaries.get(item.name()));
+        if (canary != null) {
+          changes.add(
+              item.withContent(Content.of(canary), ItemMetadata.of(canary.attributes())).put(path));
+        }
+      }
+    }
+    changes.addAll(record(state, rollout, end));
+    return changes;
+  }
+
+  /** Returns the changes that store the record, and the outcome of the request if there is one. */
+  static List<Change> record(State state, ChangeRollout rollout, End end) {
+    String namespace = rollout.namespace();
+    ChangeRequest request = request(state, rollout);
+    List<Change> changes = new ArrayList<>(describe(state, rollout, end).put(state, namespace));
+    if (request != null) {
+      Outcome outcome =
+          switch (end) {
+            case PROMOTED -> Outcome.PROMOTED;
+            case UNTRIED -> Outcome.UNTRIED;
+            case ABORTED, REPLACED -> Outcome.ABORTED;
+          };
+      changes.add(
+          new Change.SetAttributes(
+              ChangeRequest.path(namespace, request.number()), request.withOutcome(outcome)));
+    }
+    return changes;
+  }
+
+  /** Returns the record that a rollout leaves if it ends now. */
+  static ChangeRecord describe(State state, ChangeRollout rollout, End end) {
+    Rollout first = rollout.first();
+    var canary = new ChangeRecord.Canary(end, first.revision(), rollout.plan().reason(), List.of());
+    return new ChangeRecord(
+        origin(state, rollout), first.publication(), first.request(), rollout.itemNames(), canary);
+  }
+
+  /** Returns where the change of a rollout comes from. */
+  static Origin origin(State state, ChangeRollout rollout) {
+    ChangeRequest request = request(state, rollout);
+    return request == null ? Origin.DIRECT : request.origin();
+  }
+
+  private static @Nullable ChangeRequest request(State state, ChangeRollout rollout) {
+    return ChangeRequest.find(state, rollout.namespace(), rollout.first().request());
+  }
+}

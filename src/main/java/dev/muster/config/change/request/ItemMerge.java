@@ -1,0 +1,139 @@
+package dev.muster.config.change.request;
+
+import dev.muster.config.RejectedWriteException;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.change.Planner;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ContentDiff;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.review.ChangeRequest.Item;
+import dev.muster.error.ErrorCode;
+import dev.muster.format.FormatException;
+import dev.muster.format.diff.SemanticDiff.KeyChange;
+import dev.muster.format.diff.TextDiff;
+import dev.muster.format.edit.KeyCopy;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Merges the edits that were published since a request was made into one of its items. */
+final class ItemMerge {
+  private ItemMerge() {}
+
+  /**
+   * Returns the item with those edits. Where both changed the same key or field, the request wins.
+   * Deletions, rollbacks and requests for an item that no longer exists stay as they are.
+   *
+   * @throws RejectedWriteException if the edits cannot be merged
+   */
+  static Item of(Planner planner, State state, String namespace, Item item) {
+    String name = item.name();
+    Node node = Configs.find(state, namespace, name);
+    Content own = item.content();
+    if (own == null
+        || node == null
+        || item.origin() != 0
+        || node.stat().modifiedRevision() == item.base()) {
+      return item;
+    }
+    Release base = Releases.createdBy(state, namespace, name, item.base());
+    if (base == null && item.base() != 0) {
+      throw conflict(name, "the version that the request is based on is no longer retained");
+    }
+    Content current = Content.of(node);
+    Content original = base == null ? current.withData(Bytes.EMPTY, false) : base.itemContent();
+    ItemMetadata metadata =
+        merge(
+            base == null ? ItemMetadata.NONE : base.metadata(),
+            item.metadata(),
+            ItemMetadata.of(node.attributes()));
+    if (planner
+        .decrypt(state, namespace, name, original)
+        .data()
+        .equals(planner.decrypt(state, namespace, name, current).data())) {
+      return item.withContent(own, metadata);
+    }
+    if (own.isEncrypted() || current.isEncrypted() || original.isEncrypted()) {
+      // Whether a merge succeeds would tell the caller something about the secret.
+      throw conflict(name, "it is a secret");
+    }
+    return item.withContent(
+        own.data().equals(current.data()) ? own : merge(name, original, own, current), metadata);
+  }
+
+  private static Content merge(String name, Content base, Content own, Content current) {
+    String baseText = base.text();
+    String ownText = own.text();
+    String currentText = current.text();
+    if (baseText == null || ownText == null || currentText == null) {
+      throw conflict(name, "it is not text");
+    }
+    String lines = TextDiff.merge(baseText, ownText, currentText);
+    List<KeyChange> ownKeys = ContentDiff.between(name, base.isBlank() ? null : base, own).keys();
+    if (ownKeys == null) {
+      if (lines == null) {
+        throw conflict(name, "both changed the same lines");
+      }
+      return own.withText(lines);
+    }
+    Set<String> keys = ownKeys.stream().map(KeyChange::key).collect(Collectors.toSet());
+    if (lines != null && changesOnly(name, current, own.withText(lines), keys)) {
+      return own.withText(lines);
+    }
+    // Keys that both have removed need no copy.
+    Set<String> differing = changedKeys(name, current, own);
+    keys.removeIf(key -> differing != null && !differing.contains(key));
+    try {
+      return own.withText(new KeyCopy().copy(own.documents(name), current.documents(name), keys));
+    } catch (FormatException unmergeable) {
+      throw conflict(name, "both changed the same part");
+    }
+  }
+
+  /** Returns whether a merge of lines is valid, and has changed no keys but the request's own. */
+  private static boolean changesOnly(
+      String name, Content current, Content merged, Set<String> keys) {
+    Set<String> changed = changedKeys(name, current, merged);
+    return changed != null
+        && keys.containsAll(changed)
+        && merged.repeatedKeys(name).size() <= current.repeatedKeys(name).size();
+  }
+
+  private static @Nullable Set<String> changedKeys(String name, Content before, Content after) {
+    List<KeyChange> keys = ContentDiff.between(name, before, after).keys();
+    return keys == null ? null : keys.stream().map(KeyChange::key).collect(Collectors.toSet());
+  }
+
+  private static ItemMetadata merge(ItemMetadata base, ItemMetadata own, ItemMetadata current) {
+    SortedMap<String, String> labels = new TreeMap<>(current.labels());
+    Stream.concat(base.labels().keySet().stream(), own.labels().keySet().stream())
+        .filter(label -> !Objects.equals(base.labels().get(label), own.labels().get(label)))
+        .forEach(label -> labels.compute(label, (key, other) -> own.labels().get(label)));
+    return new ItemMetadata(
+        (own.owner().equals(base.owner()) ? current : own).owner(),
+        (own.description().equals(base.description()) ? current : own).description(),
+        labels,
+        own.isSecret());
+  }
+
+  private static RejectedWriteException conflict(String item, String reason) {
+    return new Rejected(
+            ErrorCode.BASE_MOVED,
+            "The request's change to '%s' cannot be merged with the published one, because %s. Edit the request."
+                .formatted(item, reason),
+            Map.of("item", item))
+        .toException();
+  }
+}

@@ -1,0 +1,139 @@
+package dev.muster.config.change.source;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Items that a source has changed together, and that clients do not get in that version.
+ *
+ * @param commits the ids of the Git commits that it contains
+ * @param request the change request that holds it, or 0
+ * @param suspects the items that may have caused its stop; empty if any of them may have
+ * @param revision the revision that had published it, if it was rolled back; otherwise 0
+ * @param obstacle why it could not go on in the last sync
+ */
+public record PendingChange(
+    Stage stage,
+    SortedSet<String> items,
+    List<String> commits,
+    long request,
+    List<String> suspects,
+    long revision,
+    @Nullable Obstacle obstacle) {
+
+  /** The names are stored. */
+  public enum Stage {
+    /** Not yet in a change request. */
+    NEW,
+    IN_REVIEW,
+    ROLLING_OUT,
+    HALTED,
+    ABORTED,
+    /** Its request was rejected or withdrawn. */
+    REJECTED,
+    /** An operator has edited or rolled back one of its items before it was published. */
+    OVERRIDDEN,
+    ROLLED_BACK;
+
+    /** Returns whether the change stays as it is until the source or an operator acts. */
+    public boolean isStopped() {
+      return compareTo(HALTED) >= 0;
+    }
+
+    public String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /**
+   * What keeps a change from going on.
+   *
+   * @param reason contains no file content
+   */
+  public record Obstacle(Kind kind, String reason) {
+    /** The names are stored. */
+    public enum Kind {
+      /** The change is invalid, or exceeds a limit. */
+      FAILED,
+      /** It waits for a freeze, a rollout or a stopped change. */
+      BLOCKED,
+      /** It changes only items of a stopped change, but none that may have caused the stop. */
+      HALTED
+    }
+  }
+
+  /** Creates a change that the source has just made. */
+  public static PendingChange of(Collection<String> items, List<String> commits) {
+    return new PendingChange(Stage.NEW, new TreeSet<>(items), commits, 0, List.of(), 0, null);
+  }
+
+  /** Returns one new change with the items and commits of several. */
+  public static PendingChange merge(Collection<PendingChange> changes) {
+    return of(
+        changes.stream().flatMap(change -> change.items.stream()).toList(),
+        changes.stream().flatMap(change -> change.commits.stream()).distinct().toList());
+  }
+
+  public static PendingChange rolledBack(Collection<String> items, long revision) {
+    return new PendingChange(
+        Stage.ROLLED_BACK, new TreeSet<>(items), List.of(), 0, List.of(), revision, null);
+  }
+
+  /** Returns the state as the API shows it: that of the obstacle, or else the stage. */
+  public String state() {
+    return obstacle != null
+        ? obstacle.kind.name().toLowerCase(Locale.ROOT)
+        : stage == Stage.NEW ? "syncing" : stage.text();
+  }
+
+  /** Returns why the change does not go on by itself, or null if it does. */
+  public @Nullable String reason() {
+    if (obstacle != null || !stage.isStopped()) {
+      return obstacle == null ? null : obstacle.reason;
+    }
+    String fate =
+        switch (stage) {
+          case HALTED -> "has halted";
+          case ABORTED -> "was aborted";
+          case REJECTED -> "was rejected or withdrawn";
+          case OVERRIDDEN -> "was overridden by hand";
+          default -> "was rolled back";
+        };
+    return "The change to '%s'%s %s, and stays unpublished."
+        .formatted(
+            items.first(), items.size() == 1 ? "" : " (and " + (items.size() - 1) + " more)", fate);
+  }
+
+  /** Returns whether its request is open. An overridden one is, until a sync withdraws it. */
+  boolean hasOpenRequest() {
+    return stage == Stage.IN_REVIEW || (stage == Stage.OVERRIDDEN && request != 0);
+  }
+
+  /** Returns the items of which the source must change one before this is tried again. */
+  Collection<String> causes() {
+    return suspects.isEmpty() ? items : suspects;
+  }
+
+  public PendingChange withStage(Stage other, long otherRequest, List<String> otherSuspects) {
+    return other == stage && otherRequest == request && otherSuspects.equals(suspects)
+        ? this
+        : new PendingChange(other, items, commits, otherRequest, otherSuspects, revision, null);
+  }
+
+  PendingChange withItems(Collection<String> other) {
+    return new PendingChange(
+        stage, new TreeSet<>(other), commits, request, suspects, revision, obstacle);
+  }
+
+  PendingChange withCommits(List<String> other) {
+    return new PendingChange(stage, items, other, request, suspects, revision, obstacle);
+  }
+
+  PendingChange withObstacle(@Nullable Obstacle other) {
+    return new PendingChange(stage, items, commits, request, suspects, revision, other);
+  }
+}

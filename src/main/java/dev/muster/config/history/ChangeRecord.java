@@ -1,0 +1,136 @@
+package dev.muster.config.history;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.JsonRecords;
+import dev.muster.config.item.Publication;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/**
+ * What a change's releases do not tell: its commits and request, or why its canary ended. The
+ * transaction that publishes or aborts a change stores this as {@code
+ * /muster/changes/{namespace}/c{number}}, and it never changes. A direct write needs none, because
+ * each release has the kind and size of its change. The {@link HistoryReaper} deletes a record with
+ * the last of its releases.
+ *
+ * @param request the number of its change request, or 0
+ * @param items the first {@link #ITEMS_MAX} items
+ * @param canary null if the change was published to all clients at once
+ */
+public record ChangeRecord(
+    Origin origin,
+    Publication publication,
+    long request,
+    List<String> items,
+    @Nullable Canary canary) {
+  public static final Path ALL = Path.of("/muster/changes");
+
+  /** As many as a rollout can have. */
+  private static final int ITEMS_MAX = ConfigLimits.REQUEST_ITEMS_MAX;
+
+  private static final int NAMES_BYTES_MAX = 256 << 10;
+  private static final String PREFIX = "c";
+  private static final String PUBLISHED = "published";
+
+  /**
+   * How a canary ended.
+   *
+   * @param revision the revision under which clients have reported on it
+   * @param reason why it was paused or halted, or empty
+   * @param suspects the items that may have caused a halt
+   */
+  public record Canary(End end, long revision, String reason, List<String> suspects) {}
+
+  /** The names are stored. */
+  public enum End {
+    PROMOTED,
+    /** Promoted, although not every affected application had tried it. */
+    UNTRIED,
+    ABORTED,
+    /** A later change of the same source took its place. */
+    REPLACED
+  }
+
+  public static Path path(String namespace) {
+    return ALL.child(namespace);
+  }
+
+  /** Returns whether the change has releases, unlike one whose canary was aborted or replaced. */
+  public boolean hasReleases() {
+    return canary == null || canary.end == End.PROMOTED || canary.end == End.UNTRIED;
+  }
+
+  /**
+   * Returns the changes that store this record. There are none while older members would not delete
+   * it, or if it might keep a deletion or an abort from passing a full data budget.
+   */
+  public List<Change> put(State state, String namespace) {
+    List<String> listed = new ArrayList<>();
+    long bytes = 0;
+    for (String item : items.subList(0, Math.min(items.size(), ITEMS_MAX))) {
+      bytes += Bytes.utf8(item).length();
+      if (bytes <= NAMES_BYTES_MAX) {
+        listed.add(item);
+      }
+    }
+    Bytes data = JsonRecords.encode(new ChangeRecord(origin, publication, request, listed, canary));
+    if (!state.settings().has(Feature.CHANGE_RECORDS) || !hasRoom(state, data.length())) {
+      return List.of();
+    }
+    return List.of(
+        new Change.Ensure(path(namespace), NodeLifetime.persistent()),
+        new Change.Create(
+            path(namespace).child(PREFIX),
+            data,
+            hasReleases() ? TreePMap.singleton(PUBLISHED, "") : TreePMap.empty(),
+            NodeLifetime.persistent(),
+            true));
+  }
+
+  /** Returns whether the data budget has room for this many bytes, and a margin for their nodes. */
+  public static boolean hasRoom(State state, long bytes) {
+    return state.tree().root().subtreeBytes() + bytes + (16 << 10)
+        < state.settings().dataBudgetBytes();
+  }
+
+  /** Returns a guard that fails once another change, such as any rollback, has been recorded. */
+  public static Guard noneAdded(State state, String namespace) {
+    return state.tree().find(path(namespace)) == null
+        ? new Guard.Absent(path(namespace))
+        : new Guard.Unchanged(path(namespace), state.revision());
+  }
+
+  public static ChangeRecord read(Node node) {
+    return JsonRecords.decode(node.data(), ChangeRecord.class);
+  }
+
+  /** Returns {@link #hasReleases} without decoding the record. */
+  public static boolean hasReleases(Node node) {
+    return node.attributes().containsKey(PUBLISHED);
+  }
+
+  /** Returns the nodes of a namespace's records, newest first. */
+  public static Stream<Node> newestFirst(State state, String namespace) {
+    Node all = state.tree().find(path(namespace));
+    return all == null ? Stream.empty() : all.children().descendingMap().values().stream();
+  }
+
+  /** Returns the records of a revision. A rollback also has one for each rollout that it ends. */
+  public static Stream<ChangeRecord> at(State state, String namespace, long revision) {
+    return newestFirst(state, namespace)
+        .dropWhile(node -> node.stat().createdRevision() > revision)
+        .takeWhile(node -> node.stat().createdRevision() == revision)
+        .map(ChangeRecord::read);
+  }
+}

@@ -1,0 +1,59 @@
+package dev.muster.protocol.rest.config.history;
+
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+
+import dev.muster.config.history.Point;
+import dev.muster.protocol.rest.binding.PageParams;
+import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.history.TimelineService;
+import dev.muster.service.config.history.TimelineService.TimelineFilter;
+import dev.muster.service.config.history.TimelineService.TimelinePage;
+import io.smallrye.mutiny.Uni;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+@Path("/api/v1/namespaces/{namespace}/changes")
+@Tag(name = "Configuration")
+public class TimelineResource {
+  private final TimelineService timeline;
+
+  TimelineResource(TimelineService timeline) {
+    this.timeline = timeline;
+  }
+
+  @GET
+  @Operation(
+      operationId = "listTimeline",
+      summary = "List or long-poll the changes of a namespace or an application, newest first",
+      description =
+          "Has the changes that have reached clients, also as a canary. To go back to one, pass its `revision` to `rollback` as `to`.")
+  public Uni<Versioned<TimelinePage>> list(
+      @RestPath String namespace,
+      @Parameter(description = "Lists only the items of this application, including shared ones")
+          @RestQuery
+          @Nullable String app,
+      @Parameter(
+              description = "Starts after this revision, or a time such as `2027-01-31T14:00:00Z`")
+          @RestQuery
+          @Nullable String since,
+      @Parameter(description = "Ends with this revision or time") @RestQuery @Nullable String until,
+      @Parameter(description = "Includes a diff of each text item in `unified`") @RestQuery
+          boolean diff,
+      @BeanParam PageParams page,
+      @BeanParam PollParams poll) {
+    var filter =
+        new TimelineFilter(
+            app,
+            since == null ? null : Point.parse("since", since),
+            until == null ? null : Point.parse("until", until));
+    return timeline.list(call(), namespace, filter, diff, page.cursor(), poll.options());
+  }
+}

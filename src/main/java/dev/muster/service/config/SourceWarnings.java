@@ -1,0 +1,58 @@
+package dev.muster.service.config;
+
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Tells an operator what a change means if it departs from a Git source or from every past state.
+ */
+public final class SourceWarnings {
+  private static final int NAMES_MAX = 5;
+
+  private SourceWarnings() {}
+
+  /** Returns the warning for an edit or a rollback of items in a namespace that follows Git. */
+  public static List<String> ofGit(
+      State state, String namespace, Collection<String> items, boolean isRollback) {
+    Node source = state.tree().find(NamespaceNodes.source(namespace));
+    if (source == null || items.isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        isRollback
+            ? "This namespace follows Git. The rollback stays until a commit changes one of its files, and"
+                + " holds back commits that affect the same applications. Revert the change in Git too."
+            : "This namespace follows Git. An edit of one of its files stays, as drift, until a commit changes"
+                + " that file. Make the change in Git too.");
+  }
+
+  /** Returns the warning that applications get a mix of items that they have never run together. */
+  public static List<String> ofMix(Set<String> applications) {
+    return applications.isEmpty()
+        ? List.of()
+        : List.of(
+            "This rollback gives %s a mix of changes that has never run together. Roll back to a point in time instead, or check that the items fit."
+                .formatted(names(applications)));
+  }
+
+  /** Names a few applications, such as "'cart', 'pay' and 3 more". */
+  public static String names(Set<String> applications) {
+    return applications.stream()
+            .limit(NAMES_MAX)
+            .map(
+                name ->
+                    name.equals(LayerName.DEFAULTS)
+                        ? "applications without items of their own"
+                        : "'" + name + "'")
+            .collect(Collectors.joining(", "))
+        + (applications.size() > NAMES_MAX
+            ? " and " + (applications.size() - NAMES_MAX) + " more"
+            : "");
+  }
+}

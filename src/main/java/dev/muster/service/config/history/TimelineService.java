@@ -1,0 +1,270 @@
+package dev.muster.service.config.history;
+
+import dev.muster.config.ListPage;
+import dev.muster.config.application.Application;
+import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.change.ChangeTimeline;
+import dev.muster.config.change.ChangeTimeline.Entry;
+import dev.muster.config.change.PlanReaders;
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.history.Origin;
+import dev.muster.config.history.Point;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ContentDiff;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.Visibility;
+import dev.muster.service.namespace.NamespaceQueries;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the changes of a namespace or an application. */
+@Singleton
+public class TimelineService {
+  /** The items that one change lists. */
+  private static final int ITEMS_MAX = 100;
+
+  private final NamespaceQueries lists;
+
+  TimelineService(NamespaceQueries lists) {
+    this.lists = lists;
+  }
+
+  /** Selects changes. Null fields match all. */
+  public record TimelineFilter(
+      @Nullable String app, @Nullable Point since, @Nullable Point until) {}
+
+  public record TimelinePage(
+      String namespace,
+      List<TimelineChange> changes,
+      @Nullable String next,
+      @Nullable Boolean filtered) {}
+
+  /** A change, with those of its items that the filter and the caller's permissions select. */
+  public record TimelineChange(
+      long revision,
+      String at,
+      String origin,
+      boolean rollback,
+      String outcome,
+      boolean untried,
+      @Nullable String why,
+      List<String> authors,
+      String message,
+      List<Origin.GitCommit> commits,
+      @Nullable Long request,
+      List<String> applications,
+      List<TimelineItem> items,
+      int itemCount) {}
+
+  /** One item of a change. The diff of a secret is never returned. */
+  public record TimelineItem(
+      String name, @Nullable String action, @Nullable Long release, @Nullable String unified) {}
+
+  public Uni<Versioned<TimelinePage>> list(
+      Call call,
+      String namespace,
+      TimelineFilter filter,
+      boolean diff,
+      Cursor cursor,
+      ReadOptions options) {
+    NamespaceChecks.requireName(namespace);
+    if (!cursor.after().matches("\\d{0,18}")) {
+      throw Cursor.invalid();
+    }
+    return call.list(Addresses.configs(namespace))
+        .run(
+            () ->
+                lists.poll(
+                    call,
+                    options,
+                    namespace,
+                    Releases::path,
+                    List.of(Rollouts.path(namespace), ChangeRecord.path(namespace)),
+                    (state, version, visibility) ->
+                        new PageBuilder(state, namespace, visibility, diff).build(filter, cursor)));
+  }
+
+  private static final class PageBuilder {
+    private final State state;
+    private final String namespace;
+    private final Visibility visibility;
+    private int diffCharsLeft;
+
+    PageBuilder(State state, String namespace, Visibility visibility, boolean diff) {
+      this.state = state;
+      this.namespace = namespace;
+      this.visibility = visibility;
+      this.diffCharsLeft = diff ? RequestLimits.TRANSFER_DIFF_CHARS_MAX : 0;
+    }
+
+    TimelinePage build(TimelineFilter filter, Cursor cursor) {
+      Predicate<String> isListed = item -> visibility.includesItem(namespace, item);
+      var timeline =
+          new ChangeTimeline(
+              state,
+              namespace,
+              filter.app == null ? isListed : isListed.and(itemsOf(filter.app)::contains),
+              filter.since,
+              filter.until);
+      ListPage<Entry> page =
+          timeline.page(
+              cursor.after().isEmpty() ? Long.MAX_VALUE : Long.parseLong(cursor.after()),
+              cursor.limit());
+      Map<String, Set<String>> readers =
+          PlanReaders.of(
+              state,
+              namespace,
+              page.entries().stream()
+                  .flatMap(entry -> listedItems(entry).stream())
+                  .collect(Collectors.toSet()));
+      return new TimelinePage(
+          namespace,
+          page.entries().stream().map(entry -> describe(entry, readers)).toList(),
+          page.next(last -> cursor.next(Long.toString(last.revision()))),
+          visibility.flag());
+    }
+
+    /** Returns the items that an application reads, or would read if they existed. */
+    private Set<String> itemsOf(String application) {
+      Set<String> absent =
+          Releases.changedAfter(state, namespace, 0).collect(Collectors.toCollection(HashSet::new));
+      ChangeRollout.list(state, namespace).forEach(rollout -> absent.addAll(rollout.itemNames()));
+      ChangeRecord.newestFirst(state, namespace)
+          .filter(node -> !ChangeRecord.hasReleases(node))
+          .forEach(node -> absent.addAll(ChangeRecord.read(node).items()));
+      absent.removeIf(item -> Configs.find(state, namespace, item) != null);
+      Application known = ApplicationIndex.of(state, namespace).find(application);
+      Set<String> items = new HashSet<>(known == null ? List.of() : known.files());
+      PlanReaders.of(state, namespace, absent)
+          .forEach(
+              (item, readers) -> {
+                if (readers.contains(application)) {
+                  items.add(item);
+                }
+              });
+      if (known == null && items.isEmpty()) {
+        throw new MusterException(
+            ErrorCode.UNKNOWN_APPLICATION,
+            "Namespace '%s' has no application '%s'.".formatted(namespace, application));
+      }
+      return items;
+    }
+
+    /** Returns whether the caller may read one of an application's own items. */
+    private boolean isVisible(String application) {
+      Application known =
+          visibility.isFiltered() ? ApplicationIndex.of(state, namespace).find(application) : null;
+      return known == null
+          ? !visibility.isFiltered()
+          : known.items().stream().anyMatch(item -> visibility.includesItem(namespace, item));
+    }
+
+    private static List<String> listedItems(Entry entry) {
+      return entry.record().items().stream().limit(ITEMS_MAX).toList();
+    }
+
+    private TimelineChange describe(Entry entry, Map<String, Set<String>> readers) {
+      ChangeRecord record = entry.record();
+      ChangeRecord.Canary canary = record.canary();
+      boolean seesAll = !visibility.isFiltered() || record.items().size() == entry.size();
+      Origin origin = record.origin();
+      return new TimelineChange(
+          entry.revision(),
+          Instant.ofEpochMilli(entry.millis()).toString(),
+          origin.kind().text(),
+          entry.releases().values().stream().anyMatch(Release::isRollback),
+          entry.outcome().text(),
+          canary != null && canary.end() == ChangeRecord.End.UNTRIED,
+          canary == null || canary.reason().isEmpty() || !seesAll ? null : canary.reason(),
+          Stream.concat(
+                  origin.commits().stream().map(Origin.GitCommit::author),
+                  Stream.of(record.publication().author()))
+              .filter(author -> !author.isEmpty())
+              .distinct()
+              .toList(),
+          record.publication().message(),
+          origin.commits(),
+          record.request() == 0 ? null : record.request(),
+          listedItems(entry).stream()
+              .flatMap(item -> readers.getOrDefault(item, Set.of()).stream())
+              .filter(name -> !name.equals(LayerName.DEFAULTS))
+              .distinct()
+              .filter(this::isVisible)
+              .sorted()
+              .limit(ITEMS_MAX)
+              .toList(),
+          listedItems(entry).stream().map(item -> describe(entry, item)).toList(),
+          visibility.isFiltered() ? record.items().size() : entry.size());
+    }
+
+    private TimelineItem describe(Entry entry, String item) {
+      Release release = entry.releases().get(item);
+      if (release != null) {
+        Release previous = Releases.find(state, namespace, item, release.number() - 1);
+        boolean isKnown = previous != null || release.number() == 1;
+        return new TimelineItem(
+            item,
+            release.action().text(),
+            release.number(),
+            isKnown ? diff(item, content(previous), content(release)) : null);
+      }
+      Rollout canary = Rollouts.find(state, namespace, item);
+      return new TimelineItem(
+          item,
+          null,
+          null,
+          canary == null || canary.revision() != entry.revision()
+              ? null
+              : diff(
+                  item,
+                  content(Configs.find(state, namespace, item)),
+                  content(Configs.asItem(canary.content()))));
+    }
+
+    private @Nullable String diff(String item, @Nullable Content before, @Nullable Content after) {
+      if (diffCharsLeft <= 0
+          || Releases.wasSecret(state, namespace, item)
+          || Stream.of(before, after)
+              .anyMatch(content -> content != null && content.isEncrypted())) {
+        return null;
+      }
+      String diff = ContentDiff.unified(item, before, item, after);
+      diffCharsLeft -= diff == null ? 0 : diff.length();
+      return diffCharsLeft < 0 ? null : diff;
+    }
+
+    private static @Nullable Content content(@Nullable Release release) {
+      return release == null || release.isDeletion() ? null : release.itemContent();
+    }
+
+    private static @Nullable Content content(@Nullable Node item) {
+      return item == null ? null : Content.of(item);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package dev.muster.gitsource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.muster.gitsource.ChangeRulesChecker.Rule;
+import dev.muster.gitsource.ChangeSimulation.Fault;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ChangeSimulationTest {
+  private static final int STEPS = 40;
+
+  @Test
+  void noSeedBreaksARule() {
+    runSeeds(0, 50);
+  }
+
+  @Test
+  @Tag("extended")
+  void noneOfAThousandSeedsBreaksARule() {
+    runSeeds(50, Integer.getInteger("muster.changes.seeds", 1_000));
+  }
+
+  private static void runSeeds(int from, int to) {
+    for (int seed = from; seed < to; seed++) {
+      try (var simulation = new ChangeSimulation(seed, Fault.NONE, EnumSet.allOf(Rule.class))) {
+        simulation.run(STEPS);
+      } catch (RuntimeException | AssertionError failure) {
+        throw new AssertionError(
+            "Seed " + seed + ": " + failure + "\n" + failure.getSuppressed()[0].getMessage(),
+            failure);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "COMMIT_IS_NEVER_SPLIT, PUBLISHES_ONE_FILE_AT_A_TIME",
+    "TEAMS_ARE_INDEPENDENT, RUNS_ONE_CANARY_AT_A_TIME",
+    "ROLLBACK_RESTORES_A_PAST_STATE, ROLLS_BACK_ONE_FILE_ONLY",
+    "STOPPED_STAYS_STOPPED, MIRRORS_THE_WHOLE_COMMIT",
+    "ONLY_OPERATORS_MIX_COMMITS, PUBLISHES_ONE_FILE_AT_A_TIME",
+    "NOTHING_IS_STUCK_SILENTLY, FORGETS_WHY_CHANGES_STOPPED"
+  })
+  void theCheckerFindsAServerThatBreaksARule(Rule rule, Fault fault) {
+    var violation =
+        assertThrows(
+            ChangeRulesChecker.Violation.class,
+            () -> {
+              for (int seed = 0; seed < 50; seed++) {
+                try (var simulation = new ChangeSimulation(seed, fault, Set.of(rule))) {
+                  simulation.run(STEPS);
+                }
+              }
+            });
+    assertEquals(rule, violation.rule);
+  }
+}
