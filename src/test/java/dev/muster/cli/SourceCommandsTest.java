@@ -107,6 +107,19 @@ class SourceCommandsTest extends CliFixture {
   }
 
   @Test
+  void waitingFollowsOnePushWhateverOtherTeamsBreak() throws IOException {
+    ok("source", "set", settings(Map.of()));
+    sync();
+    String broken = repository.commit("Break", "cart.yml", "size: [");
+    exits(1, "source", "sync");
+    String good = repository.commit("Add", "pay.yml", "fee: 1");
+    assertContains("followed: " + good, ok("source", "sync", "--wait").out());
+    assertContains("cart.yml", exits(1, "source", "sync", "--wait", "--commit", broken).err());
+    assertContains("Push it", exits(1, "source", "sync", "--commit", "1234567").err());
+    assertContains("follows Git", ok("config", "put", "pay.yml", file("pay.yml", "fee: 2")).err());
+  }
+
+  @Test
   void aRestoredNamespaceKeepsTheOrderOfItsRepositories() throws IOException {
     new TestRepository(directory, "base").commit("First", "cart.yml", "size: 0\ncolor: red");
     var base = Map.of("name", "base", "url", daemon.url("base"));

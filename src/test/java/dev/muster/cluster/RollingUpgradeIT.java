@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.store.core.Feature;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Upgrades three nodes of the last release under load, one at a time. The history must be
  * linearizable, watchers must miss nothing, and the replicas must end up identical. The release's
- * features work throughout. Newer features, if any, are enabled only after the last node is
- * upgraded.
+ * features work throughout, a running canary goes on, and stopped files stay stopped. Newer
+ * features, if any, are enabled only after the last node is upgraded.
  */
 @Tag("upgrade")
 class RollingUpgradeIT {
@@ -34,6 +36,15 @@ class RollingUpgradeIT {
 
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
+  private UpgradedGitSource git;
+
+  @AfterEach
+  void stopGitServer() {
+    if (git != null) {
+      git.close();
+    }
+  }
+
   @Test
   void losesNothingAndKeepsAcceptingWrites(@TempDir Path data) throws Exception {
     String release = System.getProperty("muster.release.jar");
@@ -44,13 +55,17 @@ class RollingUpgradeIT {
       cluster
           .nodes()
           .forEach(
-              node -> node.build(Path.of(release)).set("muster.data.snapshot-log-bytes", "50000"));
+              node ->
+                  node.build(Path.of(release))
+                      .set("muster.outbound.allow", "127.0.0.1/32")
+                      .set("muster.data.snapshot-log-bytes", "50000"));
       cluster.start();
       URI first = cluster.uris().get(0);
       Await.until(
           WRITES_WITHIN,
           () -> "the release enables its features",
           () -> featureCount(first) == RELEASED_FEATURES);
+      git = new UpgradedGitSource(client, first, Files.createDirectory(data.resolve("git")));
       Workload workload = new Workload(cluster.uris(), Soak.SEED);
       workload.start();
       workload.awaitProgress(WRITES, WRITES_WITHIN);
@@ -88,6 +103,7 @@ class RollingUpgradeIT {
             WRITES_WITHIN,
             () -> "the upgrade waits for " + blocking,
             () -> waitsFor(node).equals(blocking));
+        git.assertUnchanged(node.uri());
         for (URI each : cluster.uris()) {
           if (old.isEmpty()) {
             Await.until(
@@ -123,6 +139,7 @@ class RollingUpgradeIT {
       }
 
       long lastRevision = workload.finish();
+      git.assertFixRunsInParallel(first);
       assertEquals(
           List.of(), new WorkloadChecker(workload).violations(cluster.uris(), lastRevision));
       assertEquals(1, cluster.digests().size(), "the replicas differ");

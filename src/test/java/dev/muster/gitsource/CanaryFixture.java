@@ -25,6 +25,8 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.leader.LeaderTerm;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,10 +63,11 @@ abstract class CanaryFixture extends SourceFixture {
     controller.tick(elapsedMillis);
   }
 
+  /** Returns the newest rollout. Halted ones stay until a commit replaces them. */
   ChangeRollout rollout() {
-    List<ChangeRollout> all = ChangeRollout.list(store.local(), NS);
-    assertEquals(1, all.size());
-    return all.get(0);
+    return Collections.max(
+        ChangeRollout.list(store.local(), NS),
+        Comparator.comparingLong(rollout -> rollout.first().request()));
   }
 
   void assertNoRollout() {

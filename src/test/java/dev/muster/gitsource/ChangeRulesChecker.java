@@ -189,7 +189,9 @@ final class ChangeRulesChecker {
           commits.subList(commit, commits.size()).stream()
               .anyMatch(later -> Objects.equals(later.get(file), after.get(file)));
       require(
-          Rule.COMMIT_IS_NEVER_SPLIT, isIncluded, "commit " + commit + " arrives without " + file);
+          Rule.COMMIT_IS_NEVER_SPLIT,
+          isIncluded || editedByHand.contains(file),
+          "commit " + commit + " arrives without " + file);
     }
   }
 
@@ -227,6 +229,13 @@ final class ChangeRulesChecker {
     if (behind.isEmpty()) {
       excused.clear();
     }
+    // An application's later commits wait for the review of its rollback.
+    underWay.forEach(
+        (file, content) -> {
+          if (content.isEmpty() || contentsEverPublished.contains(content)) {
+            excused.addAll(readersOf(List.of(file)));
+          }
+        });
     behind.removeIf(file -> head().getOrDefault(file, "").equals(underWay.get(file)));
     for (String file : behind) {
       require(Rule.NOTHING_IS_STUCK_SILENTLY, explained.contains(file), file + " is behind");

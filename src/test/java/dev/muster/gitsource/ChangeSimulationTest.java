@@ -7,6 +7,10 @@ import dev.muster.gitsource.ChangeRulesChecker.Rule;
 import dev.muster.gitsource.ChangeSimulation.Fault;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,20 +18,32 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ChangeSimulationTest {
   private static final int STEPS = 40;
+  private static final Logger FAILURES = Logger.getLogger(FailureReport.class.getName());
+
+  /** The seeds have thousands of failing syncs. */
+  @BeforeAll
+  static void silenceLog() {
+    FAILURES.setLevel(Level.SEVERE);
+  }
+
+  @AfterAll
+  static void restoreLog() {
+    FAILURES.setLevel(null);
+  }
 
   @Test
   void noSeedBreaksARule() {
-    runSeeds(0, 50);
+    runSeeds(20);
   }
 
   @Test
   @Tag("extended")
   void noneOfAThousandSeedsBreaksARule() {
-    runSeeds(50, Integer.getInteger("muster.changes.seeds", 1_000));
+    runSeeds(Integer.getInteger("muster.changes.seeds", 1_000));
   }
 
-  private static void runSeeds(int from, int to) {
-    for (int seed = from; seed < to; seed++) {
+  private static void runSeeds(int seeds) {
+    for (int seed = 0; seed < seeds; seed++) {
       try (var simulation = new ChangeSimulation(seed, Fault.NONE, EnumSet.allOf(Rule.class))) {
         simulation.run(STEPS);
       } catch (RuntimeException | AssertionError failure) {

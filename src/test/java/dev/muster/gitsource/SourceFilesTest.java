@@ -149,7 +149,7 @@ class SourceFilesTest extends SourceFixture {
     assertEquals("kept", content("KEEP.md"));
 
     followWith(Map.of("exclude", List.of("*.json", "/team", "*.md", "!KEEP.md")));
-    assertNull(content("manual/note.txt"));
+    assertEquals(Fingerprints.Drift.ADDED, progress().drift(store.local()).get("manual/note.txt"));
   }
 
   @Test

@@ -52,9 +52,10 @@ class SourceRepositoriesTest extends SourceFixture {
   }
 
   @Test
-  void commitsInSeveralRepositoriesAreOneChange() {
+  void commitsInSeveralRepositoriesAreOneChangeIfAnApplicationReadsBoth() {
     followAll();
     team.commit("Break", "pay-prod.yml", "own: [");
+    base.commit("Change", "application.yml", "base: shared");
     push("application.yml", "from: second");
     assertEquals(Phase.FAILED, progress().phase());
     assertEquals("from: first\nfirst: 1", content("application.yml"));

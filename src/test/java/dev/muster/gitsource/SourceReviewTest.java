@@ -86,6 +86,9 @@ class SourceReviewTest extends SourceFixture {
     assertEquals(Phase.FAILED, progress().phase());
     assertEquals(1, request(1).approvals().size());
     push("b.yaml", "b: 2");
+    assertEquals(1, request(1).approvals().size(), "an independent commit has its own request");
+    push("a.txt", "3", "b.yaml", "b: 3");
+    assertEquals("withdrawn", request(2).state());
     assertEquals(Map.of(), request(1).approvals());
     assertEquals(
         List.of("a.txt", "b.yaml"),
@@ -93,7 +96,7 @@ class SourceReviewTest extends SourceFixture {
     String revert = push("a.txt", "1", "b.yaml", "b: 1");
     assertEquals("withdrawn", request(1).state());
     assertEquals(revert, progress().current().id());
-    assertNull(request(2));
+    assertNull(request(3));
   }
 
   @Test
@@ -127,7 +130,7 @@ class SourceReviewTest extends SourceFixture {
   }
 
   @Test
-  void canaryCoversTheWholeCommitAndRunsBeforeTheNext() {
+  void canaryCoversTheWholeCommitAndANewerOneReplacesIt() {
     followWithCanary("a.txt", "1", "old.txt", "1");
     String second = push("a.txt", "2", "old.txt", null, "new.txt", "1");
     assertEquals(Phase.ROLLING_OUT, progress().phase());
@@ -143,11 +146,9 @@ class SourceReviewTest extends SourceFixture {
 
     push("a.txt", "3");
     String fourth = push("a.txt", "4");
-    assertEquals(Phase.BLOCKED, progress().phase());
-    promote("a.txt");
-    tick();
     assertEquals(Phase.ROLLING_OUT, progress().phase());
     assertEquals(fourth, progress().status().proposal().commit().id());
+    assertEquals("4", Rollouts.find(store.local(), NS, "a.txt").content().data().utf8());
   }
 
   @Test
@@ -184,20 +185,6 @@ class SourceReviewTest extends SourceFixture {
   }
 
   @Test
-  void revertOfBlockedCommitDoesNotRestartHaltedCanary() {
-    followWithCanary("a.txt", "1");
-    push("a.txt", "2");
-    push("a.txt", "3");
-    assertEquals(Phase.BLOCKED, progress().phase());
-    push("a.txt", "2");
-    done(rollouts.updatePlan(NS, "a.txt", plan -> plan.withStatus(RolloutStatus.HALTED, ""), NONE));
-    poll();
-    assertEquals(Phase.HALTED, progress().phase());
-    assertEquals(ErrorCode.SYNC_FAILED, syncError().code());
-    assertNull(request(2));
-  }
-
-  @Test
   void requestMovesToNewFolderEvenIfTheFirstFetchFails() {
     follow("a.txt", "1");
     setRule(1);
@@ -207,8 +194,9 @@ class SourceReviewTest extends SourceFixture {
     assertEquals(Phase.FAILED, progress().phase());
     repository.git("branch", "-m", "main");
     poll();
+    assertEquals("withdrawn", request(1).state());
     assertEquals(
-        List.of("git/a.txt"), request(1).items().stream().map(ChangeRequest.Item::name).toList());
+        List.of("git/a.txt"), request(2).items().stream().map(ChangeRequest.Item::name).toList());
   }
 
   @Test
@@ -252,12 +240,13 @@ class SourceReviewTest extends SourceFixture {
   }
 
   @Test
-  void unpublishableRequestIsPlannedAgainAfterItsItemIsEdited() {
+  void unpublishableRequestDoesNotUndoALaterEdit() {
     pushUnpublishableCommit();
     edit("a.txt", "hotfix");
     write(new Change.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT));
     poll();
-    assertEquals(Phase.ROLLING_OUT, progress().phase());
-    assertEquals(2, request(1).version());
+    assertEquals(Phase.HALTED, progress().phase());
+    assertEquals("withdrawn", request(1).state());
+    assertEquals("hotfix", content("a.txt"));
   }
 }

@@ -60,6 +60,7 @@ class SourceSecrecyTest extends SourceFixture {
     assertEquals(Phase.FAILED, progress().phase());
     assertFalse(isQuoted());
     done(new ItemWriter(store).delete(NS, "db.yaml", Publication.ANONYMOUS, NONE));
+    sources.trigger(NS, true).join();
     push(".muster.yaml", null);
     assertEquals(Phase.SYNCED, progress().phase());
     assertFalse(isQuoted());

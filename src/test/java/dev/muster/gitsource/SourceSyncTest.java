@@ -126,7 +126,7 @@ class SourceSyncTest extends SourceFixture {
   }
 
   @Test
-  void showsDriftUntilFilesChangeOrTheCommitIsReapplied() {
+  void showsDriftUntilItsFileChangesOrTheCommitIsReapplied() {
     follow("a.txt", "1", "b.txt", "1", "c.txt", "1");
     edit("a.txt", "hotfix");
     edit("c.txt", "changed back");
@@ -144,7 +144,9 @@ class SourceSyncTest extends SourceFixture {
     assertEquals(Map.of(), progress().drift(store.local()));
     edit("a.txt", "hotfix");
     push("b.txt", "2");
-    assertEquals("1", content("a.txt"));
+    assertEquals(Map.of("a.txt", Drift.MODIFIED), progress().drift(store.local()));
+    push("a.txt", "3");
+    assertEquals("3", content("a.txt"));
   }
 
   @Test

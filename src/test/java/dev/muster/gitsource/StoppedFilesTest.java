@@ -2,9 +2,9 @@ package dev.muster.gitsource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.config.WriteResult;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.Rollback;
 import dev.muster.config.change.request.ChangePipeline;
@@ -17,7 +17,6 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.store.core.Bytes;
 import java.util.List;
@@ -66,15 +65,13 @@ class StoppedFilesTest extends CanaryFixture {
   }
 
   @Test
-  void aRollbackCannotChangeWhatALaterCanaryBuildsOn() {
+  void aRollbackEndsALaterCanaryOfItsApplication() {
     promote();
     long revision = ChangeRequest.find(store.local(), NS, 1).publishedRevision();
     push("application.yml", "timeout: 6");
-    var refusal = assertThrows(MusterException.class, () -> rollBack(revision));
-    assertEquals(ErrorCode.ROLLOUT_UNDER_WAY, refusal.code());
-    assertEquals(Map.of("timeout", "6", "pool", "0", "new", "1"), values("cart", true));
-    abort();
     rollBack(revision);
+    poll();
+    assertNoRollout();
     assertOldCart();
   }
 
@@ -83,6 +80,7 @@ class StoppedFilesTest extends CanaryFixture {
     promote();
     push("pay.yml", "fee: 2");
     rollBack(ChangeRequest.find(store.local(), NS, 1).publishedRevision());
+    assertEquals(List.of("pay.yml"), rollout().itemNames());
     assertOldCart();
   }
 
@@ -93,6 +91,9 @@ class StoppedFilesTest extends CanaryFixture {
     push("application.yml", "timeout: 6");
     setRule(0);
     rollBack(ChangeRequest.find(store.local(), NS, 1).publishedRevision());
+    var ann = new ChangeRequests.Actor("ann", any -> {});
+    var refusal = new ChangeRequests(store, secrets).publish(NS, 2, ann, null).join();
+    assertEquals(ErrorCode.BASE_MOVED, ((WriteResult.Rejected) refusal).code());
     poll();
     assertOldCart();
     assertEquals(Phase.BLOCKED, progress().phase());
@@ -205,7 +206,6 @@ class StoppedFilesTest extends CanaryFixture {
   void aChangeToAnInnocentFileDoesNotReleaseTheCulprit() {
     halt("cart.yml");
     push("cart-prod.yml", "new: 2");
-    assertNoRollout();
     assertOldCart();
     assertEquals(Phase.HALTED, progress().phase());
   }

@@ -54,9 +54,9 @@ public final class TextDiff {
 
   /**
    * Applies the edits of two versions to their common base. Edits of adjacent lines do not
-   * conflict.
+   * conflict, and where both replace the very same lines, the first wins.
    *
-   * @return null if they change the same line in different ways
+   * @return null if edits overlap in another way
    */
   public static @Nullable String merge(String base, String first, String second) {
     record Edit(int start, int end, List<String> lines) {}
@@ -77,7 +77,15 @@ public final class TextDiff {
     List<String> baseLines = lines(base);
     List<String> merged = new ArrayList<>();
     int next = 0;
-    for (Edit edit : edits) {
+    for (int i = 0; i < edits.size(); i++) {
+      Edit edit = edits.get(i);
+      Edit other = i + 1 < edits.size() ? edits.get(i + 1) : null;
+      if (other != null
+          && edit.start < edit.end
+          && other.start == edit.start
+          && other.end == edit.end) {
+        continue; // The sort is stable, so the other is the first version's.
+      }
       if (edit.start < next) {
         return null;
       }

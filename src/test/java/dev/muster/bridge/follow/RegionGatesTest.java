@@ -1,7 +1,6 @@
 package dev.muster.bridge.follow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
@@ -21,6 +20,8 @@ import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,20 +106,28 @@ class RegionGatesTest extends RegionFixture {
   }
 
   @Test
-  void changesPassThroughTheCanaryOneAfterAnother() {
+  void independentChangesAreInTheirCanariesAtTheSameTime() {
     standby.follow(primary, CANARY);
     primary.publish("a", "2", "b", null);
     assertStatus("rolling-out", standby.poll());
     primary.publish("c", "1");
     assertEquals(3, assertStatus("rolling-out", standby.poll()).pending());
+    assertEquals(2, ChangeRollout.list(standby.store.local(), NS).size());
     standby.assertIdle();
-    assertEquals("1 1 -", standby.contents("a", "b", "c"));
 
     promote();
-    assertEquals(2, assertStatus("rolling-out", standby.poll()).request());
-    assertEquals("2 - -", standby.contents("a", "b", "c"));
+    assertEquals(1, assertStatus("rolling-out", standby.poll()).request());
+    assertEquals("1 1 1", standby.contents("a", "b", "c"));
+    primary.rollBack("c");
+    standby.poll();
+    assertEquals("1 1 -", standby.contents("a", "b", "c"), "a revert waits for no other canary");
+
+    primary.publish("a", "3");
+    standby.poll();
+    assertEquals(List.of("a", "b"), rollout().itemNames());
     promote();
     assertStatus("synced", standby.poll());
+    assertEquals("3 -", standby.contents("a", "b"));
   }
 
   @Test
@@ -277,7 +286,7 @@ class RegionGatesTest extends RegionFixture {
     standby.setRule(0, new ChangeRule.Freeze(0, Long.MAX_VALUE / 2, "sale"));
     primary.publish("a", "2");
     assertTrue(assertStatus("blocked", standby.poll()).error().contains("sale"));
-    assertNull(request(1));
+    assertEquals("open", request(1).state(), "an administrator can force it");
     standby.setRule(0);
     assertStatus("rolling-out", standby.poll());
   }
@@ -292,7 +301,9 @@ class RegionGatesTest extends RegionFixture {
   }
 
   private ChangeRollout rollout() {
-    return ChangeRollout.list(standby.store.local(), NS).get(0);
+    return Collections.max(
+        ChangeRollout.list(standby.store.local(), NS),
+        Comparator.comparingLong(rollout -> rollout.first().request()));
   }
 
   private void promote() {

@@ -114,7 +114,7 @@ class SecretItemsTest {
   /** Otherwise the canary's ciphertext would be served as plain content. */
   @Test
   void rejectsRequestedRolloutAfterItemBecamePlain() {
-    putSecret("db.yaml", "password: " + PASSWORD);
+    putSecret("db.yaml", "password: none");
     ChangeRequests requests = new ChangeRequests(store, secrets);
     RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("5:10m,100"), Selector.all(), 0);
     Content next = new Content("application/yaml", Bytes.utf8("password: " + PASSWORD + "!"));

@@ -33,8 +33,8 @@ final class ItemMerge {
   private ItemMerge() {}
 
   /**
-   * Returns the item with those edits. Where both changed the same key or field, the request wins.
-   * Deletions, rollbacks and requests for an item that no longer exists stay as they are.
+   * Returns the item with those edits. Where both changed the same key, line or field, the request
+   * wins. Deletions, rollbacks and requests for an item that no longer exists stay as they are.
    *
    * @throws RejectedWriteException if the edits cannot be merged
    */
@@ -59,18 +59,15 @@ final class ItemMerge {
             base == null ? ItemMetadata.NONE : base.metadata(),
             item.metadata(),
             ItemMetadata.of(node.attributes()));
-    if (planner
-        .decrypt(state, namespace, name, original)
-        .data()
-        .equals(planner.decrypt(state, namespace, name, current).data())) {
+    Content published = planner.decrypt(state, namespace, name, current);
+    if (planner.decrypt(state, namespace, name, original).data().equals(published.data())) {
       return item.withContent(own, metadata);
     }
-    if (own.isEncrypted() || current.isEncrypted() || original.isEncrypted()) {
-      // Whether a merge succeeds would tell the caller something about the secret.
+    if (own.isEncrypted() || original.isEncrypted()) {
+      // The size of the result would confirm a guess of the secret.
       throw conflict(name, "it is a secret");
     }
-    return item.withContent(
-        own.data().equals(current.data()) ? own : merge(name, original, own, current), metadata);
+    return item.withContent(merge(name, original, own, published), metadata);
   }
 
   private static Content merge(String name, Content base, Content own, Content current) {
@@ -78,13 +75,16 @@ final class ItemMerge {
     String ownText = own.text();
     String currentText = current.text();
     if (baseText == null || ownText == null || currentText == null) {
-      throw conflict(name, "it is not text");
+      return own; // Binary content has no parts, so both have changed the same one.
     }
     String lines = TextDiff.merge(baseText, ownText, currentText);
     List<KeyChange> ownKeys = ContentDiff.between(name, base.isBlank() ? null : base, own).keys();
     if (ownKeys == null) {
+      if (base.isBlank()) {
+        return own; // Both have written the whole text.
+      }
       if (lines == null) {
-        throw conflict(name, "both changed the same lines");
+        throw conflict(name, "their edits overlap");
       }
       return own.withText(lines);
     }

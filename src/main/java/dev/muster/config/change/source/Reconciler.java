@@ -255,21 +255,12 @@ public final class Reconciler {
             .map(change -> PendingChange.of(change.items(), change.commits()))
             .toList();
     List<String> commits = backlog.commitsOf(merged).stream().map(GitCommit::id).toList();
-    List<String> proposed =
-        group.changes().stream()
-            .filter(change -> change.request() != 0)
-            .flatMap(change -> change.commits().stream())
-            .toList();
     Backlog next =
         backlog
             .replacing(group.changes(), kept)
             .withPublished(commits, state.revision())
             .withPublished(
-                commits.stream()
-                    .limit(Math.max(0, commits.size() - 1))
-                    .filter(proposed::contains)
-                    .toList(),
-                FoundCommit.REVERTED);
+                commits.subList(0, Math.max(0, commits.size() - 1)), FoundCommit.REVERTED);
     List<Change> withdrawals = withdrawals(group.open());
     write(
         group, withdrawals.isEmpty() ? withdrawals : concat(withdrawals, source.store(next)), next);

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +86,10 @@ class FilteredListsTest extends AccessFixture {
     assertList(OWN, API + "/search?q=shared", "items.item");
     assertList(newestFirst, base + "/change-requests", "requests.items.flatten()");
     assertList(newestFirst, API + "/changes", "changes.name");
+    assertList(
+        Stream.concat(newestFirst.stream(), newestFirst.stream()).toList(),
+        base + "/changes",
+        "changes.items.name.flatten()");
     assertList(newestFirst, API + "/changes?namespace=" + namespace, "changes.name");
     assertList(List.of("cart-a.yaml", "cart-b.yaml", "shared"), base + "/keys?prefix=", "keys.key");
     assertList(List.of("cart"), base + "/services", "services.name");
