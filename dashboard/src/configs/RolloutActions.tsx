@@ -81,7 +81,7 @@ export function RolloutActions({
       {dialog === "abort" && (
         <FormDialog
           title={`Abort the rollout of ${subject}?`}
-          description="This discards the whole change. All clients get the published configuration."
+          description="All clients get the published configuration. A change request keeps its content."
           action="Abort"
           isDanger
           mutation={abort}

@@ -27,7 +27,7 @@ function ReapplyDialog({ namespace, onClose }: DialogProps) {
       onSubmit={() => sync.mutate(true, { onSuccess: onClose })}
       onClose={onClose}
     >
-      This overwrites the changes that were made outside Git. If the namespace requires approvals,
+      This overwrites the changes that were made outside Git, and retries stopped changes. If the namespace requires approvals,
       it opens a change request.
     </FormDialog>
   );
@@ -74,7 +74,7 @@ function Actions({ namespace, source }: { namespace: string; source: Source | nu
           Sync now
         </Button>
       )}
-      {source && canSync && (source.driftCount > 0 || source.state === "rejected") && (
+      {source && canSync && (source.driftCount > 0 || ["rejected", "halted", "blocked"].includes(source.state)) && (
         <Button variant="secondary" onClick={() => setDialog("reapply")}>
           Reapply commit
         </Button>

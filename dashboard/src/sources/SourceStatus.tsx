@@ -22,6 +22,9 @@ import type { Commit, Source } from "./api";
 const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
   synced: "green",
   rejected: "orange",
+  aborted: "orange",
+  overridden: "orange",
+  "rolled-back": "orange",
   blocked: "orange",
   halted: "red",
   failed: "red",
@@ -105,6 +108,32 @@ function Labels({ source: { labels, servedLabels } }: { source: Source }) {
   );
 }
 
+function Unpublished({ source: { namespace, changes } }: { source: Source }) {
+  return (
+    <>
+      <Title headingLevel="h2">Unpublished changes</Title>
+      <List isPlain aria-label="Unpublished changes">
+        {changes.map(({ state, items, itemCount, commits, request, reason }, index) => (
+          <ListItem key={index}>
+            <Label isCompact color={COLORS[state] ?? "blue"}>
+              {state}
+            </Label>{" "}
+            {items.join(", ")}
+            {itemCount > items.length && ` and ${itemCount - items.length} more`}{" "}
+            {request !== undefined && (
+              <Link to={requestAddress(namespace, request)}>Request {request}</Link>
+            )}
+            <div className="muster-subtle">
+              {commits.map(({ id, author }) => `${id.slice(0, 10)} by ${author}`).join(", ")}
+            </div>
+            {reason}
+          </ListItem>
+        ))}
+      </List>
+    </>
+  );
+}
+
 function Drift({ source: { namespace, drift, driftCount } }: { source: Source }) {
   return (
     <>
@@ -112,7 +141,7 @@ function Drift({ source: { namespace, drift, driftCount } }: { source: Source })
       <p>
         {driftCount === 0
           ? "The items match the current commit."
-          : "These items were changed outside Git. The next commit that changes a file overwrites them."}
+          : "These items were changed outside Git. Each stays so until a commit changes its file."}
       </p>
       {driftCount > 0 && (
         <List isPlain aria-label="Drifted items">
@@ -184,6 +213,7 @@ export function SourceStatus({ source }: { source: Source }) {
           )}
         </Fact>
       </DescriptionList>
+      {source.changes.length > 0 && <Unpublished source={source} />}
       {commit && <Drift source={source} />}
     </Stack>
   );

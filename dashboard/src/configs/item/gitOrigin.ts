@@ -22,7 +22,7 @@ export function gitNoticeOf(
   if (!name.startsWith(prefix)) return undefined;
   const file = (folder === "" ? "" : `${folder}/`) + name.slice(prefix.length);
   const place = `${file} on ${ref === "HEAD" ? "the default branch" : ref} of ${url}`;
-  const next = `${exclude.length > 0 ? "Unless the source excludes it, the" : "The"} next commit that changes any mirrored file`;
+  const next = `${exclude.length > 0 ? "Unless the source excludes it, the" : "The"} next commit that changes this file`;
   // Drift omits secrets, so it does not tell whether a secret has a file.
   if (isSecret) {
     return {
@@ -34,7 +34,7 @@ export function gitNoticeOf(
   return (exists ? change === "added" : change !== "deleted")
     ? {
         title: "This item is not in Git",
-        text: `${next} deletes it, unless it is a secret or you add ${place}.`,
+        text: `It stays as drift until you add ${place}. Reapplying the commit deletes it.`,
       }
     : {
         title: "This item comes from Git",

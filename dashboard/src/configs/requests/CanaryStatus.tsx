@@ -28,7 +28,7 @@ export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFr
       return alert(
         "info",
         "Aborted. Nothing was published.",
-        isFromGit ? "These files are held back until a commit changes them again." : undefined,
+        [progress.why, isFromGit && "These files stay stopped until a commit changes them again."].filter(Boolean).join(" "),
       );
     case "running":
       return failed && alert("warning", "Some clients failed to apply the change.");

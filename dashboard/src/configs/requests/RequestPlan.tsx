@@ -23,8 +23,7 @@ function Notes({ change }: { change: RequestedItem }) {
     <>
       {moved ? (
         <Alert isInline component="p" variant="warning" title="Rebase required">
-          The item changed after this request was made. Publishing the request will overwrite that
-          change.
+          The item changed after this request was made. A rebase merges that change into the request.
         </Alert>
       ) : (
         problem !== undefined && (
