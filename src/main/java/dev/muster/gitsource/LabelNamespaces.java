@@ -2,20 +2,19 @@ package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
 import dev.muster.config.WriteResult;
-import dev.muster.config.change.NamespaceQuota;
-import dev.muster.config.history.Retention;
+import dev.muster.config.label.SharedLabel;
+import dev.muster.config.label.write.LabelContents;
+import dev.muster.config.label.write.LabelWriter;
 import dev.muster.config.namespace.Namespaces;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
+import dev.muster.config.secret.Secrets;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.gitsource.git.GitClient;
-import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
-import dev.muster.store.hash.Sha256;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.RejectedException;
@@ -27,22 +26,19 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a namespace for each branch and tag that a source serves as a Spring label. Each of them
  * has a source of its own, so a broken branch holds up no other. Only their owner polls: it
- * creates, triggers and deletes them. Blocks throughout.
+ * creates, triggers and deletes them. Their items are stored as {@link SharedLabel}s, once every
+ * member can read those. Blocks throughout.
  */
 public final class LabelNamespaces {
-  private static final int READABLE_CHARS_MAX = 115;
-  private static final int HASH_CHARS = 12;
-
   private final ReplicatedStore store;
+  private final LabelWriter writer;
   private final Source owner;
   private final SourceSettings settings;
   private final List<String> warnings = new ArrayList<>();
@@ -52,25 +48,16 @@ public final class LabelNamespaces {
    *
    * @param store must reject writes once the leader is deposed or the owner has changed
    */
-  LabelNamespaces(ReplicatedStore store, Source owner) {
+  LabelNamespaces(ReplicatedStore store, Secrets secrets, Source owner) {
     this.store = store;
+    this.writer = new LabelWriter(store, secrets, owner.namespace());
     this.owner = owner;
     this.settings = owner.settings();
   }
 
-  /** Returns the name of a label's namespace. Its hash keeps similar labels apart. */
-  public static String name(String owner, String label) {
-    String hash = Sha256.hex(Bytes.utf8(owner + "/" + label).array()).substring(0, HASH_CHARS);
-    return shorten(owner + "." + label.replaceAll("[^A-Za-z0-9._-]", "-")) + "." + hash;
-  }
-
-  private static String shorten(String name) {
-    return name.substring(0, Math.min(name.length(), READABLE_CHARS_MAX));
-  }
-
   /** Returns the sources of a namespace's labels, by label. */
   public static SortedMap<String, Source> find(State state, String owner) {
-    String prefix = shorten(owner + ".");
+    String prefix = SharedLabel.namespacePrefix(owner);
     SortedMap<String, Source> found = new TreeMap<>();
     Node all = state.tree().find(NamespaceNodes.SOURCES);
     if (all != null) {
@@ -83,10 +70,27 @@ public final class LabelNamespaces {
     return found;
   }
 
+  /** Returns why some branches and tags are not served, or not at their newest commit. */
+  public static List<String> warnings(State state, Source owner) {
+    List<String> all = new ArrayList<>(owner.labelWarnings());
+    find(state, owner.namespace())
+        .forEach(
+            (label, source) -> {
+              SourceStatus.Failure failure = source.status().failure();
+              if (failure != null && failure.commit() != null) {
+                all.add(
+                    "Label '%s' lacks its newest commit. %s".formatted(label, failure.message()));
+              }
+            });
+    return all.stream().limit(CommitPlan.LISTED_MAX).toList();
+  }
+
   /** Deletes a label's namespace. Throws if that is not allowed, as during a freeze. */
   static void delete(ReplicatedStore store, Source label) {
-    requireDone(
-        new Namespaces(store).delete(label.namespace(), true, new Precondition.None()).join());
+    if (new Namespaces(store).delete(label.namespace(), true, new Precondition.None()).join()
+        instanceof WriteResult.Rejected rejected) {
+      throw rejected.toException();
+    }
   }
 
   /** Brings the namespaces in line with the repositories, and records which labels are left out. */
@@ -175,43 +179,25 @@ public final class LabelNamespaces {
         List.of(Source.putTrigger(source.namespace(), source.wantsReapply())));
   }
 
-  /**
-   * Adopts an empty namespace with a label's description, which is what a leader leaves if it fails
-   * between the two writes.
-   */
   private void create(String label) {
-    String name = name(owner.namespace(), label);
+    String name = SharedLabel.namespace(owner.namespace(), label);
+    writer.createNamespace(label);
+    List<Change> changes = new ArrayList<>();
+    changes.add(new Change.Require(new Guard.Exists(NamespaceNodes.path(name))));
+    changes.add(new Change.Require(new Guard.Absent(NamespaceNodes.source(name))));
+    changes.addAll(define(label));
     State state = store.local();
-    String description =
-        "A label of '%s'. It is deleted with its branch or tag.".formatted(owner.namespace());
-    Node existing = NamespaceNodes.find(state, name);
-    if (existing == null) {
-      var quota =
-          NamespaceQuota.of(Objects.requireNonNull(NamespaceNodes.find(state, owner.namespace())));
-      var update =
-          new Namespaces.NamespaceUpdate(
-              description,
-              Retention.Update.NONE,
-              null,
-              new NamespaceQuota.Update(quota.itemsMax(), quota.bytesMax()));
-      requireDone(new Namespaces(store).put(name, update, new Precondition.Absent()).join());
-    } else if (!Namespaces.description(existing).equals(description)
-        || Source.find(state, name) != null
-        || Stream.of(NamespaceNodes.configs(name), NamespaceNodes.services(name))
-            .map(state.tree()::find)
-            .anyMatch(node -> node != null && !node.children().isEmpty())) {
-      throw new MusterException(
-          ErrorCode.NAMESPACE_NOT_EMPTY, "Namespace '" + name + "' is in use.");
+    if (state.settings().has(Feature.SHARED_LABELS)) {
+      // The label is charged for its namespace, which has just passed the budget.
+      writer.rewrite(
+          state, new LabelContents(label, null, List.of(label), new TreeMap<>()), changes);
+    } else {
+      write(List.of(), changes);
     }
-    write(
-        List.of(
-            new Guard.Exists(NamespaceNodes.path(name)),
-            new Guard.Absent(NamespaceNodes.source(name))),
-        define(label));
   }
 
   private List<Change> define(String label) {
-    String name = name(owner.namespace(), label);
+    String name = SharedLabel.namespace(owner.namespace(), label);
     var definition =
         new Source.Definition(settings.forLabel(label), "", "", Map.of(), owner.namespace());
     return List.of(Source.putDefinition(name, definition), Source.putTrigger(name, false));
@@ -233,11 +219,5 @@ public final class LabelNamespaces {
 
   private void write(List<Guard> guards, List<Change> changes) {
     RejectedException.requireDone(store.submit(new Command.Transact(guards, changes)).join());
-  }
-
-  private static void requireDone(WriteResult result) {
-    if (result instanceof WriteResult.Rejected rejected) {
-      throw rejected.toException();
-    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.gitsource;
 
+import dev.muster.config.label.SharedLabel;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.State;
@@ -20,11 +21,14 @@ public final class ServedCommits {
 
   private record CachedCommit(long revision, ServedCommit commit) {}
 
-  /** Returns the commit that a namespace serves, or null if the namespace has no source. */
+  /** Returns the commit that a namespace serves, or null if it has no source and is no label. */
   public @Nullable ServedCommit find(State state, String namespace) {
     Source source = Source.find(state, namespace);
     if (source == null) {
-      return null;
+      SharedLabel label = SharedLabel.find(state, namespace);
+      return label == null
+          ? null
+          : new ServedCommit(label.commit(), label.refNames(), false, false, label.owner());
     }
     long inputs =
         Stream.of(

@@ -221,6 +221,14 @@ public record Source(String namespace, Node node) {
     return changes;
   }
 
+  /** Returns the changes that delete what the source has recorded about single items. */
+  List<Change> deleteItemRecords() {
+    return node.children().keySet().stream()
+        .filter(name -> !List.of(STATUS, TRIGGER, LABELS).contains(name))
+        .<Change>map(name -> new Change.DeleteSubtree(path().child(name)))
+        .toList();
+  }
+
   private static Change put(Path path, Bytes data) {
     return new Change.Put(path, data, Change.attributes(Map.of()));
   }

@@ -2,12 +2,15 @@ package dev.muster.gitsource;
 
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.archive.DirectoryArchive;
 import dev.muster.gitsource.git.Checkout;
 import dev.muster.gitsource.git.Commit;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.hash.Sha256;
 import java.util.ArrayList;
@@ -213,7 +216,9 @@ record SourceFiles(SourceSettings settings, Commit commit, Map<String, Checkout>
 
   private static boolean wasSecret(State state, String namespace, String item) {
     try {
-      return Releases.wasSecret(state, namespace, item);
+      Node current = Configs.find(state, namespace, item); // A shared label has no history.
+      return Releases.wasSecret(state, namespace, item)
+          || (current != null && Content.of(current).isEncrypted());
     } catch (IllegalArgumentException invalidName) {
       return false;
     }

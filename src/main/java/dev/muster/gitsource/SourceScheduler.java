@@ -50,7 +50,7 @@ public final class SourceScheduler implements LeaderTask {
 
   private Map<String, Schedule> schedules = new HashMap<>();
   private LeaderTerm term = new LeaderTerm(0);
-  private LabelSecrets labelSecrets;
+  private LabelUpkeep labelUpkeep;
 
   public SourceScheduler(ReplicatedStore store, Secrets secrets, Supplier<GitClient> git) {
     this(store, secrets, git, store.clock()::millis, Threads.perTask("muster-git-sync"));
@@ -67,13 +67,13 @@ public final class SourceScheduler implements LeaderTask {
     this.git = git;
     this.clockMillis = clockMillis;
     this.threads = threads;
-    this.labelSecrets = new LabelSecrets(store, term, secrets, threads);
+    this.labelUpkeep = new LabelUpkeep(store, term, secrets, threads);
   }
 
   @Override
   public void begin(LeaderTerm newTerm) {
     term = newTerm;
-    labelSecrets = new LabelSecrets(store, term, secrets, threads);
+    labelUpkeep = new LabelUpkeep(store, term, secrets, threads);
     schedules.clear();
   }
 
@@ -100,7 +100,7 @@ public final class SourceScheduler implements LeaderTask {
       }
     }
     schedules = kept;
-    labelSecrets.tick(state, labelOwners, termMillis);
+    labelUpkeep.tick(state, labelOwners, termMillis);
   }
 
   /** When one version of a source's settings was last synced. */

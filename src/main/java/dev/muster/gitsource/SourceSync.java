@@ -9,6 +9,7 @@ import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.item.Publication;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.secret.Credentials;
@@ -116,13 +117,34 @@ final class SourceSync {
     boolean isRoutine =
         !atStart.isTriggered() && before.status().failure() == null && !mustReapply(before);
     try (fetch) {
-      new LabelNamespaces(store, before.source()).update(fetch);
+      new LabelNamespaces(store, secrets, before.source()).update(fetch);
       SourceFiles files = fetch.files(latest, isRoutine);
-      if (files != null) {
+      if (files != null && SharedLabel.find(store.local(), namespace) != null) {
+        applyToLabel(files);
+      } else if (files != null) {
         LinkSecrets.encrypt(new SecretCopies(store, secrets), progress(store.local()), files);
         apply(files);
       }
     }
+  }
+
+  private void applyToLabel(SourceFiles files) {
+    fetched = files.commit();
+    SourceProgress progress = progress(store.local());
+    new LabelSync(store, secrets, progress, files)
+        .publish(
+            warnings ->
+                statusChanges(
+                    progress.source(),
+                    new SourceStatus(
+                        files.commit(),
+                        null,
+                        warnings,
+                        false,
+                        List.of(),
+                        List.of(),
+                        null,
+                        atStart.trigger())));
   }
 
   /** Returns whether the commit must be planned even if its files have been seen before. */

@@ -5,6 +5,7 @@ import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
 
 import dev.muster.config.DisplayText;
 import dev.muster.config.effective.Preview;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -137,6 +139,7 @@ public class SourceWriter {
           ErrorCode.INAPPLICABLE_CHANGE,
           "'exclude', 'pin', 'labels' and 'repositories' need all members of the cluster to be upgraded.");
     }
+    SharedLabel.requireNone(state, namespace);
     Path path = NamespaceNodes.source(namespace);
     Source before = Source.find(state, namespace);
     List<Guard> guards = new ArrayList<>();
@@ -220,12 +223,18 @@ public class SourceWriter {
    */
   public CompletableFuture<Long> trigger(String namespace, boolean reapply) {
     return update(
-        namespace, source -> Source.putTrigger(namespace, reapply || source.wantsReapply()));
+        namespace,
+        (state, source) -> Source.putTrigger(namespace, reapply || source.wantsReapply()));
   }
 
   /** Deletes a source and returns the revision. Its items and change requests stay. */
   public CompletableFuture<Long> delete(String namespace) {
-    return update(namespace, source -> new Change.DeleteSubtree(source.path()));
+    return update(
+        namespace,
+        (state, source) -> {
+          SharedLabel.requireNone(state, namespace);
+          return new Change.DeleteSubtree(source.path());
+        });
   }
 
   /** Returns the secret of push webhooks, or "" if there is no secret or no source. May block. */
@@ -235,13 +244,15 @@ public class SourceWriter {
     return credentials.decryptIfSet(state, namespace, Source.WEBHOOK_SECRET, encrypted);
   }
 
-  private CompletableFuture<Long> update(String namespace, Function<Source, Change> change) {
+  private CompletableFuture<Long> update(
+      String namespace, BiFunction<State, Source, Change> change) {
     return write(
         namespace,
         state -> {
           Source source = Source.require(state, namespace);
           return new WriteDecision.Submit<>(
-              new Command.Transact(List.of(source.unchanged()), List.of(change.apply(source))),
+              new Command.Transact(
+                  List.of(source.unchanged()), List.of(change.apply(state, source))),
               Reply.Done::revision);
         });
   }

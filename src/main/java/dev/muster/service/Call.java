@@ -5,11 +5,13 @@ import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.item.Publication;
+import dev.muster.config.label.LabelView;
 import dev.muster.coordination.sync.Fence;
 import dev.muster.coordination.sync.FencedStore;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.discovery.Registrant;
 import dev.muster.error.MusterException;
+import dev.muster.store.core.State;
 import dev.muster.store.memory.MemoryAccount;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.ClientIdentity;
@@ -154,6 +156,19 @@ public final class Call {
   /** Returns the latest operation, or null if no service has seen this call. */
   public @Nullable ServiceOperation operation() {
     return operation;
+  }
+
+  /** Returns the state with the items of the labels that the latest operation addresses. */
+  public State view(State state) {
+    ServiceOperation current = operation;
+    State view = state;
+    if (current != null && LabelView.isAnyNeeded(state)) {
+      for (Permission permission : current.permissions()) {
+        String namespace = Addresses.namespaceOf(permission.resource());
+        view = namespace == null ? view : LabelView.of(view, namespace);
+      }
+    }
+    return view;
   }
 
   /** Returns whether the result may contain a secret, in which case it must not be cached. */

@@ -9,6 +9,7 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -47,7 +48,7 @@ class LabelNamespacesTest extends SourceFixture {
     repository.git("branch", "-D", "release-2");
     sync();
     assertEquals("on: next", cart("release/2"));
-    assertFalse(NamespaceNodes.exists(store.local(), LabelNamespaces.name(NS, "release-2")));
+    assertFalse(NamespaceNodes.exists(store.local(), SharedLabel.namespace(NS, "release-2")));
 
     sources.delete(NS).join();
     tick();
@@ -90,7 +91,7 @@ class LabelNamespacesTest extends SourceFixture {
 
   @Test
   void aNamespaceInUseIsNotTakenOver() {
-    String name = LabelNamespaces.name(NS, "b");
+    String name = SharedLabel.namespace(NS, "b");
     done(new Namespaces(store).put(name, "", NONE));
     sources.put(name, settings(Map.of()), SourceWriter.CredentialUpdate.NONE).join();
     repository.git("branch", "b");
@@ -102,9 +103,9 @@ class LabelNamespacesTest extends SourceFixture {
   @Test
   void anEmptyNamespaceIsAdoptedOnlyIfTheSourceCreatedIt() {
     var namespaces = new Namespaces(store);
-    done(namespaces.put(LabelNamespaces.name(NS, "foreign"), "", NONE));
+    done(namespaces.put(SharedLabel.namespace(NS, "foreign"), "", NONE));
     String description = "A label of '" + NS + "'. It is deleted with its branch or tag.";
-    done(namespaces.put(LabelNamespaces.name(NS, "own"), description, NONE));
+    done(namespaces.put(SharedLabel.namespace(NS, "own"), description, NONE));
     repository.git("branch", "foreign");
     repository.git("branch", "own");
     followWith(ALL);
@@ -118,7 +119,7 @@ class LabelNamespacesTest extends SourceFixture {
     followWith(ALL);
     tick();
     assertTrue(
-        Content.of(Configs.find(store.local(), LabelNamespaces.name(NS, "old"), "cart.yml"))
+        Content.of(Configs.find(store.local(), SharedLabel.namespace(NS, "old"), "cart.yml"))
             .isEncrypted());
   }
 
@@ -133,7 +134,7 @@ class LabelNamespacesTest extends SourceFixture {
 
     makeSecret("cart.yml");
     tick();
-    String name = LabelNamespaces.name(NS, "feature");
+    String name = SharedLabel.namespace(NS, "feature");
     Content copy = Content.of(Configs.find(store.local(), name, "cart.yml"));
     assertTrue(copy.isEncrypted());
     assertEquals(
@@ -154,7 +155,7 @@ class LabelNamespacesTest extends SourceFixture {
     sync();
 
     var configs = new EffectiveConfigs(secrets);
-    String name = LabelNamespaces.name(NS, "next");
+    String name = SharedLabel.namespace(NS, "next");
     assertEquals(
         1, configs.layers(store.local(), ClientSpec.of(name, "pay", List.of())).layers().size());
     var failure =
@@ -187,6 +188,6 @@ class LabelNamespacesTest extends SourceFixture {
   }
 
   private String cart(String label) {
-    return Configs.find(store.local(), LabelNamespaces.name(NS, label), "cart.yml").data().utf8();
+    return Configs.find(store.local(), SharedLabel.namespace(NS, label), "cart.yml").data().utf8();
   }
 }

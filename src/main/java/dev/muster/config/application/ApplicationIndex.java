@@ -3,6 +3,7 @@ package dev.muster.config.application;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.label.LabelView;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
@@ -53,7 +54,8 @@ public final class ApplicationIndex {
   }
 
   /** Returns the index of a committed state. May parse items, so call it on a worker. */
-  public static ApplicationIndex of(State state, String namespace) {
+  public static ApplicationIndex of(State committed, String namespace) {
+    State state = LabelView.of(committed, namespace);
     Node settings = NamespaceNodes.find(state, namespace);
     if (settings == null) {
       return build(state, namespace);

@@ -26,8 +26,8 @@ import org.pcollections.PSortedMap;
  * Service instances do not count, so publishing too much never blocks a registration.
  *
  * @param itemsMax the maximum number of items, which also holds for concurrent writes
- * @param bytesMax the limit for items, releases, schemas, rollouts and change requests together,
- *     measured like the data budget. Once it is reached, publishing fails
+ * @param bytesMax the limit for items, releases, schemas, labels, rollouts and change requests
+ *     together, measured like the data budget. Once it is reached, publishing fails
  */
 public record NamespaceQuota(long itemsMax, long bytesMax) {
   private static final String ITEMS_MAX = "items-max";
@@ -77,6 +77,7 @@ public record NamespaceQuota(long itemsMax, long bytesMax) {
         NamespaceNodes.configs(namespace),
         Releases.path(namespace),
         Schemas.path(namespace),
+        NamespaceNodes.labels(namespace),
         Rollouts.path(namespace),
         ChangeRequest.path(namespace));
   }

@@ -18,6 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * cluster is almost full, so history cannot grow faster than it is evicted.
  */
 public final class EvictingStore extends ForwardingStore {
+  /** No history is evicted while the data is within this percentage of the capacity. */
+  public static final int EVICTION_PERCENT = HistoryEviction.START_PERCENT;
+
   /** Above this percentage of the capacity, publications wait. The rest is left to other writes. */
   private static final int WAIT_PERCENT = 95;
 

@@ -23,7 +23,7 @@ final class HistoryEviction {
   private static final Logger LOG = Logger.getLogger(HistoryEviction.class);
 
   /** Above this percentage of the capacity a round starts. The shipped alert fires at 80. */
-  private static final int START_PERCENT = 90;
+  static final int START_PERCENT = 90;
 
   private static final int TARGET_PERCENT = 85;
 

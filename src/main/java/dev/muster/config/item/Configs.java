@@ -3,6 +3,7 @@ package dev.muster.config.item;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.NodeCache;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.label.LabelView;
 import dev.muster.store.core.Event;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -30,7 +31,12 @@ public final class Configs {
 
   /** Returns the item's node, or null if it does not exist or is only a folder. */
   public static @Nullable Node find(State state, String namespace, String item) {
-    return asItem(state.tree().find(path(namespace, item)));
+    return find(state, path(namespace, item));
+  }
+
+  private static @Nullable Node find(State state, Path item) {
+    Node node = state.tree().find(item);
+    return asItem(node != null ? node : LabelView.of(state, item.segment(1)).tree().find(item));
   }
 
   public static Path path(String namespace, String item) {
@@ -60,7 +66,7 @@ public final class Configs {
 
   /** Returns the revision that last modified an item, or 0 if it does not exist. */
   public static long revision(State state, Path item) {
-    Node node = asItem(state.tree().find(item));
+    Node node = find(state, item);
     return node == null ? 0 : node.stat().modifiedRevision();
   }
 

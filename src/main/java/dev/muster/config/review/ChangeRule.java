@@ -4,6 +4,7 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.DisplayText;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
@@ -163,6 +164,10 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   public static List<Guard> enforce(State state, List<Change> changes, ReviewStatus reviewStatus) {
     List<Guard> guards = new ArrayList<>();
     for (String namespace : affectedNamespaces(state, changes)) {
+      if (SharedLabel.find(state, namespace) != null
+          && !changes.contains(new Change.Delete(NamespaceNodes.path(namespace)))) {
+        SharedLabel.requireNone(state, namespace);
+      }
       Rejected.throwIfPresent(of(state, namespace).rejection(state, namespace, reviewStatus));
       guards.add(unchanged(state, namespace));
     }

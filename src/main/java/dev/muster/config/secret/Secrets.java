@@ -1,5 +1,6 @@
 package dev.muster.config.secret;
 
+import dev.muster.config.label.SharedLabel;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -25,6 +26,10 @@ public final class Secrets {
   private static final int PADDING_BYTES = 256;
 
   private static final byte FORMAT = 1;
+
+  /** As {@link #FORMAT}, but the key and the item belong to the owner of a {@link SharedLabel}. */
+  private static final byte LABEL_FORMAT = 2;
+
   private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
   private final DataKeys keys;
@@ -65,6 +70,19 @@ public final class Secrets {
             .array());
   }
 
+  /** Like {@link #encrypt}, for an item that any label of the namespace can then decrypt. */
+  public Bytes encryptForLabels(
+      State state,
+      String owner,
+      String item,
+      Bytes plaintext,
+      List<Guard> guards,
+      List<Change> changes) {
+    byte[] ciphertext = encrypt(state, owner, item, plaintext, guards, changes).array().clone();
+    ciphertext[0] = LABEL_FORMAT;
+    return Bytes.wrap(ciphertext);
+  }
+
   /**
    * Returns a guard that an existing ciphertext is still decryptable when it is written again.
    *
@@ -87,18 +105,21 @@ public final class Secrets {
    *     belongs to another item
    */
   public Bytes decrypt(State state, String namespace, String item, Bytes ciphertext) {
-    if (ciphertext.length() < HEADER_BYTES || ciphertext.array()[0] != FORMAT) {
+    byte format = ciphertext.length() < HEADER_BYTES ? 0 : ciphertext.array()[0];
+    if (format != FORMAT && format != LABEL_FORMAT) {
       throw damaged(item);
     }
+    SharedLabel label = format == LABEL_FORMAT ? SharedLabel.find(state, namespace) : null;
+    String owner = label == null ? namespace : label.owner();
     ByteBuffer buffer = ByteBuffer.wrap(ciphertext.array());
     int number = buffer.getInt(1);
-    Bytes key = keys.find(state, namespace, number);
+    Bytes key = keys.find(state, owner, number);
     if (key == null) {
       throw damaged(item);
     }
     byte[] body = new byte[ciphertext.length() - HEADER_BYTES];
     buffer.position(HEADER_BYTES).get(body);
-    byte[] content = Aes.decrypt(key.array(), body, context(namespace, item, number));
+    byte[] content = Aes.decrypt(key.array(), body, context(owner, item, number));
     if (content == null) {
       throw damaged(item);
     }

@@ -1,6 +1,7 @@
 package dev.muster.gitsource.service;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.gitsource.LabelNamespaces;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceProgress;
@@ -111,6 +112,9 @@ public record GitSource(
     SourceStatus.Proposal proposal = status.proposal();
     SourceStatus.Failure failure = withItems ? status.failure() : null;
     var drift = progress.drift(state);
+    if (SharedLabel.find(state, source.namespace()) != null) {
+      drift.clear(); // Nobody can edit its items.
+    }
     drift.keySet().removeIf(settings.excludedItems());
     return new GitSource(
         source.namespace(),
@@ -142,7 +146,9 @@ public record GitSource(
         proposal == null ? null : proposal.request(),
         failure == null ? null : SourceError.of(failure),
         withItems
-            ? Stream.concat(source.labelWarnings().stream(), progress.warnings().stream()).toList()
+            ? Stream.concat(
+                    LabelNamespaces.warnings(state, source).stream(), progress.warnings().stream())
+                .toList()
             : List.of(),
         drift.size(),
         drift.entrySet().stream()

@@ -1,5 +1,6 @@
 package dev.muster.protocol.spring;
 
+import dev.muster.config.label.SharedLabel;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.LabelNamespaces;
@@ -95,8 +96,9 @@ class Labels {
     ServedCommit inBase = sources.servedCommit(base);
     boolean hasLabels = inBase != null && inBase.hasLabels();
     for (String branch : label.equals("main") ? List.of(label, "master") : List.of(label)) {
-      String managed = LabelNamespaces.name(base, branch);
-      ServedCommit commit = hasLabels ? sources.servedCommit(managed) : null;
+      String managed = SharedLabel.namespace(base, branch);
+      // Labels that were copied from elsewhere have an owner without a source.
+      ServedCommit commit = hasLabels || inBase == null ? sources.servedCommit(managed) : null;
       if (commit != null && commit.owner().equals(base) && commit.refNames().contains(label)) {
         return new Match(managed, commit.id() != null && !commit.isRefMissing());
       }

@@ -8,6 +8,8 @@ import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.label.LabelView;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -150,7 +152,22 @@ public class BatchPollService {
     private Uni<List<Difference>> compare(State state) {
       return Workers.run(
           list.size() > INLINE_COMPARISONS_MAX,
-          () -> list.differences(state, call.caller().recipient()));
+          () -> {
+            State view = state;
+            for (Path label : labels(state)) {
+              view = LabelView.of(view, label.name());
+            }
+            return list.differences(view, call.caller().recipient());
+          });
+    }
+
+    /** Returns the roots of the watched namespaces that are labels. Their items have no events. */
+    private List<Path> labels(State state) {
+      return LabelView.isAnyNeeded(state)
+          ? list.namespaces().stream()
+              .filter(root -> SharedLabel.find(state, root.name()) != null)
+              .toList()
+          : List.of();
     }
 
     private Uni<Versioned<Batch<R>>> respondOrWait(
@@ -184,6 +201,7 @@ public class BatchPollService {
     @Override
     protected void await() {
       watchPoints(list).forEach(point -> watch(point, checkedRevision));
+      labels(latest()).forEach(root -> watch(WatchPoint.node(root), checkedRevision));
     }
 
     @Override

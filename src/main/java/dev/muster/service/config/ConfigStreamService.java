@@ -3,6 +3,7 @@ package dev.muster.service.config;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.label.LabelFeed;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.CanaryFeed;
 import dev.muster.config.rollout.Rollouts;
@@ -100,6 +101,7 @@ public class ConfigStreamService {
                 recipient.isIdentified()
                     ? new CanaryFeed(store, feed, namespace, watched, recipient, options.after)
                     : feed)
+        .wrapFeed(feed -> LabelFeed.of(store, feed, namespace))
         .trackedBy(tracker.subscribe(call, WatchKind.STREAM, options.view, target))
         .open(
             options.read, options.after, state -> NamespaceChecks.requireExists(state, namespace));

@@ -110,12 +110,17 @@ public class BlockingQueries {
     if (!options.linearizable() && local.revision() >= options.minRevision()) {
       return LongPoll.run(this, request, local);
     }
-    Uni<State> state = state(request.call(), options);
+    Uni<State> state = storedState(request.call(), options);
     return request.flatMap(state, reached -> LongPoll.run(this, request, reached));
   }
 
   /** Returns a state that satisfies the options' consistency and minimum revision. */
   public Uni<State> state(Call call, ReadOptions options) {
+    return storedState(call, options).map(call::view);
+  }
+
+  /** Like {@link #state}, but without {@link Call#view}, whose nodes cannot be watched. */
+  Uni<State> storedState(Call call, ReadOptions options) {
     if (!options.linearizable()) {
       // Deferred, or a wait that follows would retain this state through its upstream.
       return Uni.createFrom().deferred(() -> atLeast(call, store.local(), options.minRevision()));

@@ -67,7 +67,7 @@ public final class ChangeStream {
    */
   public Uni<Versioned<ChangeStream>> open(ReadOptions options, long after, Consumer<State> check) {
     return queries
-        .state(call, options.atLeast(after))
+        .storedState(call, options.atLeast(after))
         .call(state -> BlockingQueries.evaluate(state, at -> seek(at, after, check)))
         .map(state -> Versioned.at(state.revision(), this))
         .onFailure()

@@ -42,11 +42,11 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
       StateQuery<T> query,
       Subscription subscription) {
     @Nullable Observation<T> observeInline(State state) {
-      return BlockingQueries.evaluate(state, query::observeInline);
+      return BlockingQueries.evaluate(call.view(state), query::observeInline);
     }
 
     Observation<T> observe(State state) {
-      return BlockingQueries.evaluate(state, query::observe);
+      return BlockingQueries.evaluate(call.view(state), query::observe);
     }
 
     Uni<Observation<T>> observeOnWorker(State state) {

@@ -37,7 +37,10 @@ public enum Feature {
   /** Allows bridges to other Muster clusters and to Kubernetes. */
   REGIONS(9),
   /** Allows the records of processes, of their applications' reads and of rejected items. */
-  PROCESSES(10);
+  PROCESSES(10),
+
+  /** Allows Spring labels that share their files instead of having items of their own. */
+  SHARED_LABELS(13);
 
   private final int number;
 

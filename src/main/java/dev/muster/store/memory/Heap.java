@@ -20,6 +20,7 @@ public final class Heap {
   public static final long DELIVERY_CACHE_BYTES = BYTES / 32;
   public static final long RESPONSE_CACHE_BYTES = BYTES / 64;
   public static final long INSTANCE_CACHE_BYTES = BYTES / 32;
+  public static final long LABEL_VIEW_BYTES = BYTES / 32;
   public static final long STATUS_CACHE_BYTES = BYTES / 128;
   public static final long EUREKA_REGISTRY_BYTES = BYTES / 32;
   public static final long REQUEST_BODY_BYTES = BYTES / 32;

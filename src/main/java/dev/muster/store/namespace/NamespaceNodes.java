@@ -16,6 +16,7 @@ public final class NamespaceNodes {
   public static final Path CONFIG = Path.of("/config");
   public static final Path COORDINATION = Path.of("/muster/coordination");
   public static final Path SOURCES = Path.of("/muster/sources");
+  public static final Path LABELS = Path.of("/muster/labels");
   public static final Path WEBHOOKS = Path.of("/muster/webhooks");
   public static final Path BRIDGES = Path.of("/muster/bridges");
   public static final Path PROCESSES = Path.of("/muster/processes");
@@ -78,6 +79,11 @@ public final class NamespaceNodes {
 
   public static Path source(String name) {
     return SOURCES.child(name);
+  }
+
+  /** Returns the subtree with all Spring labels of a namespace, and their files. */
+  public static Path labels(String name) {
+    return LABELS.child(name);
   }
 
   public static Path webhooks(String name) {

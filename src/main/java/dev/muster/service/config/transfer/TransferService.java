@@ -7,6 +7,7 @@ import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.item.Configs;
+import dev.muster.config.label.LabelView;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
 import dev.muster.config.transfer.InvalidFiles;
@@ -188,7 +189,8 @@ public class TransferService {
       Function<State, Uni<Versioned<Transfer>>> work) {
     return changes.withLatest(
         to,
-        state -> {
+        latest -> {
+          State state = LabelView.of(latest, from);
           NamespaceChecks.requireExists(state, from);
           return atVersion(
               state, Math.max(version(state, from), version(state, to)), options, work);

@@ -1,0 +1,165 @@
+package dev.muster.gitsource;
+
+import dev.muster.config.change.SecretCopies;
+import dev.muster.config.history.Releases;
+import dev.muster.config.label.SharedLabel;
+import dev.muster.config.label.write.LabelContents;
+import dev.muster.config.label.write.LabelWriter;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.secret.Secrets;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.GuardedStore;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import org.jboss.logging.Logger;
+
+/**
+ * The work on labels that needs no sync, and so also covers a branch that is unchanged, broken or
+ * unreachable. It encrypts the copies of their owners' secrets, converts the labels that have items
+ * of their own to {@link SharedLabel}s, and frees the files of deleted ones. An instance serves one
+ * leader term.
+ */
+final class LabelUpkeep {
+  private static final Logger LOG = Logger.getLogger(LabelUpkeep.class);
+
+  private final ReplicatedStore store;
+  private final Secrets secrets;
+  private final Executor threads;
+  private boolean mayShare;
+  private volatile boolean running;
+  private volatile long checkedRevision;
+  private volatile long retryAtMillis;
+
+  LabelUpkeep(ReplicatedStore store, LeaderTerm term, Secrets secrets, Executor threads) {
+    this.store = new GuardedStore(store, term.fence());
+    this.secrets = secrets;
+    this.threads = threads;
+  }
+
+  /**
+   * Starts a check of the labels whose items, or whose owner's items, have changed since the last
+   * one.
+   *
+   * @param owners the owner of each label's namespace
+   */
+  void tick(State state, Map<String, String> owners, long termMillis) {
+    if (running || termMillis < retryAtMillis) {
+      return;
+    }
+    if (!mayShare && state.settings().has(Feature.SHARED_LABELS)) {
+      mayShare = true;
+      checkedRevision = 0;
+    }
+    Map<String, String> due = new HashMap<>(owners);
+    due.entrySet().removeIf(at -> isChecked(state, at.getKey()) && isChecked(state, at.getValue()));
+    Node shared = state.tree().find(NamespaceNodes.LABELS);
+    Set<String> swept =
+        shared == null || Namespaces.listRevision(state) <= checkedRevision
+            ? Set.of()
+            : shared.children().keySet();
+    if (!due.isEmpty() || !swept.isEmpty()) {
+      running = true;
+      threads.execute(() -> check(state, due, swept, termMillis));
+    }
+  }
+
+  private boolean isChecked(State state, String namespace) {
+    return state.tree().subtreeRevision(NamespaceNodes.configs(namespace)) <= checkedRevision;
+  }
+
+  private void check(State state, Map<String, String> due, Set<String> swept, long termMillis) {
+    try {
+      Map<String, List<String>> secretsByOwner = new HashMap<>();
+      boolean isComplete = true;
+      for (var label : due.entrySet()) {
+        List<String> secretItems =
+            secretsByOwner.computeIfAbsent(
+                label.getValue(), owner -> Releases.secretsSince(state, owner, 0));
+        isComplete &= attempt(label.getKey(), () -> update(label.getKey(), secretItems));
+      }
+      for (String owner : swept) {
+        isComplete &= attempt(owner, new LabelWriter(store, secrets, owner)::sweep);
+      }
+      if (isComplete) {
+        checkedRevision = state.revision();
+      } else {
+        retryAtMillis = termMillis + SourceScheduler.RETRY_MILLIS;
+      }
+    } finally {
+      running = false;
+    }
+  }
+
+  private void update(String namespace, List<String> secretItems) {
+    State state = store.local();
+    Source source = Source.find(state, namespace);
+    if (source == null || source.definition().owner().isEmpty()) {
+      return;
+    }
+    List<String> readable =
+        secretItems.stream()
+            .filter(item -> SecretCopies.isReadable(state, namespace, item))
+            .toList();
+    SharedLabel shared = SharedLabel.find(state, namespace);
+    if (shared != null) {
+      if (!readable.isEmpty() || LabelWriter.hasOwnItems(state, namespace)) {
+        rewrite(state, source, LabelContents.of(state, shared).withSecrets(readable), List.of());
+      }
+    } else if (isConvertible(state, source)) {
+      var files = LabelContents.filesOf(state, namespace);
+      var contents = LabelSync.contents(source, SourceProgress.of(state, source).current(), files);
+      // Writing the definition stops a running sync, which would publish items again.
+      List<Change> changes = new ArrayList<>(source.deleteItemRecords());
+      changes.add(Source.putDefinition(namespace, source.definition()));
+      rewrite(state, source, contents.withSecrets(readable), changes);
+    } else {
+      for (String item : readable) {
+        new SecretCopies(store, secrets).encrypt(state, namespace, item, CommitPlan.EDITOR);
+        LinkSecrets.triggerIfNeeded(store, namespace);
+      }
+    }
+  }
+
+  /** A label keeps its own items while they have reviews or canaries, which shared ones cannot. */
+  private static boolean isConvertible(State state, Source source) {
+    return state.settings().has(Feature.SHARED_LABELS)
+        && ChangeRule.of(state, source.namespace()).approvals() == 0
+        && ChangeRollout.list(state, source.namespace()).isEmpty();
+  }
+
+  /** Also triggers a sync, because only a checkout shows which files are links to a new secret. */
+  private void rewrite(State state, Source source, LabelContents contents, List<Change> more) {
+    List<Change> changes = new ArrayList<>(List.of(new Change.Require(source.unchanged())));
+    changes.addAll(more);
+    changes.add(Source.putTrigger(source.namespace(), source.wantsReapply()));
+    new LabelWriter(store, secrets, source.definition().owner()).rewrite(state, contents, changes);
+  }
+
+  private static boolean attempt(String namespace, Runnable work) {
+    try {
+      work.run();
+      return true;
+    } catch (RuntimeException failure) {
+      Logger.Level level =
+          GuardedStore.isInterruption(failure) ? Logger.Level.DEBUG : Logger.Level.WARN;
+      LOG.logf(
+          level,
+          "Cannot encrypt, convert or clean up the label files of namespace '%s': %s",
+          namespace,
+          failure.getMessage());
+      return false;
+    }
+  }
+}
