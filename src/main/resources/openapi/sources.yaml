@@ -58,7 +58,7 @@ GitSource:
   proposed: A later commit that is in review, is being rolled out or was rejected
   request: The number of the change request of `proposed`
   error: Why the last sync failed or is blocked; absent if it succeeded
-  warnings: The files of the last applied commit that were skipped or do not parse, and the labels that are not served; at most 20 of each
+  warnings: The files of the last applied commit that were skipped or do not parse, and the labels that are not served or lack their newest commit; at most 20 of each
   driftCount: The number of items whose content differs from `commit`
   drift: The first 200 of those items, by name
   revision: The revision that last changed the settings

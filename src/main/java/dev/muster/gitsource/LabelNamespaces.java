@@ -188,7 +188,7 @@ public final class LabelNamespaces {
     changes.addAll(define(label));
     State state = store.local();
     if (state.settings().has(Feature.SHARED_LABELS)) {
-      // The label is charged for its namespace, which has just passed the budget.
+      // Creating the namespace has checked the budget.
       writer.rewrite(
           state, new LabelContents(label, null, List.of(label), new TreeMap<>()), changes);
     } else {

@@ -42,6 +42,8 @@ final class LabelUpkeep {
   private volatile long checkedRevision;
   private volatile long retryAtMillis;
 
+  private record SecretsSince(String owner, long revision) {}
+
   LabelUpkeep(ReplicatedStore store, LeaderTerm term, Secrets secrets, Executor threads) {
     this.store = new GuardedStore(store, term.fence());
     this.secrets = secrets;
@@ -81,12 +83,14 @@ final class LabelUpkeep {
 
   private void check(State state, Map<String, String> due, Set<String> swept, long termMillis) {
     try {
-      Map<String, List<String>> secretsByOwner = new HashMap<>();
+      Map<SecretsSince, List<String>> found = new HashMap<>();
       boolean isComplete = true;
       for (var label : due.entrySet()) {
+        long since = isChecked(state, label.getKey()) ? checkedRevision : 0;
         List<String> secretItems =
-            secretsByOwner.computeIfAbsent(
-                label.getValue(), owner -> Releases.secretsSince(state, owner, 0));
+            found.computeIfAbsent(
+                new SecretsSince(label.getValue(), since),
+                key -> Releases.secretsSince(state, key.owner, key.revision));
         isComplete &= attempt(label.getKey(), () -> update(label.getKey(), secretItems));
       }
       for (String owner : swept) {

@@ -4,12 +4,17 @@ import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Await;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.config.secret.Secrets;
 import dev.muster.gitsource.SourceScheduler;
 import dev.muster.gitsource.git.GitClient;
 import dev.muster.gitsource.git.GitDaemon;
 import dev.muster.gitsource.git.TestRepository;
+import dev.muster.protocol.rest.Http;
+import dev.muster.protocol.rest.config.BatchPollRequests;
+import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -36,6 +41,7 @@ class SourceCommandsTest extends CliFixture {
   @Inject LocalStore store;
   @Inject Secrets secrets;
   @Inject GitClient git;
+  @Inject WaitingCalls waiting;
 
   private final ScheduledExecutorService leader = Executors.newSingleThreadScheduledExecutor();
   private GitDaemon daemon;
@@ -104,6 +110,76 @@ class SourceCommandsTest extends CliFixture {
     Await.until(
         "the label's namespace is deleted",
         () -> !ok("namespace", "list").out().contains(namespace + ".next."));
+  }
+
+  @Test
+  void aLabelsNamespaceCanBeReadButNotEdited() throws IOException {
+    String label =
+        followLabel(
+            "cart.yml", "size: 2",
+            "cart/banner.txt", "Size ${size}",
+            "cart-prod.yml", "password: hunter2",
+            ".muster.yaml", "items: {cart-prod.yml: {secret: true}}");
+    String spring = "/ns/" + namespace + "/spring/cart/prod/next";
+
+    var environment = given().header("Muster-Client", "cart-1").get(spring).jsonPath();
+    assertEquals(repository.git("rev-parse", "next"), environment.getString("version"));
+    assertEquals("[[password:hunter2], [size:2]]", environment.getString("propertySources.source"));
+    assertEquals("Size 2", given().get(spring + "/banner.txt").asString());
+    assertEquals("size: 2", ok("config", "get", "cart.yml", "-n", label).out());
+    assertEquals("password: hunter2", ok("config", "get", "cart-prod.yml", "-n", label).out());
+    assertContains("cart/banner.txt", ok("config", "list", "-n", label).out());
+    JsonNode status = ok("source", "status", "--json", "-n", label).json();
+    assertEquals("synced 0", status.path("state").asText() + " " + status.path("driftCount"));
+    Await.until(
+        "the client is current",
+        () -> ok("app", "list", "-n", label).out().matches("(?s).*cart +current +1.*"));
+
+    String edit = file("cart.yml", "size: 3");
+    assertContains("read-only", exits(1, "config", "put", "cart.yml", edit, "-n", label).err());
+    assertContains("read-only", exits(1, "config", "delete", "cart.yml", "-n", label).err());
+    assertContains("read-only", exits(1, "source", "delete", "-n", label).err());
+    given().post(api("/copy?prefix=cart/&from=" + label)).then().statusCode(200);
+    assertEquals("Size ${size}", ok("config", "get", "cart/banner.txt").out());
+  }
+
+  @Test
+  void aCommitWakesThePollsOfALabel() throws IOException {
+    String label = followLabel("shared/db.yml", "pool: 1");
+    String item = "/api/v1/namespaces/" + label + "/configs/shared/db.yml";
+    String etag = given().get(item).header("ETag");
+    String batch =
+        BatchPollRequests.body(
+            BatchPollRequests.polledItem(
+                label, "shared/db.yml", Long.parseLong(etag.replace("\"", ""))));
+    var polls =
+        List.of(
+            Http.getAsync(item, "If-None-Match", etag, "Prefer", "wait=30"),
+            Http.postAsync(
+                BatchPollRequests.POLL,
+                batch,
+                "Content-Type",
+                "application/json",
+                "Prefer",
+                "wait=30"));
+    Await.until("the polls wait", () -> waiting.count() >= polls.size());
+
+    repository.commit("Change", "shared/db.yml", "pool: 2");
+    ok("source", "sync");
+
+    polls.forEach(poll -> assertContains("pool: 2", poll.join().body()));
+  }
+
+  /** Commits files to the branch {@code next}, serves it, and returns its namespace. */
+  private String followLabel(String... files) throws IOException {
+    repository.git("checkout", "-b", "next");
+    repository.commit("Branch", files);
+    ok("source", "set", settings(Map.of("ref", "main", "labels", List.of("*"))));
+    String label = SharedLabel.namespace(namespace, "next");
+    Await.until(
+        "the label is synced",
+        () -> given().get(api("/source")).asString().contains(label + "\",\"state\":\"synced"));
+    return label;
   }
 
   @Test

@@ -19,19 +19,11 @@ import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LabelNamespacesTest extends SourceFixture {
-  private static final Map<String, ?> ALL = Map.of("labels", List.of("*"));
-
-  @BeforeEach
-  void commitToMain() {
-    repository.commit("First", "cart.yml", "on: main");
-  }
-
+class LabelNamespacesTest extends LabelFixture {
   @Test
   void branchesAndTagsComeChangeAndGo() {
     commitTo("release/2", "on: slash");
@@ -164,30 +156,5 @@ class LabelNamespacesTest extends SourceFixture {
             () -> configs.layers(store.local(), ClientSpec.of(name, "cart", List.of())));
     assertEquals(ErrorCode.NOT_FOUND, failure.code());
     assertIdle();
-  }
-
-  private void commitTo(String branch, String cart) {
-    repository.git(
-        "checkout",
-        "-q",
-        "-B",
-        branch,
-        repository.git("branch", "--list", branch).isEmpty() ? "main" : branch);
-    repository.commit("Change", "cart.yml", cart);
-    repository.git("checkout", "-q", "main");
-  }
-
-  /** Lets the owner poll, and then the labels that it has triggered sync. */
-  private void sync() {
-    poll();
-    tick();
-  }
-
-  private Set<String> labels() {
-    return LabelNamespaces.find(store.local(), NS).keySet();
-  }
-
-  private String cart(String label) {
-    return Configs.find(store.local(), SharedLabel.namespace(NS, label), "cart.yml").data().utf8();
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.config.item;
 
+import dev.muster.config.label.LabelView;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -76,7 +77,8 @@ public final class ConfigPages {
   public static Page page(State state, Selection selection) {
     String prefix = selection.prefix;
     String afterName = selection.afterName;
-    Node folder = state.tree().find(folder(selection.namespace, prefix));
+    State view = LabelView.of(state, selection.namespace);
+    Node folder = view.tree().find(folder(selection.namespace, prefix));
     if (folder == null) {
       return new Page(List.of(), afterName, false);
     }

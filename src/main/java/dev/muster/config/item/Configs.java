@@ -36,7 +36,10 @@ public final class Configs {
 
   private static @Nullable Node find(State state, Path item) {
     Node node = state.tree().find(item);
-    return asItem(node != null ? node : LabelView.of(state, item.segment(1)).tree().find(item));
+    return asItem(
+        node != null || item.depth() < 3
+            ? node
+            : LabelView.of(state, item.segment(1)).tree().find(item));
   }
 
   public static Path path(String namespace, String item) {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.LimitsPage;
 import dev.muster.config.effective.layer.RepositoryLayout;
+import dev.muster.config.label.write.LabelBudget;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.gitsource.Fingerprints;
 import dev.muster.gitsource.SourceScheduler;
@@ -348,6 +349,12 @@ class GitClientTest {
                 "%d",
                 RepositoryLayout.REPOSITORIES_MAX),
             row("Labels of a source (`labelsMax`)", "%,d", SourceSettings.LABELS_MAX),
+            row(
+                "Space for the labels of a source",
+                "%d%% of the data budget, and %d%% of the namespace's `bytesMax`",
+                LabelBudget.OWNER_PERCENT,
+                LabelBudget.QUOTA_PERCENT),
+            row("Space for all labels", "%d%% of the data budget", LabelBudget.ALL_PERCENT),
             row("Patterns in one list", "%d", SourceSettings.PATTERNS_MAX),
             row("Redirects", "%d", GitLimits.REDIRECTS_MAX),
             row("Concurrent syncs", "%d", SourceScheduler.SYNCS_MAX)));

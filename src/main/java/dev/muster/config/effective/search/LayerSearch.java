@@ -19,6 +19,7 @@ import dev.muster.config.effective.parse.ParsedItemCache;
 import dev.muster.config.effective.parse.Section;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.label.LabelView;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.rollout.CanaryView;
 import dev.muster.config.rollout.Rollout;
@@ -67,7 +68,8 @@ public final class LayerSearch {
    * @throws EffectiveException if a layer is unreadable, missing, circular or too large
    */
   public static Layers find(
-      State state, ClientSpec client, Viewer viewer, ParsedItemCache.Reader reader) {
+      State stored, ClientSpec client, Viewer viewer, ParsedItemCache.Reader reader) {
+    State state = LabelView.of(stored, client.namespace());
     State view = CanaryView.of(state, client.namespace(), viewer::receives);
     Layers layers = search(view, client, viewer, reader);
     return view == state ? layers : withRemovedCanaries(layers, state, client, viewer, reader);

@@ -10,6 +10,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Limits the space of labels. Whoever can push can create them, so they must leave room for their
@@ -27,7 +28,7 @@ public record LabelBudget(State state, long capacityBytes, String owner) {
   /** The share of the owner's quota. */
   public static final int QUOTA_PERCENT = 50;
 
-  /** What a label is charged for the nodes of its namespace and its source. */
+  /** The room that a new label needs for its namespace and its source. */
   static final int LABEL_BYTES = 3 << 10;
 
   /**
@@ -82,9 +83,21 @@ public record LabelBudget(State state, long capacityBytes, String owner) {
     return bytes(NamespaceNodes.labels(anyOwner)) + namespaceBytes(anyOwner);
   }
 
+  /** Returns the size of the labels' own namespaces and sources. */
   private long namespaceBytes(String anyOwner) {
     Node names = state.tree().find(SharedLabel.names(anyOwner));
-    return names == null ? 0 : (long) names.children().size() * LABEL_BYTES;
+    return names == null
+        ? 0
+        : names.children().keySet().stream()
+            .flatMap(
+                label ->
+                    Stream.of(
+                        NamespaceNodes.path(label),
+                        NamespaceNodes.configs(label),
+                        NamespaceNodes.services(label),
+                        NamespaceNodes.source(label)))
+            .mapToLong(this::bytes)
+            .sum();
   }
 
   private long bytes(Path path) {

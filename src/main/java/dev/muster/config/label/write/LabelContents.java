@@ -3,7 +3,6 @@ package dev.muster.config.label.write;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.label.LabelView;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.store.core.State;
 import java.util.Collection;
@@ -36,8 +35,7 @@ public record LabelContents(
   /** Returns a modifiable copy of a namespace's items, whether or not it shares them. */
   public static SortedMap<String, File> filesOf(State state, String namespace) {
     SortedMap<String, File> files = new TreeMap<>();
-    State view = LabelView.of(state, namespace);
-    for (var item : ConfigPages.page(view, namespace, "", "", Integer.MAX_VALUE).items()) {
+    for (var item : ConfigPages.page(state, namespace, "", "", Integer.MAX_VALUE).items()) {
       files.put(
           item.name(),
           new File(Content.of(item.node()), ItemMetadata.of(item.node().attributes())));

@@ -91,8 +91,9 @@ public final class LabelWriter {
   }
 
   /**
-   * Like {@link #put}, but ignores the budget. Use it only to store what a label serves already: to
-   * encrypt some of it, or to replace the items and histories of its namespace with shared files.
+   * Like {@link #put}, but ignores the budget. Use it only for what a label serves already: to
+   * encrypt some of it, or to replace the items and histories of its namespace, if any, with shared
+   * files.
    */
   public void rewrite(State seen, LabelContents label, List<Change> alongside) {
     write(seen, label, alongside, false);
@@ -110,22 +111,24 @@ public final class LabelWriter {
           .forEach(objects::keep);
 
       List<Change> move = new ArrayList<>();
+      move.add(new Change.Require(new Guard.Exists(NamespaceNodes.path(owner))));
       move.add(new Change.Require(new Guard.Unchanged(configs, seen.revision())));
       move.addAll(alongside);
       move.addAll(SharedLabel.put(owner, label.label(), label.commit(), label.refNames(), listing));
       SharedLabel before = SharedLabel.find(state, namespace);
-      if (before == null || !before.listing().equals(listing)) {
+      boolean hasOtherFiles = before == null || !before.listing().equals(listing);
+      if (hasOtherFiles) {
         move.add(SharedLabel.markChanged(owner, label.label()));
       }
 
       var batches = new Batches(state);
+      batches.delete(Releases.path(namespace)); // First, so that a full cluster can convert it.
       batches.add(objects.preparation());
       batches.addEach(objects.additions());
       batches.add(move);
       batches.addEach(objects.deletions());
       batches.deleteChildren(configs);
-      batches.delete(Releases.path(namespace));
-      if (isLimited && !objects.additions().isEmpty()) {
+      if (isLimited && hasOtherFiles) {
         budget(state).requireItemCount(label.files().size());
         budget(state).requireRoom(batches.addedBytes(), batches.peakBytes());
       }
