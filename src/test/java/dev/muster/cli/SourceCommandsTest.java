@@ -26,6 +26,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,25 +115,20 @@ class SourceCommandsTest extends CliFixture {
 
   @Test
   void aLabelsNamespaceCanBeReadButNotEdited() throws IOException {
-    String label =
-        followLabel(
-            "cart.yml", "size: 2",
-            "cart/banner.txt", "Size ${size}",
-            "cart-prod.yml", "password: hunter2",
-            ".muster.yaml", "items: {cart-prod.yml: {secret: true}}");
+    String label = followLabel("cart.yml", "size: 2", "cart/banner.txt", "Size ${size}");
     String spring = "/ns/" + namespace + "/spring/cart/prod/next";
 
-    var environment = given().header("Muster-Client", "cart-1").get(spring).jsonPath();
+    var environment = given().get(spring).jsonPath();
     assertEquals(repository.git("rev-parse", "next"), environment.getString("version"));
-    assertEquals("[[password:hunter2], [size:2]]", environment.getString("propertySources.source"));
+    assertEquals("[[size:2]]", environment.getString("propertySources.source"));
     assertEquals("Size 2", given().get(spring + "/banner.txt").asString());
     assertEquals("size: 2", ok("config", "get", "cart.yml", "-n", label).out());
-    assertEquals("password: hunter2", ok("config", "get", "cart-prod.yml", "-n", label).out());
     assertContains("cart/banner.txt", ok("config", "list", "-n", label).out());
     JsonNode status = ok("source", "status", "--json", "-n", label).json();
     assertEquals("synced 0", status.path("state").asText() + " " + status.path("driftCount"));
     Await.until(
-        "the client is current",
+        Duration.ofSeconds(30),
+        () -> "the client is current: " + ok("app", "list", "-n", label).out(),
         () -> ok("app", "list", "-n", label).out().matches("(?s).*cart +current +1.*"));
 
     String edit = file("cart.yml", "size: 3");

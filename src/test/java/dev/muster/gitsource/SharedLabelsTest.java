@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
 import dev.muster.config.label.LabelFeed;
 import dev.muster.config.label.SharedLabel;
@@ -90,6 +92,10 @@ class SharedLabelsTest extends LabelFixture {
     tick();
     assertEquals(item("v1", "cart.yml").data(), item("v2", "cart.yml").data());
     assertEquals("on: main", reveal("v2", "cart.yml"));
+    var configs = new EffectiveConfigs(secrets);
+    var client = ClientSpec.of(namespace("next"), "cart", List.of());
+    assertEquals(List.of("cart.yml"), configs.layers(store.local(), client).withheld());
+    assertTrue(configs.layers(store.local(), client, item -> true).layers().get(0).isSecret());
     assertEquals("on: next", reveal("next", "cart.yml"));
     Map<String, Node> first = objects();
 
