@@ -13,6 +13,7 @@ import dev.muster.config.change.source.PendingChange.Obstacle;
 import dev.muster.config.change.source.Reconciler;
 import dev.muster.config.history.Origin.GitCommit;
 import dev.muster.config.item.Publication;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
@@ -111,13 +112,36 @@ final class SourceSync {
     boolean isRoutine =
         !atStart.isTriggered() && before.status().failure() == null && !needsFiles(before);
     try (fetch) {
-      new LabelNamespaces(store, before.source()).update(fetch);
+      new LabelNamespaces(store, secrets, before.source()).update(fetch);
       SourceFiles files = fetch.files(latest, isRoutine);
-      if (files != null) {
+      if (files != null && SharedLabel.find(store.local(), namespace) != null) {
+        applyToLabel(files);
+      } else if (files != null) {
         LinkSecrets.encrypt(new SecretCopies(store, secrets), progress(store.local()), files);
         apply(fetch::stepsTo, files);
       }
     }
+  }
+
+  private void applyToLabel(SourceFiles files) {
+    fetched = files.commit();
+    SourceProgress progress = progress(store.local());
+    new LabelSync(store, secrets, progress, files)
+        .publish(
+            warnings ->
+                statusChanges(
+                    progress.source(),
+                    new SourceStatus(
+                        files.commit(),
+                        files.commit(),
+                        null,
+                        warnings,
+                        false,
+                        List.of(),
+                        List.of(),
+                        null,
+                        atStart.trigger()),
+                    null));
   }
 
   /** Returns whether the commit must be planned even if its files have been seen before. */
@@ -290,9 +314,7 @@ final class SourceSync {
     record(source, before.withResult(report.failure(), atStart.trigger()), backlog, changes);
   }
 
-  /**
-   * Writes a status unless it is the one that is stored. If it ends a failure, tells the webhooks.
-   */
+  /** Writes a status and a backlog, unless they are the ones that are stored. */
   private void record(Source source, SourceStatus recorded, Backlog backlog, List<Change> more) {
     State state = store.local();
     SourceStatus status = recorded.following(backlog, state);
@@ -300,11 +322,18 @@ final class SourceSync {
       return;
     }
     List<Change> changes = new ArrayList<>(more);
-    changes.addAll(source.putStatus(status, backlog));
+    changes.addAll(statusChanges(source, status, backlog));
+    RejectedException.requireDone(store.submit(new Command.Transact(List.of(), changes)).join());
+  }
+
+  /** Returns the changes that store a status and, if it ends a failure, tell the webhooks. */
+  private List<Change> statusChanges(
+      Source source, SourceStatus status, @Nullable Backlog backlog) {
+    List<Change> changes = new ArrayList<>(source.putStatus(status, backlog));
     Commit latest = status.latest();
     if (source.status().failure() != null && status.failure() == null && latest != null) {
-      changes.addAll(Outbox.emit(state, FailureReport.recovery(source, latest)));
+      changes.addAll(Outbox.emit(store.local(), FailureReport.recovery(source, latest)));
     }
-    RejectedException.requireDone(store.submit(new Command.Transact(List.of(), changes)).join());
+    return changes;
   }
 }

@@ -9,6 +9,7 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -18,19 +19,11 @@ import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LabelNamespacesTest extends SourceFixture {
-  private static final Map<String, ?> ALL = Map.of("labels", List.of("*"));
-
-  @BeforeEach
-  void commitToMain() {
-    repository.commit("First", "cart.yml", "on: main");
-  }
-
+class LabelNamespacesTest extends LabelFixture {
   @Test
   void branchesAndTagsComeChangeAndGo() {
     commitTo("release/2", "on: slash");
@@ -47,7 +40,7 @@ class LabelNamespacesTest extends SourceFixture {
     repository.git("branch", "-D", "release-2");
     sync();
     assertEquals("on: next", cart("release/2"));
-    assertFalse(NamespaceNodes.exists(store.local(), LabelNamespaces.name(NS, "release-2")));
+    assertFalse(NamespaceNodes.exists(store.local(), SharedLabel.namespace(NS, "release-2")));
 
     sources.delete(NS).join();
     tick();
@@ -90,7 +83,7 @@ class LabelNamespacesTest extends SourceFixture {
 
   @Test
   void aNamespaceInUseIsNotTakenOver() {
-    String name = LabelNamespaces.name(NS, "b");
+    String name = SharedLabel.namespace(NS, "b");
     done(new Namespaces(store).put(name, "", NONE));
     sources.put(name, settings(Map.of()), SourceWriter.CredentialUpdate.NONE).join();
     repository.git("branch", "b");
@@ -102,9 +95,9 @@ class LabelNamespacesTest extends SourceFixture {
   @Test
   void anEmptyNamespaceIsAdoptedOnlyIfTheSourceCreatedIt() {
     var namespaces = new Namespaces(store);
-    done(namespaces.put(LabelNamespaces.name(NS, "foreign"), "", NONE));
+    done(namespaces.put(SharedLabel.namespace(NS, "foreign"), "", NONE));
     String description = "A label of '" + NS + "'. It is deleted with its branch or tag.";
-    done(namespaces.put(LabelNamespaces.name(NS, "own"), description, NONE));
+    done(namespaces.put(SharedLabel.namespace(NS, "own"), description, NONE));
     repository.git("branch", "foreign");
     repository.git("branch", "own");
     followWith(ALL);
@@ -118,7 +111,7 @@ class LabelNamespacesTest extends SourceFixture {
     followWith(ALL);
     tick();
     assertTrue(
-        Content.of(Configs.find(store.local(), LabelNamespaces.name(NS, "old"), "cart.yml"))
+        Content.of(Configs.find(store.local(), SharedLabel.namespace(NS, "old"), "cart.yml"))
             .isEncrypted());
   }
 
@@ -133,7 +126,7 @@ class LabelNamespacesTest extends SourceFixture {
 
     makeSecret("cart.yml");
     tick();
-    String name = LabelNamespaces.name(NS, "feature");
+    String name = SharedLabel.namespace(NS, "feature");
     Content copy = Content.of(Configs.find(store.local(), name, "cart.yml"));
     assertTrue(copy.isEncrypted());
     assertEquals(
@@ -154,7 +147,7 @@ class LabelNamespacesTest extends SourceFixture {
     sync();
 
     var configs = new EffectiveConfigs(secrets);
-    String name = LabelNamespaces.name(NS, "next");
+    String name = SharedLabel.namespace(NS, "next");
     assertEquals(
         1, configs.layers(store.local(), ClientSpec.of(name, "pay", List.of())).layers().size());
     var failure =
@@ -163,30 +156,5 @@ class LabelNamespacesTest extends SourceFixture {
             () -> configs.layers(store.local(), ClientSpec.of(name, "cart", List.of())));
     assertEquals(ErrorCode.NOT_FOUND, failure.code());
     assertIdle();
-  }
-
-  private void commitTo(String branch, String cart) {
-    repository.git(
-        "checkout",
-        "-q",
-        "-B",
-        branch,
-        repository.git("branch", "--list", branch).isEmpty() ? "main" : branch);
-    repository.commit("Change", "cart.yml", cart);
-    repository.git("checkout", "-q", "main");
-  }
-
-  /** Lets the owner poll, and then the labels that it has triggered sync. */
-  private void sync() {
-    poll();
-    tick();
-  }
-
-  private Set<String> labels() {
-    return LabelNamespaces.find(store.local(), NS).keySet();
-  }
-
-  private String cart(String label) {
-    return Configs.find(store.local(), LabelNamespaces.name(NS, label), "cart.yml").data().utf8();
   }
 }

@@ -34,6 +34,9 @@ public final class HistoryReaper implements LeaderTask {
 
   static final int IN_FLIGHT_MAX = 64;
 
+  /** The change records of a namespace that one pass decodes. */
+  private static final int RECORDS_READ_MAX = 500;
+
   /** Releases deleted from one history per transaction. The next pass deletes more. */
   static final int RELEASE_BATCH_MAX = 100;
 
@@ -181,6 +184,9 @@ public final class HistoryReaper implements LeaderTask {
     Node all = state.tree().find(path);
     List<Change> deletions = new ArrayList<>();
     int aborted = 0;
+    // Each pass reads another slice of the published ones.
+    int slices = all == null ? 1 : 1 + all.children().size() / RECORDS_READ_MAX;
+    long index = nextPassMillis / PASS_INTERVAL_MILLIS;
     for (var entry :
         all == null
             ? Set.<Map.Entry<String, Node>>of()
@@ -189,8 +195,10 @@ public final class HistoryReaper implements LeaderTask {
       long revision = node.stat().createdRevision();
       boolean isRetained =
           ChangeRecord.hasReleases(node)
-              ? ChangeRecord.read(node).items().stream()
-                  .anyMatch(item -> Releases.createdBy(state, namespace, item, revision) != null)
+              ? index++ % slices != 0
+                  || ChangeRecord.read(node).items().stream()
+                      .anyMatch(
+                          item -> Releases.createdBy(state, namespace, item, revision) != null)
               : ++aborted <= ConfigLimits.RETAINED_ABORTS_MAX
                   && clock.ageMillis(node.stat().createdMillis())
                       < TimeUnit.DAYS.toMillis(ConfigLimits.REQUEST_RETENTION_DAYS);

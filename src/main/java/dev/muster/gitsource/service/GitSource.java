@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.history.Origin;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.gitsource.LabelNamespaces;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceProgress;
@@ -145,6 +146,9 @@ public record GitSource(
             : proposal == null ? 0 : proposal.request();
     SourceStatus.Failure failure = withItems ? status.failure() : null;
     var drift = whole.drift(state);
+    if (SharedLabel.find(state, source.namespace()) != null) {
+      drift.clear(); // Nobody can edit its items.
+    }
     drift.keySet().removeIf(settings.excludedItems());
     return new GitSource(
         source.namespace(),
@@ -181,7 +185,9 @@ public record GitSource(
             .map(change -> UnpublishedChange.of(whole.backlog(), change, withItems))
             .toList(),
         withItems
-            ? Stream.concat(source.labelWarnings().stream(), progress.warnings().stream()).toList()
+            ? Stream.concat(
+                    LabelNamespaces.warnings(state, source).stream(), progress.warnings().stream())
+                .toList()
             : List.of(),
         drift.size(),
         drift.entrySet().stream()

@@ -40,7 +40,10 @@ public enum Feature {
   PROCESSES(10),
 
   /** Allows the records of changes, and several changes of one source in progress at once. */
-  CHANGE_RECORDS(11);
+  CHANGE_RECORDS(11),
+
+  /** Allows Spring labels that share their files instead of having items of their own. */
+  SHARED_LABELS(13);
 
   private final int number;
 
