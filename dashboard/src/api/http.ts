@@ -91,6 +91,22 @@ let newestRevision = 0;
 /** The lowest revision of any response so far, or undefined before the first read. */
 let oldestRevision: number | undefined;
 
+/** The identity of the cluster that those revisions belong to. */
+let cluster: string | undefined;
+
+/** Fires `change` when the address leads to another cluster, so that all loaded data is void. */
+export const clusterEvents = new EventTarget();
+
+/** Records the cluster that has responded, and forgets the revisions of the previous one. */
+function recordCluster(response: Response): void {
+  const previous = cluster;
+  cluster = response.headers.get("Muster-Cluster") ?? previous;
+  if (previous === undefined || previous === cluster) return;
+  newestRevision = 0;
+  oldestRevision = undefined;
+  clusterEvents.dispatchEvent(new Event("change"));
+}
+
 /** Returns the revision to watch from, so that no loaded data misses a change. */
 export async function watchStartRevision(): Promise<number> {
   return oldestRevision ?? (await call("GET", "cluster")).revision;
@@ -151,6 +167,7 @@ function headersOf(request: Request, options: RequestOptions): Headers {
   if (request.method === "GET" && newestRevision > 0) {
     headers.set("Muster-Min-Revision", String(newestRevision));
   }
+  if (cluster !== undefined) headers.set("Muster-Cluster", cluster);
   // A compressing proxy turns "42" into W/"42". The revision is the same, but If-Match rejects weak tags.
   const tag = headers.get("If-Match");
   if (tag?.startsWith("W/")) headers.set("If-Match", tag.slice(2));
@@ -178,7 +195,18 @@ async function problemOf(response: Response): Promise<ApiProblem> {
 /** The default timeout of a read. A hung server keeps the connection open indefinitely. */
 const TIMEOUT_MILLIS = 15_000;
 
+/** Sends a request. If another cluster refuses a read, sends it once more for that cluster. */
 async function send(request: Request, options: RequestOptions): Promise<Response> {
+  try {
+    return await sendOnce(request, options);
+  } catch (failure) {
+    const hasMoved = failure instanceof ApiProblem && failure.code === "wrong-cluster";
+    if (hasMoved && request.method === "GET") return sendOnce(request, options);
+    throw failure;
+  }
+}
+
+async function sendOnce(request: Request, options: RequestOptions): Promise<Response> {
   const timeout = new AbortController();
   // Writes have no timeout, because only the response reveals whether they were applied.
   const timeoutMillis =
@@ -198,6 +226,7 @@ async function send(request: Request, options: RequestOptions): Promise<Response
   } finally {
     clearTimeout(timer);
   }
+  recordCluster(response);
   if (!response.ok) throw await problemOf(response);
   return response;
 }

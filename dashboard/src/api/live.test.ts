@@ -124,3 +124,27 @@ test("disconnects in a hidden tab and resumes when it is visible", async () => {
   expect(sources).toHaveLength(2);
   expect(newest().url).toContain("from=8");
 });
+
+test("starts over when the address leads to another cluster", async () => {
+  const serve = (cluster: string, revision: number) =>
+    vi.stubGlobal("fetch", (_: Request, init: { headers: Headers }) => {
+      const isOwn = (init.headers.get("Muster-Cluster") ?? cluster) === cluster;
+      return Promise.resolve(
+        new Response(isOwn ? "{}" : '{"code":"wrong-cluster"}', {
+          status: isOwn ? 200 : 412,
+          headers: { "Muster-Cluster": cluster, "Muster-Revision": String(revision) },
+        }),
+      );
+    });
+  serve("east", 8);
+  newest().emit("bookmark", 8);
+  newest().fail(false);
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(resets).toBe(0);
+
+  serve("west", 3);
+  newest().fail(false);
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(resets).toBe(1);
+  expect(newest().url).toContain("from=3");
+});

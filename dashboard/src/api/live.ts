@@ -1,4 +1,11 @@
-import { apiUrl, recordRevision, resetWatchStart, watchStartRevision } from "./http";
+import {
+  apiUrl,
+  call,
+  clusterEvents,
+  recordRevision,
+  resetWatchStart,
+  watchStartRevision,
+} from "./http";
 
 /** A change of the tree, as sent by the watch stream. */
 export interface TreeEvent {
@@ -82,11 +89,13 @@ export class LiveStream {
 
   private start(): void {
     document.addEventListener("visibilitychange", this.onVisibilityChange);
+    clusterEvents.addEventListener("change", this.onClusterChange);
     this.open();
   }
 
   private stop(): void {
     document.removeEventListener("visibilitychange", this.onVisibilityChange);
+    clusterEvents.removeEventListener("change", this.onClusterChange);
     clearTimeout(this.hiddenTimer);
     this.close();
   }
@@ -97,9 +106,13 @@ export class LiveStream {
     else if (this.source === undefined) this.open();
   };
 
+  private readonly onClusterChange = (): void => this.reset();
+
   private open(): void {
     this.close();
     const attempt = ++this.attempt;
+    // An EventSource cannot name its cluster, so a plain read detects that it has changed.
+    if (this.lastRevision > 0) call("GET", "cluster").catch(() => undefined);
     const from = this.lastRevision > 0 ? Promise.resolve(this.lastRevision) : watchStartRevision();
     from.then(
       (revision) => {

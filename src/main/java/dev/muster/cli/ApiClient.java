@@ -23,14 +23,22 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to one of several servers. Reads fail over; writes only if never sent. */
+/**
+ * Sends requests to one of several servers. Reads fail over; writes only if never sent.
+ *
+ * <p>Each request names the cluster of the earlier responses. If the servers now belong to another
+ * cluster, one request fails with {@code wrong-cluster}, so that no command carries a revision or a
+ * request's number over to it. Later requests go to the new cluster.
+ */
 final class ApiClient {
+  static final String WRONG_CLUSTER = "wrong-cluster";
   static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<URI> servers;
   private final Supplier<@Nullable String> token;
   private final HttpClient http;
   private volatile int current;
+  private volatile String cluster = "";
 
   /** Creates a client. It asks for the token before each request, because a file may rotate. */
   ApiClient(List<URI> servers, Supplier<@Nullable String> token, @Nullable Path caFile) {
@@ -45,6 +53,11 @@ final class ApiClient {
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(3));
     return (caFile == null ? builder : builder.sslContext(sslContextTrusting(caFile))).build();
+  }
+
+  /** Returns the identity of the cluster, or an empty string if no response has had one. */
+  String cluster() {
+    return cluster;
   }
 
   JsonNode json(ApiRequest request) {
@@ -110,6 +123,8 @@ final class ApiClient {
       throw new CliException("The token must be one word of printable ASCII.", 401);
     }
     request.header("Authorization", bearer == null ? null : "Bearer " + bearer);
+    String named = cluster;
+    request.header("Muster-Cluster", named.isEmpty() ? null : named);
     for (int attempt = 1; ; attempt++) {
       int index = current;
       URI server = servers.get(index);
@@ -118,10 +133,18 @@ final class ApiClient {
       try {
         var response =
             http.send(request.toHttpRequest(server), HttpResponse.BodyHandlers.ofInputStream());
-        if (response.statusCode() < 300 || response.statusCode() == 304) {
+        if (named.isEmpty()) {
+          response.headers().firstValue("Muster-Cluster").ifPresent(identity -> cluster = identity);
+        }
+        if (response.statusCode() >= 300 && response.statusCode() != 304) {
+          failure = error(response);
+        } else if (request.isIdlePoll(response.statusCode())
+            && response.headers().firstValue("Muster-Cut-Off").isPresent()) {
+          response.body().close();
+          failure = new CliException(server + " is cut off from its cluster.");
+        } else {
           return response;
         }
-        failure = error(response);
       } catch (ConnectException | HttpConnectTimeoutException e) {
         repeatable = true;
         failure = new CliException("Cannot connect to " + server + ". Check --url or MUSTER_URL.");
@@ -130,6 +153,13 @@ final class ApiClient {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new CliException("Interrupted.");
+      }
+      if (failure.hasCode(WRONG_CLUSTER)) {
+        if (attempt < servers.size()) {
+          current = (index + 1) % servers.size();
+          continue; // Another server may still belong to the cluster.
+        }
+        cluster = failure.problem().path("cluster").asText();
       }
       if (failure.isTransient()) {
         current = (index + 1) % servers.size();

@@ -18,6 +18,7 @@ final class ApiRequest {
   private final HttpRequest.Builder builder =
       HttpRequest.newBuilder().timeout(Duration.ofSeconds(30)).header("User-Agent", "muster-cli");
   private BodyPublisher body = BodyPublishers.noBody();
+  private boolean waits;
 
   ApiRequest(String method, String... segments) {
     this.method = method;
@@ -80,12 +81,18 @@ final class ApiRequest {
 
   /** Asks the server to wait, but for less time than proxies usually allow. */
   ApiRequest waiting(long seconds) {
+    waits = true;
     long capped = Math.max(0, Math.min(seconds, 30));
     return header("Prefer", "wait=" + capped).timeout(Duration.ofSeconds(capped + 15));
   }
 
   boolean isRead() {
     return method.equals("GET");
+  }
+
+  /** Returns whether a response means that this long poll has ended without news. */
+  boolean isIdlePoll(int status) {
+    return waits && (status == 304 || target.toString().equals("/api/v1/poll"));
   }
 
   HttpRequest toHttpRequest(URI server) {

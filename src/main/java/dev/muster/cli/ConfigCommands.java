@@ -183,6 +183,10 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
               ApiClient.JSON.createObjectNode().put("name", item).put("revision", 0), "");
           terminal.note(item + " does not exist. Waiting for it.");
           etag = ABSENT;
+        } else if (failure.hasCode(ApiClient.WRONG_CLUSTER)) {
+          terminal.note(String.valueOf(failure.getMessage()));
+          Thread.sleep(1_000);
+          etag = ABSENT;
         } else if (failure.isTransient() && etag != null) {
           terminal.note("Retrying: " + failure.getMessage());
           Thread.sleep(1_000);

@@ -28,6 +28,9 @@ final class FolderSource implements SyncSource {
   private final Map<String, Item> items = new TreeMap<>();
   private String etag = "";
 
+  /** The cluster that the items' revisions belong to. */
+  private String cluster = "";
+
   /**
    * Creates a source.
    *
@@ -51,6 +54,10 @@ final class FolderSource implements SyncSource {
       var first = api.send(listing().param("limit", 1).linearizable());
       first.body().close();
       etag = ApiClient.etag(first);
+      if (!cluster.equals(api.cluster())) {
+        cluster = api.cluster();
+        items.clear();
+      }
       Set<String> names = new TreeSet<>();
       api.list("items", () -> listing().linearizable())
           .forEach(item -> names.add(item.path("name").asText()));

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "lock",
     description = "Run a command while holding a lock.",
-    footer = "%nThe command gets MUSTER_FENCING_TOKEN, and is stopped if the lock is lost.",
+    footer =
+        "%nThe command gets MUSTER_FENCING_TOKEN and MUSTER_FENCING_CLUSTER.%nIt is stopped if the lock is lost.",
     showEndOfOptionsDelimiterInUsageHelp = true)
 final class LockCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "LOCK")
@@ -74,6 +75,7 @@ final class LockCommand implements Callable<Integer> {
     }
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     builder.environment().put("MUSTER_FENCING_TOKEN", Long.toString(lease.token()));
+    builder.environment().put("MUSTER_FENCING_CLUSTER", lease.cluster());
     Process process = start(builder);
     while (!process.waitFor(100, TimeUnit.MILLISECONDS)) {
       if (!lease.isValid()) {

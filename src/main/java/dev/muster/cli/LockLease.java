@@ -15,6 +15,7 @@ final class LockLease {
   private final String lock;
   private final Duration ttl;
   private final JsonNode session;
+  private final String cluster;
   private final Scheduler heartbeats = new Scheduler("muster-lock");
   private volatile long token;
   private volatile long confirmedNanos;
@@ -35,6 +36,7 @@ final class LockLease {
                         ttl.toSeconds(),
                         "owner",
                         "muster lock, process " + ProcessHandle.current().pid())));
+    cluster = api.cluster();
     heartbeats.repeatAtFixedRate(ttl.dividedBy(8), this::renew);
   }
 
@@ -61,6 +63,11 @@ final class LockLease {
       remaining = Duration.between(Instant.now(), deadline).toSeconds();
     } while (remaining > 0);
     return false;
+  }
+
+  /** Returns the identity of the cluster in which the token is valid. */
+  String cluster() {
+    return cluster;
   }
 
   long token() {

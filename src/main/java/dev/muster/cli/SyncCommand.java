@@ -128,17 +128,24 @@ final class SyncCommand implements Callable<Integer> {
     SyncSource source = source(api);
     SyncDirectory files = new SyncDirectory(directory, permissions());
     boolean started = false;
+    String cluster = "";
     for (int failures = 0; ; ) {
       boolean hasRead = false;
       try {
         SyncSource.Snapshot snapshot = source.read();
         hasRead = true;
-        if (!started && snapshot.revisions().isEmpty()) {
+        boolean isNewCluster = !cluster.equals(api.cluster());
+        // A cluster that is still being set up must not empty the directory.
+        if ((!started || isNewCluster) && snapshot.revisions().isEmpty()) {
           throw new CliException(
               (app == null ? "There are no items to write" : "No item configures '" + app + "'")
                   + " in namespace '"
                   + connection.namespace()
                   + "'.");
+        }
+        if (isNewCluster) {
+          cluster = api.cluster();
+          applied.replaceAll((item, revision) -> 0L);
         }
         String problem = snapshot.problem();
         if (problem != null) {
@@ -155,7 +162,7 @@ final class SyncCommand implements Callable<Integer> {
           }
           started = true;
           failures = 0;
-        } while (!source.awaitChange());
+        } while (!source.awaitChange() && cluster.equals(api.cluster()));
       } catch (CliException | IOException e) {
         CliException failure = Cli.describe(e);
         // At the start, only an unavailable server is worth waiting for.

@@ -159,6 +159,7 @@ public enum ErrorCode {
   REVISION_CONFLICT(412, "Revision conflict"),
   VERSION_CONFLICT(412, "Version conflict"),
   STALE_TOKEN(412, "Stale token"),
+  WRONG_CLUSTER(412, "Wrong cluster"),
   INVALID_SECRET(403, "Wrong session secret"),
 
   // The cluster

@@ -46,6 +46,7 @@ public final class Call {
   private volatile boolean revealedSecret;
   private volatile boolean filtered;
   private volatile Duration waited = Duration.ZERO;
+  private volatile boolean leavesCutOffNode;
 
   public Call(Policy policy, Caller caller) {
     this.policy = policy;
@@ -335,6 +336,15 @@ public final class Call {
 
   public void markWaited(Duration timeout) {
     waited = timeout;
+  }
+
+  /** Records that the caller wants a poll or stream to end when this node is cut off. */
+  public void markLeavesCutOffNode() {
+    leavesCutOffNode = true;
+  }
+
+  public boolean leavesCutOffNode() {
+    return leavesCutOffNode;
   }
 
   Address auditAddressOr(Address defaultAddress) {

@@ -76,11 +76,16 @@ record ApolloRelease(List<SelectedItem> items, long version) {
     return isProperties() ? asProperties() : text(winningItem());
   }
 
-  /** Includes the names, because items that were published together share a revision. */
+  /**
+   * Includes the names, because items that were published together share a revision, and the
+   * contents, because another cluster uses the same revisions for other contents.
+   */
   private UUID fingerprint() {
     String revisions =
         items.stream()
-            .map(item -> item.revision() + " " + item.name())
+            .map(
+                item ->
+                    item.revision() + " " + item.content().data().hashCode() + " " + item.name())
             .collect(Collectors.joining("\n"));
     return UUID.nameUUIDFromBytes(revisions.getBytes(StandardCharsets.UTF_8));
   }

@@ -19,10 +19,16 @@ import java.util.function.Function;
 /**
  * Runs a read with Consul's consistency modes and blocking.
  *
+ * @param staleMax how far behind a node without a leader may be and still respond, or zero for any
  * @param index the {@code X-Consul-Index} that the client has, or 0 to respond at once
  */
 public record ConsulQuery(
-    ReplicaStatus replica, boolean stale, boolean consistent, long index, Duration timeout) {
+    ReplicaStatus replica,
+    boolean stale,
+    Duration staleMax,
+    boolean consistent,
+    long index,
+    Duration timeout) {
   /**
    * Longer waits end early, before the connection's idle timeout. Clients then repeat the query.
    */
@@ -42,12 +48,15 @@ public record ConsulQuery(
     Duration staleMax = GoDuration.parse("max_stale", exchange.parameter("max_stale", "0"));
     return new ConsulQuery(
         replica,
-        stale
-            && (staleMax.isZero()
-                || replica.leaderContact().timeWithoutLeader().compareTo(staleMax) <= 0),
+        stale && isWithin(staleMax, replica.staleness(replica.leaderContact())),
+        staleMax,
         exchange.has("consistent"),
         index < 0 ? Long.MAX_VALUE : index,
         wait.isZero() || wait.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : wait);
+  }
+
+  private static boolean isWithin(Duration staleMax, Duration staleness) {
+    return staleMax.isZero() || staleness.compareTo(staleMax) <= 0;
   }
 
   /** Parses an unsigned 64-bit parameter, which is 0 if absent. */
@@ -92,15 +101,16 @@ public record ConsulQuery(
   }
 
   /**
-   * Returns the leader contact, and fails a query that is not stale if there is no leader. This
-   * also applies to a query that has only waited on local data.
+   * Returns the leader contact. Without a leader, fails a query that is not stale or has become too
+   * stale. This also applies to a query that has only waited on local data.
    */
   private ReplicaStatus.LeaderContact leaderContact() {
     ReplicaStatus.LeaderContact leader = replica.leaderContact();
-    if (!stale && !leader.hasLeader()) {
+    Duration staleness = replica.staleness(leader);
+    if (!leader.hasLeader() && !(stale && isWithin(staleMax, staleness))) {
       throw new MusterException(ErrorCode.UNAVAILABLE, "No cluster leader");
     }
-    return leader;
+    return new ReplicaStatus.LeaderContact(leader.hasLeader(), staleness);
   }
 
   private <T> Uni<Versioned<T>> block(Function<ReadOptions, Uni<Versioned<T>>> read) {

@@ -27,6 +27,11 @@ public interface HttpProtocol {
     return true;
   }
 
+  /** Returns whether requests and responses have the {@link ClusterHeaders}. */
+  default boolean hasClusterHeaders() {
+    return false;
+  }
+
   /** Returns the largest Content-Length that the request may declare. */
   default int bodyBytesMax(HttpServerRequest request) {
     return RequestLimits.BODY_BYTES_MAX;

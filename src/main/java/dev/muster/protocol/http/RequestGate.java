@@ -130,6 +130,9 @@ public class RequestGate {
   }
 
   private void admit(RoutingContext context, HttpProtocol protocol) {
+    if (protocol.hasClusterHeaders()) {
+      ClusterHeaders.addToResponse(context, replica);
+    }
     Forwarding forwarding =
         proxies.resolve(HttpCalls.peerAddress(context), context.request().headers());
     if (forwarding != null) {
@@ -149,6 +152,10 @@ public class RequestGate {
         .with(
             credentials -> {
               try {
+                if (protocol.hasClusterHeaders()) {
+                  // Comes first, because the caller's credentials may be the other cluster's too.
+                  ClusterHeaders.requireThisCluster(context, replica);
+                }
                 call.authenticate(credentials);
                 // A route replaces this tag. Without one, as for OPTIONS, it would be the raw path.
                 tagMetrics("/other");

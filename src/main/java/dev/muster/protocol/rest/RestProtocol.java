@@ -7,6 +7,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.PushSignature;
 import dev.muster.protocol.http.Authenticator;
+import dev.muster.protocol.http.ClusterHeaders;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.HttpProtocol;
@@ -64,6 +65,11 @@ public class RestProtocol implements HttpProtocol {
   }
 
   @Override
+  public boolean hasClusterHeaders() {
+    return true;
+  }
+
+  @Override
   public int bodyBytesMax(HttpServerRequest request) {
     String path = request.path();
     if (path.endsWith("/import") || path.endsWith("/restore")) {
@@ -102,6 +108,9 @@ public class RestProtocol implements HttpProtocol {
   @Override
   public void dispatch(RoutingContext context) {
     if (context.request().method() != HttpMethod.OPTIONS) {
+      if (ClusterHeaders.namesCluster(context.request()) && isRead(context.request())) {
+        HttpCalls.call(context).markLeavesCutOffNode();
+      }
       Headers.hideAccept(context);
       context.next();
       return;
@@ -115,6 +124,10 @@ public class RestProtocol implements HttpProtocol {
         context, HttpResult.of(204).withHeader("Allow", String.join(", ", allowed)));
   }
 
+  private static boolean isRead(HttpServerRequest request) {
+    return request.method() == HttpMethod.GET || request.path().equals("/api/v1/poll");
+  }
+
   @Override
   public MusterException unmatched(HttpServerRequest request) {
     Set<String> allowed = endpoints.methodsAt(request.path());
@@ -126,11 +139,14 @@ public class RestProtocol implements HttpProtocol {
             .header("Allow", String.join(", ", allowed));
   }
 
-  /** Encodes the error as problem details, and audits it if no service saw the request. */
+  /**
+   * Encodes the error as problem details, and audits it if no service saw the request. A request
+   * for another cluster is not audited, because every client sends some after a failover.
+   */
   @Override
   public HttpResult reject(RoutingContext context, MusterException error) {
     Call call = HttpCalls.find(context);
-    if (call != null && call.operation() == null) {
+    if (call != null && call.operation() == null && error.code() != ErrorCode.WRONG_CLUSTER) {
       String query = Query.nullIfMalformed(context.request().query());
       call.attributedTo(Query.peek(query, "author", ""), Query.peek(query, "message", ""));
       HttpResultWriter.holdUntil(

@@ -5,6 +5,8 @@ import dev.muster.error.MusterException;
 import dev.muster.service.Errors;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.WaitingCalls;
+import dev.muster.store.replicated.ClusterIdentity;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
@@ -33,6 +35,8 @@ public class ReplicaStatus {
   /** An election that takes longer is an outage, even if enough voters are reachable. */
   private static final Duration ELECTION_MAX = Duration.ofSeconds(5);
 
+  private static final Duration UNKNOWN_STALENESS = Duration.ofNanos(Long.MAX_VALUE);
+
   private static final LeaderContact IN_CONTACT = new LeaderContact(true, Duration.ZERO);
 
   private final ReplicatedStore store;
@@ -40,14 +44,15 @@ public class ReplicaStatus {
   private volatile long lastContactNanos;
   private volatile boolean hadLeader;
   private volatile boolean hasEverHadLeader;
+  private volatile boolean isCutOff;
 
   /** The reads that wait for the leader, and should stop waiting if an outage begins. */
   private final Set<UniEmitter<?>> waitingReads = ConcurrentHashMap.newKeySet();
 
   @Inject
-  ReplicaStatus(ReplicatedStore store, Vertx vertx) {
+  ReplicaStatus(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
     this(store, System::nanoTime);
-    vertx.setPeriodic(SAMPLE_MILLIS, timer -> sample());
+    vertx.setPeriodic(SAMPLE_MILLIS, timer -> sample(waiting));
   }
 
   public ReplicaStatus(ReplicatedStore store, LongSupplier clockNanos) {
@@ -81,8 +86,28 @@ public class ReplicaStatus {
     return new LeaderContact(false, Duration.ofNanos(Math.max(0, now - lastContactNanos)));
   }
 
-  private void sample() {
-    if (isInOutage()) {
+  /**
+   * Returns how far this node's state may be behind the cluster's. A node that has had no leader
+   * since it started cannot know, and reports the longest time that Consul's API can express.
+   */
+  public Duration staleness(LeaderContact contact) {
+    return contact.hasLeader || hasEverHadLeader ? contact.timeWithoutLeader : UNKNOWN_STALENESS;
+  }
+
+  /** Returns whether the latest sample found this node {@linkplain #isInOutage in an outage}. */
+  public boolean isCutOff() {
+    return isCutOff;
+  }
+
+  /** See {@link ClusterIdentity#of}. */
+  public String clusterIdentity() {
+    return ClusterIdentity.of(store.local());
+  }
+
+  private void sample(WaitingCalls waiting) {
+    isCutOff = isInOutage();
+    waiting.setCutOff(isCutOff);
+    if (isCutOff) {
       waitingReads.forEach(read -> read.fail(unavailable("This node has no quorum.")));
     }
   }

@@ -30,6 +30,7 @@ public class WaitingCalls {
   private final Set<Ticket> tickets = ConcurrentHashMap.newKeySet();
   private final ConcurrentHashMap<String, Integer> byAddress = new ConcurrentHashMap<>();
   private volatile boolean draining;
+  private volatile boolean cutOff;
 
   /** The registration of one waiting call. Its callbacks run on any thread. */
   public final class Ticket {
@@ -48,10 +49,13 @@ public class WaitingCalls {
       call.reauthorize();
     }
 
-    /** Runs the callback, possibly twice, when the node is stopping. */
+    /**
+     * Runs the callback, possibly twice, when the node is stopping, or when it is cut off and the
+     * caller would rather use another node.
+     */
     public void whenDraining(Runnable callback) {
       whenDraining = callback;
-      if (draining) {
+      if (draining || (cutOff && call.leavesCutOffNode())) {
         callback.run();
       }
     }
@@ -148,6 +152,17 @@ public class WaitingCalls {
     draining = enabled;
     if (enabled) {
       tickets.forEach(ticket -> ticket.whenDraining.run());
+    }
+  }
+
+  /** While this node is cut off, ends the waits of callers that would rather use another node. */
+  public void setCutOff(boolean isCutOff) {
+    boolean begins = isCutOff && !cutOff;
+    cutOff = isCutOff;
+    if (begins) {
+      tickets.stream()
+          .filter(ticket -> ticket.call.leavesCutOffNode())
+          .forEach(ticket -> ticket.whenDraining.run());
     }
   }
 

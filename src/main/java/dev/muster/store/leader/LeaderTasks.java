@@ -1,8 +1,11 @@
 package dev.muster.store.leader;
 
 import dev.muster.concurrent.Scheduler;
+import dev.muster.store.core.Change;
 import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterIdentity;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.time.Duration;
@@ -79,7 +82,11 @@ public final class LeaderTasks implements AutoCloseable {
   /** Submits a claim if none is in flight, and starts the tasks once it has succeeded. */
   private void claim(ClusterStatus status, long nowNanos) {
     if (claim == null) {
-      claim = store.submit(LeaderTerm.claim(store.local(), status.node(), status.term()));
+      State state = store.local();
+      // If the tree has no room for an identity, the tasks must still run, to free space.
+      List<Change> identity =
+          claimFailureLogged ? List.of() : ClusterIdentity.assignIfMissing(state);
+      claim = store.submit(LeaderTerm.claim(state, status.node(), status.term(), identity));
     }
     if (!claim.isDone()) {
       return;

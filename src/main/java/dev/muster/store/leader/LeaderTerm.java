@@ -8,6 +8,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +26,11 @@ public record LeaderTerm(long claimedRevision) {
    * state, because a deposed leader's delayed claim would otherwise lock out its successor.
    */
   static Command claim(State state, String node, long term) {
+    return claim(state, node, term, List.of());
+  }
+
+  /** Returns a claim that makes further changes below {@code /muster} if it succeeds. */
+  static Command claim(State state, String node, long term, List<Change> further) {
     Node last = state.tree().find(PATH);
     Guard unchanged =
         last == null
@@ -33,11 +39,11 @@ public record LeaderTerm(long claimedRevision) {
     // The fixed width lets a claim succeed at the data budget, where the tasks must run to free
     // space.
     String claim = String.format(Locale.ROOT, "%-96s", node + " term " + term);
-    return new Command.Transact(
-        List.of(unchanged),
-        List.of(
-            new Change.Ensure(PATH.parent(), NodeLifetime.persistent()),
-            new Change.Put(PATH, Bytes.utf8(claim), Change.attributes(Map.of()))));
+    List<Change> changes = new ArrayList<>();
+    changes.add(new Change.Ensure(PATH.parent(), NodeLifetime.persistent()));
+    changes.add(new Change.Put(PATH, Bytes.utf8(claim), Change.attributes(Map.of())));
+    changes.addAll(further);
+    return new Command.Transact(List.of(unchanged), changes);
   }
 
   /** Returns whether this is still the latest claim in the given state. */

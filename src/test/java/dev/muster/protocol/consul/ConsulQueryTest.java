@@ -53,6 +53,25 @@ class ConsulQueryTest {
   }
 
   @Test
+  void aNodeThatStartsWithoutALeaderExceedsEveryMaxStale() {
+    leader = null;
+    nanos = Duration.ofSeconds(1).toNanos();
+    assertThrows(MusterException.class, () -> run(true, Duration.ofDays(365), 0));
+    assertEquals(List.of("false", "9223372036854"), leaderHeaders(run(true, 0)));
+  }
+
+  @Test
+  void maxStaleCountsFromTheLastContactUntilTheResponse() {
+    run(true, 0);
+    leader = null;
+    nanos = Duration.ofSeconds(60).toNanos();
+    assertEquals(
+        List.of("false", "60000"), leaderHeaders(run(true, Duration.ofSeconds(60), VERSION)));
+    nanos = Duration.ofSeconds(61).toNanos();
+    assertThrows(MusterException.class, () -> run(true, Duration.ofSeconds(60), VERSION));
+  }
+
+  @Test
   void nonStaleQueryFailsWithoutLeader() {
     leader = null;
     assertEquals(
@@ -84,7 +103,11 @@ class ConsulQueryTest {
   }
 
   private HttpResult run(boolean stale, long index) {
-    return new ConsulQuery(replica, stale, false, index, Duration.ofMinutes(1))
+    return run(stale, Duration.ZERO, index);
+  }
+
+  private HttpResult run(boolean stale, Duration staleMax, long index) {
+    return new ConsulQuery(replica, stale, staleMax, false, index, Duration.ofMinutes(1))
         .run(
             options -> {
               waited |= options.known().contains(VERSION);

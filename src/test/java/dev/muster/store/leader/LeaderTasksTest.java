@@ -14,6 +14,8 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.RejectionReason;
 import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterIdentity;
 import dev.muster.store.replicated.ClusterMembership.Role;
 import dev.muster.store.replicated.ClusterStatus.Member;
 import dev.muster.store.replicated.LocalStore;
@@ -70,6 +72,22 @@ class LeaderTasksTest {
     int submitted = n1.submitted.size();
     tick(leaderTasks, 250);
     assertEquals(submitted, n1.submitted.size());
+  }
+
+  @Test
+  void theIdentityOutlastsLeadersButNotARestore() {
+    assertEquals("", ClusterIdentity.of(log.local()));
+    tick(leaderTasks, 0);
+    String identity = ClusterIdentity.of(log.local());
+    assertEquals(36, identity.length());
+
+    tick(n2LeaderTasks, 0);
+    assertEquals("begin", n2Task.calls.get(0));
+    assertEquals(identity, ClusterIdentity.of(log.local()));
+
+    State restored = log.local().restoredAt(1_000, 1_000_000);
+    assertEquals("", ClusterIdentity.of(restored));
+    assertEquals(1, ClusterIdentity.assignIfMissing(restored).size());
   }
 
   private Node claimNode() {

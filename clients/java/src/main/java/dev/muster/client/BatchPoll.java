@@ -4,7 +4,9 @@ import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.concurrent.Timer;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Backoff;
+import dev.muster.client.internal.transport.Call;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -111,15 +113,19 @@ final class BatchPoll {
   void startAfterRejection(MusterException rejection) {
     BatchPollRequest rejected;
     synchronized (this) {
-      rejected = newRequest();
+      rejected = newRequest(members, options.waitSeconds);
       current = rejected;
     }
     onFailure(rejected, rejection);
   }
 
-  private BatchPollRequest newRequest() {
+  private BatchPollRequest newRequest(Collection<WatchedResource> items, int waitSeconds) {
     return BatchPollRequest.of(
-        options.namespace, members, options.waitSeconds, options.timer.nowMillis());
+        options.namespace,
+        options.calls.cluster().identity(),
+        items,
+        waitSeconds,
+        options.timer.nowMillis());
   }
 
   /** Sends the next poll. Sends outside the lock, because the request may fail synchronously. */
@@ -130,7 +136,7 @@ final class BatchPoll {
       if (closed || members.isEmpty()) {
         return;
       }
-      request = newRequest();
+      request = newRequest(members, options.waitSeconds);
       current = request;
       phase = request.isLongPoll() ? Phase.PARKED : Phase.BUSY;
       needsRestart = false;
@@ -148,10 +154,14 @@ final class BatchPoll {
             .whenComplete((response, failure) -> onResponse(request, response, failure));
   }
 
-  /** Sends a request, and cancels it if {@code whileCurrent} is no longer the current one. */
+  /**
+   * Sends a request, and cancels it if {@code whileCurrent} is no longer the current one. After a
+   * move to another cluster it starts a new poll, so that the response is ignored.
+   */
   private CompletableFuture<ApiResponse> send(
       BatchPollRequest sent, BatchPollRequest whileCurrent) {
-    CompletableFuture<ApiResponse> response = options.calls.tryEachServer(sent.toCall());
+    Call call = sent.toCall();
+    CompletableFuture<ApiResponse> response = options.calls.tryEachServer(call);
     boolean isObsolete;
     synchronized (this) {
       isObsolete = current != whileCurrent;
@@ -162,7 +172,13 @@ final class BatchPoll {
     if (isObsolete) {
       response.cancel(true);
     }
-    return response;
+    return response.thenApply(
+        received -> {
+          if (options.calls.cluster().invalidates(call, received) && beginDelivery(whileCurrent)) {
+            poll();
+          }
+          return received;
+        });
   }
 
   /**
@@ -212,7 +228,7 @@ final class BatchPoll {
           || !batch.more()) { // A truncated response says nothing about omitted items.
         updates.add(
             CompletableFuture.supplyAsync(
-                () -> deliver(item, batch.revision(), changed), options.executor));
+                () -> deliver(item, response, changed), options.executor));
       }
     }
     var unused =
@@ -226,13 +242,18 @@ final class BatchPoll {
   }
 
   private static boolean deliver(
-      BatchPollRequest.Item item, long revision, @Nullable ResourceSnapshot changed) {
+      BatchPollRequest.Item item, ApiResponse response, @Nullable ResourceSnapshot changed) {
     long tag = item.cursor().etag();
     if (changed == null && tag > 0) {
-      return item.watched().confirmUnchanged(tag, tag, revision);
+      return item.watched().confirmUnchanged(tag, tag, response);
     }
     return item.watched()
-        .update(changed != null ? changed : ResourceSnapshot.absent(revision), true);
+        .update(
+            changed != null
+                ? changed
+                : ResourceSnapshot.absent(response.cluster(), response.revision()),
+            true,
+            MusterException.ifCutOff(response));
   }
 
   private void pollAgain(BatchPollRequest request, boolean hasChanges) {
@@ -273,8 +294,7 @@ final class BatchPoll {
       return;
     }
     WatchedResource watched = request.items().get(index).watched();
-    BatchPollRequest single =
-        BatchPollRequest.of(options.namespace, List.of(watched), 0, options.timer.nowMillis());
+    BatchPollRequest single = newRequest(List.of(watched), 0);
     var unused =
         send(single, request)
             .whenComplete(

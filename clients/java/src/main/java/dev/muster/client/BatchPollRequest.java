@@ -10,13 +10,19 @@ import java.util.List;
 /**
  * One poll for many items of a namespace.
  *
+ * @param cluster the cluster that the revisions belong to
  * @param minRevision the newest revision that any of the items was read at; an older response is
  *     invalid
  * @param waitSeconds how long the server may wait for a change, or 0 to respond immediately
  * @param sentMillis when the request was created, on the client's timer
  */
 record BatchPollRequest(
-    String namespace, List<Item> items, long minRevision, int waitSeconds, long sentMillis) {
+    String namespace,
+    String cluster,
+    List<Item> items,
+    long minRevision,
+    int waitSeconds,
+    long sentMillis) {
 
   /** An item and its known version when the request was created. */
   record Item(WatchedResource watched, WatchedResource.Cursor cursor) {
@@ -27,18 +33,22 @@ record BatchPollRequest(
 
   /** Creates a poll for changes since each item's known version. */
   static BatchPollRequest of(
-      String namespace, Collection<WatchedResource> watches, int waitSeconds, long nowMillis) {
+      String namespace,
+      String cluster,
+      Collection<WatchedResource> watches,
+      int waitSeconds,
+      long nowMillis) {
     List<Item> items = new ArrayList<>(watches.size());
     long minRevision = 0;
     boolean allCurrent = true;
     for (WatchedResource watched : watches) {
-      WatchedResource.Cursor cursor = watched.cursor();
+      WatchedResource.Cursor cursor = watched.cursor(cluster);
       items.add(new Item(watched, cursor));
       minRevision = Math.max(minRevision, cursor.asOf());
       allCurrent &= cursor.isCurrent();
     }
     return new BatchPollRequest(
-        namespace, items, minRevision, allCurrent ? waitSeconds : 0, nowMillis);
+        namespace, cluster, items, minRevision, allCurrent ? waitSeconds : 0, nowMillis);
   }
 
   boolean isLongPoll() {
@@ -62,7 +72,8 @@ record BatchPollRequest(
           .append('}');
       separator = ",";
     }
-    return Call.batchPoll(
-        body.append("]}").toString().getBytes(StandardCharsets.UTF_8), waitSeconds);
+    Call call =
+        Call.batchPoll(body.append("]}").toString().getBytes(StandardCharsets.UTF_8), waitSeconds);
+    return minRevision == 0 ? call : call.inCluster(cluster);
   }
 }

@@ -40,7 +40,7 @@ record BatchPollResponse(long revision, Map<String, ResourceSnapshot> changed, b
             || !(item.get("name") instanceof String name)) {
           throw new Json.MalformedException("an item in the response has no name");
         }
-        changed.put(ApiPaths.item(namespace, name), snapshot(revision, item));
+        changed.put(ApiPaths.item(namespace, name), snapshot(response.cluster(), revision, item));
       }
       return new BatchPollResponse(revision, changed, more);
     } catch (Json.MalformedException | IllegalArgumentException e) {
@@ -49,23 +49,23 @@ record BatchPollResponse(long revision, Map<String, ResourceSnapshot> changed, b
     }
   }
 
-  private static ResourceSnapshot snapshot(long asOf, Map<?, ?> item)
+  private static ResourceSnapshot snapshot(String cluster, long asOf, Map<?, ?> item)
       throws Json.MalformedException {
     if (!(item.get("revision") instanceof Long modified) || modified < 0 || modified > asOf) {
       throw new Json.MalformedException("an item in the response has no revision");
     }
     if (modified == 0) {
-      return ResourceSnapshot.absent(asOf);
+      return ResourceSnapshot.absent(cluster, asOf);
     }
     String type =
         item.get("contentType") instanceof String text ? text : ResourceSnapshot.TYPE_UNKNOWN;
     if (item.get("content") instanceof String text) {
       byte[] content = text.getBytes(StandardCharsets.UTF_8);
-      return new ResourceSnapshot(asOf, modified, type, content);
+      return new ResourceSnapshot(cluster, asOf, modified, type, content);
     }
     if (item.get("contentBase64") instanceof String base64) {
       byte[] content = Base64.getDecoder().decode(base64);
-      return new ResourceSnapshot(asOf, modified, type, content);
+      return new ResourceSnapshot(cluster, asOf, modified, type, content);
     }
     throw new Json.MalformedException("an item in the response has no content");
   }

@@ -8,29 +8,36 @@ import dev.muster.client.internal.transport.Call;
 import dev.muster.client.internal.transport.HttpTransport;
 import dev.muster.client.internal.transport.ServerSelector;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests with failover and retries until a server gives a final response. Tracks the newest
- * revision seen, so that reads are monotonic across servers. Thread-safe.
+ * Sends requests with failover and retries until a server gives a final response. Reads are
+ * monotonic across the servers of one cluster. Thread-safe.
+ *
+ * <p>The response of a server that is cut off or belongs to another cluster counts only if no other
+ * server gives a better one. If the client then moves to another cluster, a call is repeated there,
+ * unless it is {@linkplain Call#inCluster bound} to the previous one.
  */
 final class CallExecutor {
   /** The 429 codes that describe replicated state, so another server would return them too. */
   private static final Set<String> CAPACITY_CODES =
       Set.of(MusterException.QUEUE_FULL, "too-many-members");
 
+  private static final String REVISION_NOT_REACHED = "revision-not-reached";
+
   private final HttpTransport http;
   private final ServerSelector servers;
   private final Timer timer;
   private final RandomGenerator random;
   private final long requestTimeoutMillis;
-  private final AtomicLong newestRevision = new AtomicLong();
+  private final CurrentCluster cluster;
 
   private final Set<PendingCall> pendingCalls = ConcurrentHashMap.newKeySet();
 
@@ -47,11 +54,11 @@ final class CallExecutor {
     this.timer = timer;
     this.random = random;
     this.requestTimeoutMillis = requestTimeoutMillis;
+    this.cluster = new CurrentCluster(timer);
   }
 
-  /** Raises the minimum revision for later reads. */
-  void observeRevision(long revision) {
-    newestRevision.accumulateAndGet(revision, Math::max);
+  CurrentCluster cluster() {
+    return cluster;
   }
 
   /**
@@ -74,7 +81,13 @@ final class CallExecutor {
 
   /** Repeats {@link #tryEachServer(Call)} with backoff until the timeout. */
   CompletableFuture<ApiResponse> callWithRetries(Call call, long timeoutMillis) {
-    Retries retries = new Retries(call, timer.nowMillis(), timeoutMillis);
+    // A compare-and-set must not be retried in a cluster where its revision means something else.
+    boolean hasRevision = call.cluster() == null && call.headers().containsKey("If-Match");
+    Retries retries =
+        new Retries(
+            hasRevision ? call.inCluster(cluster.identity()) : call,
+            timer.nowMillis(),
+            timeoutMillis);
     retries.startRound();
     return retries.result;
   }
@@ -92,6 +105,16 @@ final class CallExecutor {
 
     PendingCall(Call call) {
       this.call = call;
+    }
+
+    /** Ends a poll that waits at the previous cluster, which may never respond. */
+    void abandonPoll(ApiResponse refusal) {
+      String bound = call.cluster();
+      if (call.category() == Call.Category.POLL
+          && bound != null
+          && !bound.equals(refusal.cluster())) {
+        result.complete(refusal);
+      }
     }
 
     void close() {
@@ -127,6 +150,18 @@ final class CallExecutor {
     private @Nullable MusterException lastFailure;
     private boolean mayBeApplied;
 
+    /** The cluster that the requests name. */
+    private String named;
+
+    /** The newest response of a server that is cut off. */
+    private @Nullable ApiResponse cutOff;
+
+    /** The refusal of a working server of another cluster. */
+    private @Nullable ApiResponse foreign;
+
+    /** Whether a working server of the named cluster has failed the call, as during an election. */
+    private boolean isClusterAlive;
+
     /**
      * A pooled connection may have been closed while idle, which does not mean that the server is
      * down. The JDK client retries that case only for GET.
@@ -135,7 +170,8 @@ final class CallExecutor {
 
     Round(Call call, long startMillis, long timeoutMillis) {
       this.result = track(call);
-      this.order = servers.order(call.category());
+      this.order = new ArrayList<>(servers.order(call.category()));
+      this.named = Objects.requireNonNullElse(call.cluster(), cluster.identity());
       this.call = call;
       this.startMillis = startMillis;
       this.timeoutMillis = timeoutMillis;
@@ -147,10 +183,14 @@ final class CallExecutor {
       }
       long left = timeoutMillis - (timer.nowMillis() - startMillis);
       if (attempts == order.size() || left <= 0) {
-        result.completeExceptionally(finalFailure());
+        finish();
         return;
       }
-      long timeout = Math.min(requestTimeoutMillis + call.waitSeconds() * 1_000L, left);
+      // A long poll would only show after its wait whether the next server is any better.
+      boolean isSearching =
+          call.category() == Call.Category.POLL && (cutOff != null || foreign != null);
+      Call sent = (isSearching ? call.immediate() : call).inCluster(named);
+      long timeout = Math.min(requestTimeoutMillis + sent.waitSeconds() * 1_000L, left);
       if (call.category() == Call.Category.LEASE) {
         // One hanging server must not use up the time for trying the others.
         long perServerMillis =
@@ -159,16 +199,63 @@ final class CallExecutor {
       }
       URI server = order.get(attempts++);
       CompletableFuture<ApiResponse> response =
-          http.send(server, call, newestRevision.get(), timeout);
+          http.send(server, sent, cluster.newestRevision(named), timeout);
       var unused =
           response.whenComplete((received, failure) -> onResponse(server, received, failure));
-      var unusedAfter =
-          result.whenComplete(
-              (ignored, failure) -> {
-                if (failure != null) {
-                  response.cancel(true);
-                }
-              });
+      var unusedAfter = result.whenComplete((ignored, failure) -> response.cancel(true));
+    }
+
+    /** Ends a round in which no working server of the named cluster has responded. */
+    private void finish() {
+      ApiResponse refusal = foreign;
+      ApiResponse outdated = cutOff;
+      if (refusal != null && !isClusterAlive && follow(refusal)) {
+        if (call.cluster() != null) {
+          complete(refusal);
+          return;
+        }
+        named = refusal.cluster();
+        foreign = null;
+        cutOff = null;
+        order.add(attempts, refusal.server());
+        tryNextServer();
+      } else if (outdated != null) {
+        servers.pauseSearch();
+        accept(outdated);
+      } else {
+        result.completeExceptionally(finalFailure());
+      }
+    }
+
+    /** Moves to the cluster that has refused the call, and returns whether the client is there. */
+    private boolean follow(ApiResponse refusal) {
+      if (!cluster.move(named, refusal.cluster())) {
+        return false;
+      }
+      servers.markResponsive(refusal.server());
+      pendingCalls.forEach(pending -> pending.abandonPoll(refusal));
+      return true;
+    }
+
+    private void accept(ApiResponse response) {
+      servers.markResponsive(response.server());
+      cluster.observe(response.cluster(), response.revision());
+      complete(response);
+    }
+
+    private void complete(ApiResponse response) {
+      result.complete(mayBeApplied ? response.withUncertainEarlierAttempt() : response);
+    }
+
+    /**
+     * Returns whether the server has refused the call because it belongs to another cluster. If the
+     * client knows no identity, only a revision that the server lacks shows that.
+     */
+    private boolean isForeign(ApiResponse response) {
+      return !response.cluster().equals(named)
+          && (named.isEmpty()
+              ? response.code().equals(REVISION_NOT_REACHED)
+              : !response.isSuccess());
     }
 
     private void onResponse(
@@ -212,12 +299,27 @@ final class CallExecutor {
                 -1,
                 0,
                 failure);
+      } else if (isForeign(response)) {
+        // A forgotten member of a replaced cluster is cut off, and must not lead the client back.
+        foreign = response.isCutOff() ? foreign : response;
+        lastFailure =
+            new MusterException(
+                MusterException.UNAVAILABLE,
+                0,
+                server + " belongs to another cluster, " + response.cluster(),
+                outcome(),
+                -1,
+                0,
+                null);
       } else if (isFinal(response)) {
-        servers.markResponsive(server);
-        observeRevision(response.revision());
-        result.complete(mayBeApplied ? response.withUncertainEarlierAttempt() : response);
-        return;
+        if (!(call.isRead() && response.isCutOff() && servers.shouldSearch())) {
+          accept(response);
+          return;
+        }
+        ApiResponse before = cutOff;
+        cutOff = before == null || before.revision() < response.revision() ? response : before;
       } else {
+        isClusterAlive |= !response.code().isEmpty() && !response.isCutOff();
         mayBeApplied |= !call.isRead() && mayHaveApplied(response);
         servers.notBefore(server, call.category(), response.retryAfterMillis());
         lastFailure = MusterException.from(response, outcome());
@@ -268,7 +370,7 @@ final class CallExecutor {
     return switch (response.status()) {
       case 408, 409, 429 -> response.code().isEmpty();
       case 503 ->
-          !(response.code().equals("revision-not-reached")
+          !(response.code().equals(REVISION_NOT_REACHED)
               || "not-done".equals(response.problem().get("outcome")));
       default -> true;
     };

@@ -47,6 +47,14 @@ public final class Config {
     return snapshot.asOf();
   }
 
+  /**
+   * Returns the identity of the cluster that the revisions belong to. It is empty if the content
+   * comes from a server or cache of version 0.3.0.
+   */
+  public String cluster() {
+    return snapshot.cluster();
+  }
+
   /** Returns the ETag, which is the revision in double quotes. */
   public String etag() {
     return "\"" + revision() + "\"";

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * a rollout. Unacknowledged reports are retried. Thread-safe.
  */
 final class ConfigReports {
-  private record Report(long revision, @Nullable String failure, boolean needsRestart) {
+  private record Report(
+      String cluster, long revision, @Nullable String failure, boolean needsRestart) {
     /** Ranks a failure above a needed restart, and that above success, which is 0. */
     int severity() {
       return failure != null ? 2 : needsRestart ? 1 : 0;
@@ -54,7 +55,7 @@ final class ConfigReports {
       failure = String.valueOf(e);
       throw e;
     } finally {
-      record(listener, config.item(), config.revision(), failure, false);
+      record(listener, config.cluster(), config.item(), config.revision(), failure, false);
       reportIfConfirmed(config);
     }
   }
@@ -68,8 +69,13 @@ final class ConfigReports {
 
   /** Reports that a revision was applied, needs a restart, or failed. Repeats are not sent. */
   void report(
-      Object reporter, String item, long revision, @Nullable String failure, boolean needsRestart) {
-    record(reporter, item, revision, failure, needsRestart);
+      Object reporter,
+      String cluster,
+      String item,
+      long revision,
+      @Nullable String failure,
+      boolean needsRestart) {
+    record(reporter, cluster, item, revision, failure, needsRestart);
     submit(item, revision);
   }
 
@@ -96,11 +102,17 @@ final class ConfigReports {
   }
 
   private synchronized void record(
-      Object reporter, String item, long revision, @Nullable String failure, boolean needsRestart) {
+      Object reporter,
+      String cluster,
+      String item,
+      long revision,
+      @Nullable String failure,
+      boolean needsRestart) {
     ListenerReport before = latest.get(item);
-    Report report = new Report(revision, reason(failure), needsRestart);
+    Report report = new Report(cluster, revision, reason(failure), needsRestart);
     boolean anotherIsWorse =
         before != null
+            && before.report.cluster.equals(cluster)
             && before.report.revision == revision
             && before.report.severity() >= Math.max(1, report.severity())
             && before.reporter.get() != reporter;
@@ -141,7 +153,9 @@ final class ConfigReports {
           ApiPaths.report(
               context.namespace(), item, report.revision, report.failure, report.needsRestart);
       Call call =
-          Call.write("PUT", path, null, true).withHeader("Muster-Client", context.clientName());
+          Call.write("PUT", path, null, true)
+              .inCluster(report.cluster)
+              .withHeader("Muster-Client", context.clientName());
       var unused =
           context
               .calls()

@@ -171,7 +171,8 @@ final class DefaultCampaign implements Campaign {
   }
 
   private void onElectionChanged(Held leadership, ResourceSnapshot snapshot) {
-    if (snapshot.asOf() >= leadership.token()
+    if (!snapshot.isForeignTo(session.cluster())
+        && snapshot.asOf() >= leadership.token()
         && Leader.of(snapshot).map(Leader::term).orElse(-1L) != leadership.token()) {
       leadership.markLost(leadership.tokensByKey());
       stepDown(leadership);

@@ -13,7 +13,7 @@ record DefaultGroupWatch(String name, WatchRegistry.Handle handle) implements Gr
             resource,
             (before, latest) -> {
               Group group = Group.of(name, latest);
-              if (before == null || before.snapshot().modified() != latest.snapshot().modified()) {
+              if (before == null || !before.snapshot().isSameVersion(latest.snapshot())) {
                 listener.changed(group);
               } else if (before.stale() != latest.stale()) {
                 listener.staleness(group);

@@ -45,6 +45,7 @@ final class DefaultSession implements Session {
   private final Map<String, DefaultCampaign> campaigns = new HashMap<>();
   private final List<Mailbox<MusterException>> lossMailboxes = new ArrayList<>();
   private Backoff backoff;
+  private volatile String cluster;
 
   /** When the last acknowledged heartbeat was sent. */
   private long renewedMillis;
@@ -60,12 +61,14 @@ final class DefaultSession implements Session {
   /**
    * Creates the session without starting its heartbeats.
    *
+   * @param cluster the identity of the cluster that has the session, or an empty string
    * @param renewedMillis when the last acknowledged request was sent
    * @param onEnd runs when the session is lost or closed
    */
   DefaultSession(
       Muster.ClientContext context,
       WatchRegistry watches,
+      String cluster,
       String id,
       String secret,
       long ttlMillis,
@@ -74,6 +77,7 @@ final class DefaultSession implements Session {
     this.context = context;
     this.watches = watches;
     this.timer = context.timer();
+    this.cluster = cluster;
     this.id = id;
     this.secret = secret;
     this.ttlMillis = ttlMillis;
@@ -99,6 +103,20 @@ final class DefaultSession implements Session {
 
   String namespace() {
     return context.namespace();
+  }
+
+  String cluster() {
+    return cluster;
+  }
+
+  /** Ends the session if the client has moved on. Its locks may be granted again there at once. */
+  void onClusterMove() {
+    if (!cluster.equals(context.calls().cluster().identity())) {
+      markLost(
+          new MusterException(
+              MusterException.UNKNOWN_SESSION,
+              this + " belongs to a cluster that the client has left"));
+    }
   }
 
   SessionHoldings holdings() {
@@ -171,6 +189,7 @@ final class DefaultSession implements Session {
         return;
       }
       if (response != null && response.isSuccess()) {
+        cluster = response.cluster(); // A cluster gets its identity during an upgrade.
         onHeartbeat(sentMillis);
         return;
       }

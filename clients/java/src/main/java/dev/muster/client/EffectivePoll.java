@@ -20,10 +20,11 @@ final class EffectivePoll {
 
   /** A decoded response, with its raw form for the cache. */
   record Version(EffectiveConfig config, ResourceSnapshot raw) {
-    static Version of(long revision, byte[] json) {
+    static Version of(ApiResponse response, byte[] json) {
+      long revision = response.revision();
       return new Version(
           EffectiveConfig.decode(json, false),
-          new ResourceSnapshot(revision, revision, "application/json", json));
+          new ResourceSnapshot(response.cluster(), revision, revision, "application/json", json));
     }
   }
 
@@ -36,6 +37,7 @@ final class EffectivePoll {
   record State(@Nullable Version version, @Nullable MusterException failure) {}
 
   private final Muster.ClientContext context;
+  private final EmptyCluster emptyCluster;
   private final String path;
   private final boolean hasRequiredItems;
   private final Runnable onChange;
@@ -43,11 +45,20 @@ final class EffectivePoll {
   private @Nullable State state;
   private @Nullable Version version;
   private @Nullable String etag;
+
+  /** The version in the disk cache, until a server has sent one. */
+  private @Nullable ResourceSnapshot cached;
+
   private Timer.Task pending = () -> {};
   private boolean closed;
 
-  EffectivePoll(Muster.ClientContext context, EffectiveQuery query, Runnable onChange) {
+  EffectivePoll(
+      Muster.ClientContext context,
+      EmptyCluster emptyCluster,
+      EffectiveQuery query,
+      Runnable onChange) {
     this.context = context;
+    this.emptyCluster = emptyCluster;
     this.path = query.path(context.namespace(), context.labels());
     this.hasRequiredItems = query.hasRequiredItems();
     this.onChange = onChange;
@@ -68,20 +79,29 @@ final class EffectivePoll {
     }
   }
 
-  synchronized void poll() {
+  /** Starts polling. An empty cluster does not replace the cached version, if there is one. */
+  synchronized void start(@Nullable ResourceSnapshot cachedVersion) {
+    cached = cachedVersion;
+    poll();
+  }
+
+  private synchronized void poll() {
     if (closed) {
       return;
     }
-    Call call = Call.get(path);
-    if (etag != null) {
-      call = call.withHeader("If-None-Match", etag).waiting(context.pollWaitSeconds());
-    }
+    Call call =
+        etag == null || version == null
+            ? Call.get(path)
+            : Call.get(path)
+                .withHeader("If-None-Match", etag)
+                .waiting(context.pollWaitSeconds())
+                .inCluster(version.raw().cluster());
     long startMillis = context.timer().nowMillis();
     CompletableFuture<ApiResponse> response = context.calls().tryEachServer(call);
     pending = () -> response.cancel(true);
     var unused =
         response
-            .thenAcceptAsync(reply -> onResponse(reply, startMillis), context.io())
+            .thenAcceptAsync(reply -> onResponse(call, reply, startMillis), context.io())
             .exceptionallyAsync(
                 failure -> {
                   onFailure(Futures.toMusterException(failure));
@@ -90,27 +110,50 @@ final class EffectivePoll {
                 context.io());
   }
 
-  private synchronized void onResponse(ApiResponse response, long startMillis) {
+  private synchronized void onResponse(Call call, ApiResponse response, long startMillis) {
+    if (context.calls().cluster().invalidates(call, response)) {
+      etag = null;
+      poll();
+      return;
+    }
     Version before = version;
+    MusterException cutOff = MusterException.ifCutOff(response);
     boolean isEmpty = Resource.isUnknownNamespace(response) && !hasRequiredItems;
     if (response.status() == 200 || isEmpty) {
-      CallExecutor.requireNotOlder(response.revision(), before == null ? 0 : before.raw().asOf());
-      Version latest = Version.of(response.revision(), isEmpty ? EMPTY : response.body());
-      if (before == null || !before.config().equals(latest.config())) {
+      boolean continues = before != null && before.raw().cluster().equals(response.cluster());
+      CallExecutor.requireNotOlder(
+          response.revision(), before != null && continues ? before.raw().asOf() : 0);
+      Version latest = Version.of(response, isEmpty ? EMPTY : response.body());
+      requireNoWipe(before == null ? cached : before.raw(), latest);
+      if (before == null || !continues || !before.config().equals(latest.config())) {
         version = latest;
+        cached = null;
       }
-      publish(null);
+      publish(cutOff);
     } else if (response.status() != 304 || etag == null) {
       throw MusterException.from(response, Outcome.NOT_DONE);
+    } else if (cutOff != null) {
+      publish(cutOff);
     }
     String previousTag = etag;
-    etag = isEmpty ? null : response.headers().firstValue("ETag").orElse(null);
+    // Without an ETag, the next request detects the end of an outage without waiting for a change.
+    etag = isEmpty || cutOff != null ? null : response.headers().firstValue("ETag").orElse(null);
     boolean hasWaited = context.timer().nowMillis() - startMillis >= Limits.IDLE_POLL_MILLIS_MIN;
     if (etag != null && (hasWaited || !etag.equals(previousTag))) {
       backoff.reset();
       poll();
     } else {
       pause(Limits.IDLE_POLL_MILLIS_MIN);
+    }
+  }
+
+  /** Fails if a cluster that is still being set up would take all layers away. */
+  private void requireNoWipe(@Nullable ResourceSnapshot known, Version latest) {
+    if (known != null
+        && latest.config().layers().isEmpty()
+        && !EffectiveConfig.decode(known.content(), true).layers().isEmpty()
+        && emptyCluster.keeps(EmptyCluster.Kind.ITEMS, known, latest.raw()).getNow(true)) {
+      throw EmptyCluster.failure(path);
     }
   }
 

@@ -44,6 +44,10 @@ final class EffectiveWatcher implements EffectiveWatch {
   private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
   private final PendingRestart pendingRestart = new PendingRestart();
   private @Nullable EffectiveConfig accepted;
+
+  /** The cluster that the revisions of the accepted version belong to. */
+  private String acceptedCluster = "";
+
   private boolean isClosed;
 
   /** The reports by item, and the cache write by "", that wait for the application's start. */
@@ -55,6 +59,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   EffectiveWatcher(
       Muster.ClientContext context,
       ConfigReports reports,
+      EmptyCluster emptyCluster,
       EffectiveQuery query,
       ConfigApplier listener,
       Consumer<EffectiveWatch> onClose) {
@@ -64,17 +69,17 @@ final class EffectiveWatcher implements EffectiveWatch {
     this.listener = listener;
     this.onClose = onClose;
     this.mailbox = context.mailbox(this::state, this::receive);
-    this.poll = new EffectivePoll(context, query, mailbox::signal);
+    this.poll = new EffectivePoll(context, emptyCluster, query, mailbox::signal);
   }
 
   void start() {
     var unusedStart = listener.started().thenRun(this::runDeferred);
     ResourceSnapshot cached = readCache();
     if (cached != null) {
-      context.calls().observeRevision(cached.asOf());
+      context.calls().cluster().observe(cached.cluster(), cached.asOf());
       var unused = context.timer().after(Limits.FIRST_ANSWER_MILLIS_MAX, poll::markOverdue);
     }
-    poll.poll();
+    poll.start(cached);
   }
 
   private @Nullable State state() {
@@ -91,7 +96,7 @@ final class EffectiveWatcher implements EffectiveWatch {
         && failure == null
         && version != null
         && version.config().equals(accepted)) {
-      report(version.config(), null); // Supersedes a report about a canary that did not load.
+      report(version, null); // Supersedes a report about a canary that did not load.
     }
     if (failure != null) {
       if (earlier == null || !earlier.code().equals(failure.code())) {
@@ -118,7 +123,7 @@ final class EffectiveWatcher implements EffectiveWatch {
     if (accepted == null && !ready.isDone() && !triedCache && !offerCached()) {
       writeCache(version); // Cache the rejected version, since an offline start has no other.
     }
-    report(version.config(), rejection);
+    report(version, rejection);
     if (accepted == null) {
       reports.awaitSent(); // The application may be about to exit.
     }
@@ -152,7 +157,7 @@ final class EffectiveWatcher implements EffectiveWatch {
    * cached beside the last one that has run.
    */
   private @Nullable String apply(Version version) {
-    String rejection = offer(version.config());
+    String rejection = offer(version.config(), version.raw().cluster());
     if (rejection == null && !listener.startsOnCanary()) {
       onceStarted("", () -> writeCache(version));
     } else if (rejection == null) {
@@ -176,17 +181,18 @@ final class EffectiveWatcher implements EffectiveWatch {
       return false;
     }
     cache.delete(path + UNTRIED);
-    if (offer(EffectiveConfig.decode(untried.content(), true)) != null) {
+    if (offer(EffectiveConfig.decode(untried.content(), true), untried.cluster()) != null) {
       return false;
     }
     cache.writeWatched(path, untried);
     return true;
   }
 
-  private @Nullable String offer(EffectiveConfig config) {
+  private @Nullable String offer(EffectiveConfig config, String cluster) {
     try {
       pendingRestart.update(accepted, config, listener.apply(config));
       accepted = config;
+      acceptedCluster = cluster;
       return null;
     } catch (ConfigRejectedException e) {
       LOG.log(Level.ERROR, "Rejected configuration " + config.layers() + ": " + e.getMessage());
@@ -202,7 +208,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   private boolean offerCached() {
     ResourceSnapshot cached = readCache();
     if (cached != null) {
-      offer(EffectiveConfig.decode(cached.content(), true));
+      offer(EffectiveConfig.decode(cached.content(), true), cached.cluster());
     }
     return cached != null;
   }
@@ -211,8 +217,11 @@ final class EffectiveWatcher implements EffectiveWatch {
     return accepted == null ? List.of() : accepted.layers();
   }
 
-  private void report(EffectiveConfig config, @Nullable String rejection) {
-    List<Layer> running = acceptedLayers();
+  private void report(Version version, @Nullable String rejection) {
+    EffectiveConfig config = version.config();
+    String cluster = version.raw().cluster();
+    // In another cluster, a layer with the same name and revision may have other content.
+    List<Layer> running = version.raw().isForeignTo(acceptedCluster) ? List.of() : acceptedLayers();
     // If only a deletion was rejected, no layer is new. The strongest stable one carries the
     // report.
     Layer carrier =
@@ -228,7 +237,8 @@ final class EffectiveWatcher implements EffectiveWatch {
       String failure = isBlamed ? rejection : null;
       boolean needsRestart = failure == null && pendingRestart.affects(layer);
       Runnable report =
-          () -> reports.report(this, layer.item(), layer.revision(), failure, needsRestart);
+          () ->
+              reports.report(this, cluster, layer.item(), layer.revision(), failure, needsRestart);
       if (failure == null) {
         onceStarted(layer.item(), report);
       } else {
@@ -264,7 +274,7 @@ final class EffectiveWatcher implements EffectiveWatch {
   private static Optional<Version> decode(ApiResponse response) {
     try {
       return response.status() == 200
-          ? Optional.of(Version.of(response.revision(), response.body()))
+          ? Optional.of(Version.of(response, response.body()))
           : Optional.empty();
     } catch (MusterException e) {
       return Optional.empty();

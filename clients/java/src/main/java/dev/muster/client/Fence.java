@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * holder cannot write after its successor. Immutable, but it becomes stale when the lock is lost.
  *
  * <p>For this client's writes, use {@link Precondition#behind}. Other write requests to Muster can
- * send {@link #value()} in the {@value #HEADER} header. An external system can do the same by
- * remembering the greatest {@link Held#token()} and rejecting smaller ones.
+ * send {@link #value()} in the {@value #HEADER} header, and {@link #cluster()} in {@code
+ * Muster-Cluster}. An external system can do the same by remembering the greatest {@link
+ * Held#token()} of a cluster and rejecting smaller ones.
  */
 public final class Fence {
   /** The HTTP header that carries a fence. */
@@ -33,6 +34,14 @@ public final class Fence {
     return tokens.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining(","));
+  }
+
+  /**
+   * Returns the identity of the cluster that granted the lock. A token means nothing in any other.
+   * It is empty if the servers have version 0.3.0.
+   */
+  public String cluster() {
+    return held.cluster();
   }
 
   /** Fails locally if the client already knows that the fence is stale. */

@@ -91,6 +91,10 @@ public final class Held implements AutoCloseable {
     return !released.getAndSet(true);
   }
 
+  String cluster() {
+    return session.cluster();
+  }
+
   Claim claim() {
     return claim;
   }

@@ -39,6 +39,9 @@ final class InstanceRegistration implements Registration {
   /** Whether the instance is believed to be registered. If not, the next heartbeat registers it. */
   private boolean isRegistered;
 
+  /** The cluster that {@link #modified} and {@link #session} belong to. */
+  private String cluster = "";
+
   private long modified;
   private String session = "";
   private long leaseMillis;
@@ -111,6 +114,14 @@ final class InstanceRegistration implements Registration {
     }
   }
 
+  /** Registers with the new cluster now, instead of at the next heartbeat. */
+  synchronized void onClusterMove() {
+    if (isRoutine && next != null) {
+      next.cancel();
+      schedule(0);
+    }
+  }
+
   /** Returns the result of the first registration. If it is rejected, there are no retries. */
   CompletableFuture<State> firstResult() {
     return firstResult;
@@ -126,11 +137,11 @@ final class InstanceRegistration implements Registration {
       return;
     }
     sequence++;
-    boolean isRenewal = isRegistered;
+    boolean isRenewal = isRegistered && cluster.equals(calls.cluster().identity());
     isRoutine = false;
     Health sentHealth = healthState.health();
     try {
-      Call call = isRenewal ? renewalCall() : registrationCall();
+      Call call = isRenewal ? renewalCall().inCluster(cluster) : registrationCall();
       // The future includes the response handler, so that a deregistration waits for it too.
       inFlight =
           calls
@@ -176,9 +187,11 @@ final class InstanceRegistration implements Registration {
   }
 
   private void onResponse(@Nullable Health sentHealth, ApiResponse response) {
-    if (response.isSuccess()) {
+    // In another cluster the id may be a bridge's copy, which must not count as a replacement.
+    boolean hasMoved = sentHealth != null && !response.cluster().equals(cluster);
+    if (response.isSuccess() && !hasMoved) {
       onRenewed(sentHealth, response);
-    } else if (sentHealth != null && response.code().equals("unknown-instance")) {
+    } else if (hasMoved || (sentHealth != null && response.code().equals("unknown-instance"))) {
       LOG.log(Level.INFO, this + " is no longer registered; registering it again");
       isRegistered = false;
       state = State.PENDING;
@@ -203,6 +216,7 @@ final class InstanceRegistration implements Registration {
       return;
     }
     if (sentHealth == null) {
+      cluster = response.cluster();
       modified = response.etag();
       session = holder;
       healthState.onRegistered(response.status() == CREATED);
@@ -310,6 +324,7 @@ final class InstanceRegistration implements Registration {
 
   private CompletableFuture<?> deregister() {
     long ownRevision;
+    String ownCluster;
     synchronized (this) {
       boolean isListed = isRegistered && state != State.REPLACED;
       state = State.CLOSED;
@@ -320,8 +335,9 @@ final class InstanceRegistration implements Registration {
         return CompletableFuture.completedFuture(null);
       }
       ownRevision = modified;
+      ownCluster = cluster;
     }
-    return delete(ownRevision)
+    return delete(ownCluster, ownRevision)
         .thenCompose(
             response ->
                 response.code().equals(MusterException.REVISION_CONFLICT)
@@ -331,8 +347,11 @@ final class InstanceRegistration implements Registration {
   }
 
   /** Deletes only this revision, because another process may have taken over the id. */
-  private CompletableFuture<ApiResponse> delete(long revision) {
-    Call call = Call.lease("DELETE", path, null).withHeader("If-Match", "\"" + revision + "\"");
+  private CompletableFuture<ApiResponse> delete(String ofCluster, long revision) {
+    Call call =
+        Call.lease("DELETE", path, null)
+            .inCluster(ofCluster)
+            .withHeader("If-Match", "\"" + revision + "\"");
     return calls.callWithRetries(call, closeTimeoutMillis);
   }
 
@@ -343,7 +362,7 @@ final class InstanceRegistration implements Registration {
         .thenCompose(
             response ->
                 response.status() == 200 && sessionIn(response).equals(session)
-                    ? delete(response.etag())
+                    ? delete(response.cluster(), response.etag())
                     : CompletableFuture.completedFuture(response));
   }
 

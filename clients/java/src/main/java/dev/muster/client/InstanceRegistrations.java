@@ -18,6 +18,8 @@ final class InstanceRegistrations {
 
   InstanceRegistrations(Muster.ClientContext context) {
     this.context = context;
+    // The move may happen under the lock of one registration, so the others are told elsewhere.
+    context.calls().cluster().onMove(() -> context.io().execute(this::onClusterMove));
   }
 
   Registration register(String service, Instance instance) {
@@ -76,6 +78,14 @@ final class InstanceRegistrations {
       timeout.cancel();
     }
     return registration;
+  }
+
+  private void onClusterMove() {
+    List<InstanceRegistration> all;
+    synchronized (this) {
+      all = List.copyOf(byName.values());
+    }
+    all.forEach(InstanceRegistration::onClusterMove);
   }
 
   private synchronized void remove(String name) {

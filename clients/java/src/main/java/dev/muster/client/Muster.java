@@ -189,7 +189,10 @@ public final class Muster implements AutoCloseable {
         Resource.item(namespace(), item),
         (before, latest) -> {
           ResourceSnapshot snapshot = latest.snapshot();
-          if (before != null && before.snapshot().modified() == snapshot.modified()) {
+          // An item from another cluster is delivered even if it is equal, to report it there.
+          if (before != null
+              && before.snapshot().isSameVersion(snapshot)
+              && !(snapshot.exists() && snapshot.isForeignTo(before.snapshot().cluster()))) {
             if (snapshot.exists() && before.stale() != latest.stale()) {
               Config config = new Config(namespace(), item, snapshot, latest.stale());
               reports.reportIfConfirmed(config);

@@ -43,6 +43,9 @@ public final class MusterException extends RuntimeException {
   /** The item's revision differs from the one in the precondition. */
   public static final String REVISION_CONFLICT = "revision-conflict";
 
+  /** The servers now belong to another cluster than the one that the expected revision is from. */
+  public static final String WRONG_CLUSTER = "wrong-cluster";
+
   /** A create-only write found an existing item. */
   public static final String ALREADY_EXISTS = "already-exists";
 
@@ -152,6 +155,15 @@ public final class MusterException extends RuntimeException {
   MusterException withUnknownOutcome(String explanation) {
     return new MusterException(
         code, status, detail + "; " + explanation, Outcome.UNKNOWN, actual, retryAfterMillis, this);
+  }
+
+  /** Returns why the content of a response may be outdated, or null if its server has a leader. */
+  static @Nullable MusterException ifCutOff(ApiResponse response) {
+    return response.isCutOff()
+        ? new MusterException(
+            UNAVAILABLE,
+            response.server() + " is cut off from its cluster, and no other server has a leader")
+        : null;
   }
 
   /** Converts an error response. */

@@ -65,7 +65,7 @@ final class PagedListReader {
       return CompletableFuture.failedFuture(
           MusterException.from(page, MusterException.Outcome.NOT_DONE));
     }
-    if (page.etag() != first.etag()) {
+    if (page.etag() != first.etag() || !page.cluster().equals(first.cluster())) {
       return attempts < Limits.INSTANCE_PAGING_TRIES_MAX
           ? calls.tryEachServer(Call.get(path), leftMillis.getAsLong()).thenCompose(this::read)
           : CompletableFuture.failedFuture(
@@ -100,7 +100,8 @@ final class PagedListReader {
 
   private CompletableFuture<ResourceSnapshot> toSnapshot(ApiResponse first, byte[] content) {
     ResourceSnapshot snapshot =
-        new ResourceSnapshot(first.revision(), first.etag(), "application/json", content);
+        new ResourceSnapshot(
+            first.cluster(), first.revision(), first.etag(), "application/json", content);
     try {
       check.accept(snapshot);
       return CompletableFuture.completedFuture(snapshot);

@@ -12,22 +12,31 @@ import org.jspecify.annotations.Nullable;
  * also make the write safe to retry. Immutable.
  */
 public final class Precondition {
-  private static final Precondition NONE = new Precondition(null, "", false, List.of());
+  private static final Precondition NONE = new Precondition(null, "", false, List.of(), null);
   private static final Precondition CREATE =
-      new Precondition("If-None-Match", "*", true, List.of());
-  private static final Precondition EXISTS = new Precondition("If-Match", "*", false, List.of());
+      new Precondition("If-None-Match", "*", true, List.of(), null);
+  private static final Precondition EXISTS =
+      new Precondition("If-Match", "*", false, List.of(), null);
 
   private final @Nullable String header;
   private final String value;
   private final boolean isRepeatable;
   private final List<Fence> fences;
 
+  /** The cluster that the expected revision belongs to, if it is known. */
+  private final @Nullable String cluster;
+
   private Precondition(
-      @Nullable String header, String value, boolean isRepeatable, List<Fence> fences) {
+      @Nullable String header,
+      String value,
+      boolean isRepeatable,
+      List<Fence> fences,
+      @Nullable String cluster) {
     this.header = header;
     this.value = value;
     this.isRepeatable = isRepeatable;
     this.fences = fences;
+    this.cluster = cluster;
   }
 
   /** Requires nothing, so the last writer wins. */
@@ -52,7 +61,15 @@ public final class Precondition {
    * MusterException#REVISION_CONFLICT}.
    */
   public static Precondition ifRevision(long revision) {
-    return new Precondition("If-Match", "\"" + revision + "\"", true, List.of());
+    return new Precondition("If-Match", "\"" + revision + "\"", true, List.of(), null);
+  }
+
+  /**
+   * Like {@link #ifRevision}, but fails with {@link MusterException#WRONG_CLUSTER} if the item was
+   * read from another cluster, in which the same revision has other content.
+   */
+  public static Precondition ifUnchanged(Config config) {
+    return new Precondition("If-Match", config.etag(), true, List.of(), config.cluster());
   }
 
   /**
@@ -62,7 +79,7 @@ public final class Precondition {
   public Precondition behind(Fence fence) {
     List<Fence> all = new ArrayList<>(fences);
     all.add(fence);
-    return new Precondition(header, value, isRepeatable, List.copyOf(all));
+    return new Precondition(header, value, isRepeatable, List.copyOf(all), cluster);
   }
 
   /** Returns whether the write is applied at most once, however often it is sent. */
@@ -78,9 +95,17 @@ public final class Precondition {
   Call applyTo(Call call) {
     fences.forEach(Fence::requireHeld);
     Call conditional = header == null ? call : call.withHeader(header, value);
-    return fences.isEmpty()
-        ? conditional
-        : conditional.withHeader(
+    if (fences.isEmpty()) {
+      return cluster == null ? conditional : conditional.inCluster(cluster);
+    }
+    String granting = fences.get(0).cluster();
+    if (cluster != null && !cluster.isEmpty() && !cluster.equals(granting)) {
+      throw new MusterException(
+          MusterException.WRONG_CLUSTER, "the item and the lock are from different clusters");
+    }
+    return conditional
+        .inCluster(granting)
+        .withHeader(
             Fence.HEADER, fences.stream().map(Fence::value).collect(Collectors.joining(",")));
   }
 

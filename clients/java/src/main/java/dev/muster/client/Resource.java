@@ -16,9 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param path below {@code /api/v1/}, with the query; also the cache key
  * @param item the item's name as requested, or empty for other resources
  * @param notFoundCode the error code that means it does not exist, or empty if it always exists
+ * @param kind null if the resource ends with its cluster, as everything that sessions hold does
  * @param reader converts a 200 response to a snapshot
  */
-record Resource(String path, String item, String notFoundCode, Reader reader) {
+record Resource(
+    String path,
+    String item,
+    String notFoundCode,
+    EmptyCluster.@Nullable Kind kind,
+    Reader reader) {
   private static final String UNKNOWN_NAMESPACE = "unknown-namespace";
 
   /** Converts a response to a snapshot, fetching further pages if needed. */
@@ -37,6 +43,7 @@ record Resource(String path, String item, String notFoundCode, Reader reader) {
         ApiPaths.item(namespace, item),
         item,
         MusterException.UNKNOWN_ITEM,
+        EmptyCluster.Kind.ITEMS,
         (response, leftMillis) ->
             response.etag() > 0
                 ? CompletableFuture.completedFuture(ResourceSnapshot.of(response))
@@ -47,6 +54,7 @@ record Resource(String path, String item, String notFoundCode, Reader reader) {
       String namespace, String service, Selection selection, CallExecutor calls) {
     return list(
         ApiPaths.instances(namespace, service) + "?" + selection.query(),
+        EmptyCluster.Kind.SERVICES,
         calls,
         InstanceJson::decode);
   }
@@ -54,6 +62,7 @@ record Resource(String path, String item, String notFoundCode, Reader reader) {
   static Resource services(String namespace, CallExecutor calls) {
     return list(
         ApiPaths.namespace(namespace) + "/services?limit=" + Limits.INSTANCE_PAGE_SIZE,
+        EmptyCluster.Kind.SERVICES,
         calls,
         Resource::serviceNames);
   }
@@ -68,15 +77,21 @@ record Resource(String path, String item, String notFoundCode, Reader reader) {
   static Resource group(String namespace, String group, CallExecutor calls) {
     return list(
         ApiPaths.named(namespace, "groups", group) + "?limit=" + Limits.INSTANCE_PAGE_SIZE,
+        null,
         calls,
         Group::members);
   }
 
-  private static Resource list(String path, CallExecutor calls, Consumer<ResourceSnapshot> check) {
+  private static Resource list(
+      String path,
+      EmptyCluster.@Nullable Kind kind,
+      CallExecutor calls,
+      Consumer<ResourceSnapshot> check) {
     return new Resource(
         path,
         "",
         "",
+        kind,
         (response, leftMillis) ->
             response.etag() >= 0
                 ? new PagedListReader(calls, path, leftMillis, check).read(response)
@@ -88,6 +103,7 @@ record Resource(String path, String item, String notFoundCode, Reader reader) {
         ApiPaths.election(namespace, election),
         "",
         "",
+        null,
         (response, leftMillis) ->
             response.etag() >= 0
                 ? CompletableFuture.completedFuture(ResourceSnapshot.of(response))
@@ -107,6 +123,16 @@ record Resource(String path, String item, String notFoundCode, Reader reader) {
    */
   boolean isUsableOffline(@Nullable ResourceSnapshot known) {
     return known != null && (known.exists() || notFoundCode.isEmpty());
+  }
+
+  /** Returns whether an item is missing, or a list of services or instances has no entries. */
+  boolean isEmpty(ResourceSnapshot snapshot) {
+    return isItem()
+        ? !snapshot.exists()
+        : PagedListReader.split(snapshot).stream()
+            .map(JsonBody::of)
+            .allMatch(
+                page -> page.objects(page.has("services") ? "services" : "instances").isEmpty());
   }
 
   boolean isItem() {

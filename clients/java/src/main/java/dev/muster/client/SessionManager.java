@@ -26,6 +26,7 @@ final class SessionManager {
   SessionManager(Muster.ClientContext context, WatchRegistry watches) {
     this.context = context;
     this.watches = watches;
+    context.calls().cluster().onMove(() -> openSessions().forEach(DefaultSession::onClusterMove));
   }
 
   Session open(Duration ttl) {
@@ -66,7 +67,8 @@ final class SessionManager {
                       DefaultSession.heartbeatTimeoutMillis(ttlMillis)));
     }
     DefaultSession session =
-        new DefaultSession(context, watches, id, secret, ttlMillis, sentMillis, this::remove);
+        new DefaultSession(
+            context, watches, opened.cluster(), id, secret, ttlMillis, sentMillis, this::remove);
     synchronized (this) {
       checkCanOpen();
       sessions.add(session);
@@ -92,6 +94,10 @@ final class SessionManager {
       throw MusterException.from(response, Outcome.NOT_DONE);
     }
     return response;
+  }
+
+  private synchronized List<DefaultSession> openSessions() {
+    return List.copyOf(sessions);
   }
 
   private synchronized void remove(DefaultSession session) {

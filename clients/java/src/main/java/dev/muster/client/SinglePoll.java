@@ -52,21 +52,30 @@ final class SinglePoll {
   }
 
   /** Sends one poll. Sends outside the lock, because the request may fail synchronously. */
-  private void send(WatchedResource.Cursor cursor) {
+  private void send(WatchedResource.Cursor cursor, String cluster) {
     synchronized (this) {
       if (closed) {
         return;
       }
       polledMillis = timer.nowMillis();
     }
-    CompletableFuture<ApiResponse> poll = calls.tryEachServer(toCall(cursor));
+    Call call = cursor.asOf() < 0 ? toCall(cursor) : toCall(cursor).inCluster(cluster);
+    CompletableFuture<ApiResponse> poll = calls.tryEachServer(call);
     synchronized (this) {
       inFlight = poll;
       if (closed) {
         poll.cancel(true);
       }
     }
-    var unused = poll.whenComplete((response, failure) -> onResponse(cursor, response, failure));
+    var unused =
+        poll.whenComplete(
+            (response, failure) -> {
+              if (response != null && calls.cluster().invalidates(call, response)) {
+                poll();
+              } else {
+                onResponse(cursor, response, failure);
+              }
+            });
   }
 
   private Call toCall(WatchedResource.Cursor cursor) {
@@ -95,7 +104,7 @@ final class SinglePoll {
           resource
               .reader()
               .read(response, () -> Long.MAX_VALUE)
-              .thenAccept(snapshot -> onSnapshot(cursor, snapshot, true))
+              .thenAccept(snapshot -> onSnapshot(cursor, response, snapshot, true))
               .exceptionally(
                   error -> {
                     onResponse(cursor, null, error);
@@ -103,20 +112,26 @@ final class SinglePoll {
                   });
     } else if (response.status() == 304) {
       CallExecutor.requireNotOlder(response.revision(), cursor.asOf());
-      pollAgain(
-          watched.confirmUnchanged(cursor.etag(), response.etag(), response.revision()), true);
+      pollAgain(watched.confirmUnchanged(cursor.etag(), response.etag(), response), true);
     } else if (Resource.isUnknownNamespace(response)) {
-      onSnapshot(cursor, ResourceSnapshot.absent(response.revision()), false);
+      onSnapshot(
+          cursor,
+          response,
+          ResourceSnapshot.absent(response.cluster(), response.revision()),
+          false);
     } else {
       onFailure(MusterException.from(response, MusterException.Outcome.NOT_DONE));
     }
   }
 
   private void onSnapshot(
-      WatchedResource.Cursor cursor, ResourceSnapshot snapshot, boolean mayWait) {
+      WatchedResource.Cursor cursor,
+      ApiResponse response,
+      ResourceSnapshot snapshot,
+      boolean mayWait) {
     try {
       CallExecutor.requireNotOlder(snapshot.asOf(), cursor.asOf());
-      pollAgain(watched.update(snapshot, mayWait), mayWait);
+      pollAgain(watched.update(snapshot, mayWait, MusterException.ifCutOff(response)), mayWait);
     } catch (MusterException e) {
       onUnusableResponse(e);
     }
@@ -141,12 +156,13 @@ final class SinglePoll {
    * servers that this client has applied the list, which lets a draining instance shut down.
    */
   void poll() {
-    WatchedResource.Cursor cursor = watched.cursor();
+    String cluster = calls.cluster().identity();
+    WatchedResource.Cursor cursor = watched.cursor(cluster);
     CompletableFuture<@Nullable Void> delivered = cursor.delivery().done();
     long leftMillis =
         cursor.delivery().sinceMillis() + Limits.LISTENERS_MILLIS_MAX - timer.nowMillis();
     if (delivered.isDone() || leftMillis <= 0) {
-      send(cursor);
+      send(cursor, cluster);
       return;
     }
     CompletableFuture<@Nullable Void> timedOut = new CompletableFuture<>();
@@ -163,7 +179,7 @@ final class SinglePoll {
             .handleAsync(
                 (any, failure) -> {
                   timeout.cancel();
-                  send(cursor);
+                  send(cursor, cluster);
                   return null;
                 },
                 io);

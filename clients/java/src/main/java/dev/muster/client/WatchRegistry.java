@@ -25,11 +25,14 @@ final class WatchRegistry {
   private final Map<WatchedResource, SinglePoll> singlePolls = new HashMap<>();
   private final Set<EffectiveWatch> effective = new HashSet<>();
   private final BatchPollPool batchPolls;
+  private final EmptyCluster emptyCluster;
   private final OutageLog outages = new OutageLog();
   private boolean closed;
 
   WatchRegistry(Muster.ClientContext context) {
     this.context = context;
+    this.emptyCluster =
+        new EmptyCluster(context.calls(), context.namespace(), context.operationTimeoutMillis());
     this.batchPolls =
         new BatchPollPool(
             new BatchPoll.Options(
@@ -46,7 +49,7 @@ final class WatchRegistry {
     DiskCache cache = context.cache();
     ResourceSnapshot cached = cache == null ? null : cache.readMetadata(resource.path());
     if (cached != null) {
-      context.calls().observeRevision(cached.asOf());
+      context.calls().cluster().observe(cached.cluster(), cached.asOf());
     }
     boolean isOneRoundEnough =
         resource.isUsableOffline(cached)
@@ -55,12 +58,27 @@ final class WatchRegistry {
     long timeoutMillis = context.operationTimeoutMillis();
     LongSupplier leftMillis = context.timer().countdown(timeoutMillis);
     try {
-      ResourceSnapshot snapshot =
+      ApiResponse response =
           Futures.join(
-              (isOneRoundEnough
-                      ? context.calls().tryEachServer(call, timeoutMillis)
-                      : context.calls().callWithRetries(call, timeoutMillis))
-                  .thenCompose(response -> snapshot(resource, response, leftMillis)));
+              isOneRoundEnough
+                  ? context.calls().tryEachServer(call, timeoutMillis)
+                  : context.calls().callWithRetries(call, timeoutMillis));
+      boolean hasNoNamespace = Resource.isUnknownNamespace(response);
+      ResourceSnapshot snapshot =
+          hasNoNamespace
+              ? ResourceSnapshot.absent(response.cluster(), response.revision())
+              : Futures.join(snapshot(resource, response, leftMillis));
+      // Reads the cached content only if it is from another cluster.
+      ResourceSnapshot known =
+          cached == null || cached.cluster().equals(snapshot.cluster())
+              ? watchedSnapshot(resource.path())
+              : lastKnown(resource);
+      if (known != null && Futures.join(emptyCluster.keeps(resource, known, snapshot))) {
+        return new ResourceView(known, true);
+      }
+      if (hasNoNamespace) {
+        throw MusterException.from(response, MusterException.Outcome.NOT_DONE);
+      }
       if (cache != null) {
         cache.write(resource.path(), snapshot);
       }
@@ -68,14 +86,12 @@ final class WatchRegistry {
       if (watched != null) {
         watched.updateFromRead(snapshot);
       }
-      return new ResourceView(snapshot, false);
+      return new ResourceView(snapshot, response.isCutOff());
     } catch (MusterException failure) {
       if (!isOutage(failure)) {
         throw failure;
       }
-      ResourceSnapshot known =
-          newest(
-              watchedSnapshot(resource.path()), cache == null ? null : cache.read(resource.path()));
+      ResourceSnapshot known = lastKnown(resource);
       if (known == null || !resource.isUsableOffline(known)) {
         throw failure;
       }
@@ -93,11 +109,11 @@ final class WatchRegistry {
     return view == null ? null : view.snapshot();
   }
 
-  private static @Nullable ResourceSnapshot newest(
-      @Nullable ResourceSnapshot inMemory, @Nullable ResourceSnapshot cached) {
-    return inMemory == null || (cached != null && cached.asOf() > inMemory.asOf())
-        ? cached
-        : inMemory;
+  private @Nullable ResourceSnapshot lastKnown(Resource resource) {
+    DiskCache cache = context.cache();
+    ResourceSnapshot inMemory = watchedSnapshot(resource.path());
+    ResourceSnapshot cached = cache == null ? null : cache.read(resource.path());
+    return inMemory == null || (cached != null && cached.isNewerThan(inMemory)) ? cached : inMemory;
   }
 
   /** Returns whether the servers were unavailable, as opposed to rejecting the request. */
@@ -132,7 +148,8 @@ final class WatchRegistry {
       return resource.reader().read(response, leftMillis);
     }
     return resource.isAbsent(response)
-        ? CompletableFuture.completedFuture(ResourceSnapshot.absent(response.revision()))
+        ? CompletableFuture.completedFuture(
+            ResourceSnapshot.absent(response.cluster(), response.revision()))
         : CompletableFuture.failedFuture(
             MusterException.from(response, MusterException.Outcome.NOT_DONE));
   }
@@ -160,7 +177,7 @@ final class WatchRegistry {
           known != null
               ? known
               : new WatchedResource(
-                  resource, context.cache(), context.timer(), context.io(), outages);
+                  resource, context.cache(), context.timer(), context.io(), outages, emptyCluster);
       byPath.put(resource.path(), watched);
       mailbox = context.mailbox(watched::view, receiver);
       watched.add(mailbox);
@@ -199,7 +216,7 @@ final class WatchRegistry {
   EffectiveWatch watchEffective(
       EffectiveQuery query, ConfigApplier listener, ConfigReports reports) {
     EffectiveWatcher watcher =
-        new EffectiveWatcher(context, reports, query, listener, this::remove);
+        new EffectiveWatcher(context, reports, emptyCluster, query, listener, this::remove);
     synchronized (this) {
       checkCanAdd();
       effective.add(watcher);
@@ -213,7 +230,10 @@ final class WatchRegistry {
   }
 
   private void start(WatchedResource watched) {
-    context.calls().observeRevision(watched.start());
+    ResourceSnapshot cached = watched.start();
+    if (cached != null) {
+      context.calls().cluster().observe(cached.cluster(), cached.asOf());
+    }
     if (watched.resource().isItem()) {
       batchPolls.add(watched);
       return;
@@ -266,7 +286,7 @@ final class WatchRegistry {
             resource,
             (before, latest) -> {
               ServiceInstances instances = ServiceInstances.of(service, latest);
-              if (before == null || before.snapshot().modified() != latest.snapshot().modified()) {
+              if (before == null || !before.snapshot().isSameVersion(latest.snapshot())) {
                 listener.changed(instances);
               } else if (before.stale() != latest.stale()) {
                 listener.staleness(instances);

@@ -4,6 +4,7 @@ import dev.muster.client.internal.cache.DiskCache;
 import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.concurrent.Mailbox;
 import dev.muster.client.internal.concurrent.Timer;
+import dev.muster.client.internal.transport.ApiResponse;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashSet;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the latest version of a watched resource and notifies its listeners. A poll updates it, and
- * it never returns to an older revision. During an outage it keeps the version and marks it stale,
- * or falls back to the disk cache if it has none. Holds no thread; thread-safe.
+ * it never returns to an older revision of the same cluster. During an outage it keeps the version
+ * and marks it stale, or falls back to the disk cache if it has none. Holds no thread; thread-safe.
  */
 final class WatchedResource {
   private static final Logger LOG = System.getLogger(WatchedResource.class.getName());
@@ -27,6 +28,7 @@ final class WatchedResource {
   private final Timer timer;
   private final Executor executor;
   private final OutageLog outages;
+  private final EmptyCluster emptyCluster;
   private final Set<Mailbox<ResourceView>> mailboxes = new LinkedHashSet<>();
   private @Nullable ResourceView view;
 
@@ -50,12 +52,14 @@ final class WatchedResource {
       @Nullable DiskCache cache,
       Timer timer,
       Executor executor,
-      OutageLog outages) {
+      OutageLog outages,
+      EmptyCluster emptyCluster) {
     this.resource = resource;
     this.cache = cache;
     this.timer = timer;
     this.executor = executor;
     this.outages = outages;
+    this.emptyCluster = emptyCluster;
   }
 
   /**
@@ -81,9 +85,10 @@ final class WatchedResource {
    */
   record Delivery(CompletableFuture<@Nullable Void> done, long sinceMillis) {}
 
-  synchronized Cursor cursor() {
+  /** Returns the position for a poll of a cluster. A version from another one counts as none. */
+  synchronized Cursor cursor(String cluster) {
     ResourceView latest = view;
-    if (latest == null) {
+    if (latest == null || !latest.snapshot().cluster().equals(cluster)) {
       return new Cursor(Cursor.UNKNOWN_ETAG, -1, false, delivery);
     }
     ResourceSnapshot snapshot = latest.snapshot();
@@ -133,12 +138,12 @@ final class WatchedResource {
   /**
    * Loads the cached version as a fallback.
    *
-   * @return its revision, which is the minimum for later reads, or 0 if nothing is cached
+   * @return that version, whose revision is the minimum for later reads, or null if there is none
    */
-  long start() {
+  @Nullable ResourceSnapshot start() {
     ResourceSnapshot found = cache == null ? null : cache.read(resource.path());
     if (found == null) {
-      return 0;
+      return null;
     }
     synchronized (this) {
       cached = found;
@@ -146,17 +151,26 @@ final class WatchedResource {
         fallbackTask = timer.after(Limits.FIRST_ANSWER_MILLIS_MAX, this::onFirstResponseTimeout);
       }
     }
-    return found.asOf();
+    return found;
   }
 
   /**
    * Applies a poll's result.
    *
    * @param mayWait whether the next poll can wait for a change
+   * @param cutOff why the version is stale although a server has sent it, or null if it is not
    * @return whether to poll again immediately, because the version changed or the poll was outdated
    */
-  boolean update(ResourceSnapshot snapshot, boolean mayWait) {
-    return update(snapshot, mayWait, snapshot.modified());
+  boolean update(ResourceSnapshot snapshot, boolean mayWait, @Nullable MusterException cutOff) {
+    if (emptyCluster.keeps(resource, known(), snapshot).getNow(true)) {
+      markFailed(EmptyCluster.failure(resource.path()));
+      return false;
+    }
+    return update(snapshot, mayWait, cutOff, snapshot.modified());
+  }
+
+  private synchronized @Nullable ResourceSnapshot known() {
+    return view == null ? cached : view.snapshot();
   }
 
   /**
@@ -164,7 +178,11 @@ final class WatchedResource {
    *
    * @param unchangedEtag listeners are not notified if the current version has this ETag
    */
-  private boolean update(ResourceSnapshot snapshot, boolean mayWait, long unchangedEtag) {
+  private boolean update(
+      ResourceSnapshot snapshot,
+      boolean mayWait,
+      @Nullable MusterException cutOff,
+      long unchangedEtag) {
     if (cache != null) {
       cache.writeWatched(resource.path(), snapshot);
     }
@@ -173,14 +191,22 @@ final class WatchedResource {
     @Nullable Delivery started;
     synchronized (this) {
       ResourceView before = view;
-      if (closed || (before != null && snapshot.asOf() < before.snapshot().asOf())) {
+      if (closed || (before != null && before.snapshot().isNewerThan(snapshot))) {
         return true; // A concurrent read returned a newer version.
       }
-      changed = before == null || before.snapshot().modified() != unchangedEtag || before.stale();
+      boolean isStale = cutOff != null;
+      changed =
+          before == null
+              || before.snapshot().modified() != unchangedEtag
+              || !before.snapshot().cluster().equals(snapshot.cluster())
+              || before.stale() != isStale;
       startsWaiting = mayWait && !canWait;
       canWait = mayWait;
-      view = new ResourceView(snapshot, false);
-      setFailure(null);
+      view = new ResourceView(snapshot, isStale);
+      if (cutOff != null && failure == null) {
+        outages.warn(resource.path() + " may be outdated: " + cutOff.getMessage());
+      }
+      setFailure(cutOff);
       discardFallback();
       started = changed ? startDelivery() : null;
     }
@@ -195,19 +221,24 @@ final class WatchedResource {
    *
    * @param sentEtag the ETag that the poll sent
    * @param etag the current ETag, which is newer if a change did not affect this view
-   * @param revision the store revision of the response
+   * @param response the response, for its store revision and its server
    * @throws MusterException {@link MusterException#INVALID_ANSWER} if the client lacks that version
    */
-  boolean confirmUnchanged(long sentEtag, long etag, long revision) {
+  boolean confirmUnchanged(long sentEtag, long etag, ApiResponse response) {
+    long revision = response.revision();
     ResourceView latest;
     synchronized (this) {
       latest = view;
-      if (closed) {
+      if (closed || (latest != null && !latest.snapshot().cluster().equals(response.cluster()))) {
         return true;
       }
     }
     if (latest != null && latest.snapshot().modified() == sentEtag && sentEtag <= etag) {
-      return update(latest.snapshot().asOf(revision).withModified(etag), true, sentEtag);
+      return update(
+          latest.snapshot().asOf(revision).withModified(etag),
+          true,
+          MusterException.ifCutOff(response),
+          sentEtag);
     }
     if (latest != null && revision < latest.snapshot().asOf()) {
       return true;
@@ -217,12 +248,18 @@ final class WatchedResource {
         resource.path() + ": the server returned 304 for a version that this client does not have");
   }
 
-  /** Applies the result of a direct read, so that listeners never get an older version later. */
+  /**
+   * Applies the result of a direct read, so that listeners never get an older version later. Only a
+   * poll moves the listeners to another cluster.
+   */
   void updateFromRead(ResourceSnapshot snapshot) {
     Delivery started;
     synchronized (this) {
       ResourceView before = view;
-      if (closed || (before != null && snapshot.asOf() <= before.snapshot().asOf())) {
+      ResourceSnapshot known = known();
+      if (closed
+          || (known != null && known.isForeignTo(snapshot.cluster()))
+          || (before != null && !snapshot.isNewerThan(before.snapshot()))) {
         return;
       }
       discardFallback();

@@ -327,11 +327,17 @@ class BatchPollTest {
     assertTrue(ApiPaths.isSafeItemName(name));
     Resource resource = Resource.item("n".repeat(63), name);
     WatchedResource watched =
-        new WatchedResource(resource, null, timer, Runnable::run, new OutageLog());
-    watched.update(ResourceSnapshot.absent(Long.MAX_VALUE), true);
+        new WatchedResource(
+            resource,
+            null,
+            timer,
+            Runnable::run,
+            new OutageLog(),
+            new EmptyCluster(null, "shop", 0));
+    watched.update(ResourceSnapshot.absent("", Long.MAX_VALUE), true, null);
     BatchPollRequest full =
         BatchPollRequest.of(
-            "n".repeat(63), Collections.nCopies(Limits.BATCH_ITEMS_MAX, watched), 60, 0);
+            "n".repeat(63), "", Collections.nCopies(Limits.BATCH_ITEMS_MAX, watched), 60, 0);
     byte[] body = full.toCall().body();
     assertTrue(body.length < 1 << 20, body.length + " bytes");
   }

@@ -10,11 +10,11 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A TCP proxy that delays everything the server sends. */
+/** A TCP proxy that delays everything the server sends, and can switch to another server. */
 final class DelayingProxy implements AutoCloseable {
   private static final int BUFFER_BYTES = 16_384;
 
-  private final URI server;
+  private volatile URI server;
   private final long delayMillis;
   private final ServerSocket listening;
   private final List<Socket> open = new CopyOnWriteArrayList<>();
@@ -30,14 +30,24 @@ final class DelayingProxy implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + listening.getLocalPort());
   }
 
+  /** Closes the open connections, and forwards new ones to another server. */
+  synchronized void switchTo(URI next) throws IOException {
+    server = next;
+    for (Socket socket : open) {
+      socket.close();
+    }
+  }
+
   private void accept() throws IOException {
     while (true) {
       Socket client = listening.accept();
-      Socket upstream = new Socket(server.getHost(), server.getPort());
-      open.add(client);
-      open.add(upstream);
-      start(() -> forward(client, upstream, 0));
-      start(() -> forward(upstream, client, delayMillis));
+      synchronized (this) {
+        Socket upstream = new Socket(server.getHost(), server.getPort());
+        open.add(client);
+        open.add(upstream);
+        start(() -> forward(client, upstream, 0));
+        start(() -> forward(upstream, client, delayMillis));
+      }
     }
   }
 

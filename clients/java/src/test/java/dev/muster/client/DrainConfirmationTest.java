@@ -132,7 +132,8 @@ class DrainConfirmationTest extends ClientFixture {
 
   @Test
   void publishesVersionAndDeliveryAtomically() {
-    Resource resource = new Resource("services/cart/instances", "", "", (response, left) -> null);
+    Resource resource =
+        new Resource("services/cart/instances", "", "", null, (response, left) -> null);
     AtomicReference<WatchedResource> watched = new AtomicReference<>();
     List<WatchedResource.Cursor> seen = new ArrayList<>();
     watched.set(
@@ -141,24 +142,25 @@ class DrainConfirmationTest extends ClientFixture {
             null,
             timer,
             task -> { // Runs after the new list is set and before the listeners get it.
-              seen.add(watched.get().cursor());
+              seen.add(watched.get().cursor(""));
               task.run();
             },
-            new OutageLog()));
+            new OutageLog(),
+            new EmptyCluster(null, "shop", 0)));
     CountDownLatch processed = new CountDownLatch(1);
     watched
         .get()
         .add(
             new Mailbox<>(
                 threads, task -> {}, watched.get()::view, (before, now) -> await(processed)));
-    watched.get().update(new ResourceSnapshot(12, 12, "", new byte[0]), true);
-    watched.get().updateFromRead(new ResourceSnapshot(31, 31, "", new byte[0]));
+    watched.get().update(new ResourceSnapshot("", 12, 12, "", new byte[0]), true, null);
+    watched.get().updateFromRead(new ResourceSnapshot("", 31, 31, "", new byte[0]));
     assertEquals(List.of(12L, 31L), seen.stream().map(WatchedResource.Cursor::etag).toList());
     for (WatchedResource.Cursor cursor : seen) {
       assertFalse(cursor.delivery().done().isDone());
     }
     processed.countDown();
-    watched.get().cursor().delivery().done().join();
+    watched.get().cursor("").delivery().done().join();
   }
 
   @Test

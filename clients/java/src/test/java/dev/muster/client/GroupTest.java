@@ -105,7 +105,7 @@ class GroupTest extends SessionFixture {
   void rejectsMalformedMembers() {
     for (String wrong : List.of("null", "1", "[]")) {
       byte[] response = Texts.utf8("{\"members\":[" + wrong + "]}");
-      ResourceSnapshot snapshot = new ResourceSnapshot(40, 40, "application/json", response);
+      ResourceSnapshot snapshot = new ResourceSnapshot("", 40, 40, "application/json", response);
       assertEquals(
           MusterException.INVALID_ANSWER,
           assertThrows(MusterException.class, () -> Group.members(snapshot)).code());

@@ -12,8 +12,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,6 +40,7 @@ public final class MusterNode {
   private String scheme = "http";
   private final Path directory;
   private final int port;
+  private final Map<String, String> settings = new TreeMap<>(Map.of("muster.node.name", "n1"));
   private Process process;
 
   public MusterNode(Path directory) {
@@ -43,7 +48,7 @@ public final class MusterNode {
     this.port = freePort();
   }
 
-  private static int freePort() {
+  static int freePort() {
     Random random = new Random();
     for (int i = 0; i < PORT_TRIES_MAX; i++) {
       int port = PORT_FIRST + 2 * random.nextInt((PORT_LAST - PORT_FIRST) / 2) + JVM;
@@ -101,12 +106,33 @@ public final class MusterNode {
     }
   }
 
+  /** Changes a setting for the next start. */
+  MusterNode set(String key, String value) {
+    settings.put(key, value);
+    return this;
+  }
+
   /** Starts the node and waits until it is ready. */
   public MusterNode start() throws Exception {
+    return launch().awaitReady();
+  }
+
+  MusterNode launch() throws IOException {
+    process = run();
+    return this;
+  }
+
+  MusterNode awaitReady() throws InterruptedException {
+    Await.until("the node is ready, see " + directory.resolve("node.log"), this::isReady);
+    return this;
+  }
+
+  /** Runs a command of the CLI in the node's directory or, without arguments, the node itself. */
+  Process run(String... arguments) throws IOException {
     Files.createDirectories(directory);
-    Path log = directory.resolve("node.log");
-    process =
-        new ProcessBuilder(
+    List<String> command =
+        new ArrayList<>(
+            List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
@@ -114,22 +140,24 @@ public final class MusterNode {
                 "-XX:MetaspaceSize=256m",
                 // The JVM ignores a startup cache that is missing or does not fit.
                 "-XX:SharedArchiveFile=" + jar().getParent().resolveSibling("cache/server.jsa"),
-                "-Dmuster.node.name=n1",
                 "-Dmuster.secrets.keys=test:" + Base64.getEncoder().encodeToString(new byte[32]),
                 "-Dmuster.data.dir=" + directory.resolve("data"),
                 "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port,
                 "-Dmuster.nacos.enabled=false",
-                "-Dmuster.zookeeper.port=0",
-                "-jar",
-                jar().toString())
+                "-Dmuster.zookeeper.port=0"));
+    settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
+    command.addAll(List.of("-jar", jar().toString()));
+    command.addAll(List.of(arguments));
+    Process started =
+        new ProcessBuilder(command)
             .directory(directory.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+            .redirectOutput(
+                ProcessBuilder.Redirect.appendTo(directory.resolve("node.log").toFile()))
             .start();
-    Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-    Await.until("the node is ready, see " + log, this::isReady);
-    return this;
+    Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
+    return started;
   }
 
   private boolean isReady() {

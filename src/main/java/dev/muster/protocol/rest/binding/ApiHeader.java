@@ -1,6 +1,7 @@
 package dev.muster.protocol.rest.binding;
 
 import dev.muster.protocol.http.ClientHeaders;
+import dev.muster.protocol.http.ClusterHeaders;
 import dev.muster.protocol.http.Headers;
 
 /** The request headers of the REST API. */
@@ -13,7 +14,7 @@ public enum ApiHeader {
   IF_MATCH("If-Match", "`\"17\"` requires revision 17; `*` requires that the resource exists"),
   IF_ABSENT("If-None-Match", "`*` requires that the resource does not exist"),
   FENCE(
-      "Muster-Fence",
+      ClusterHeaders.FENCE,
       "Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only"
           + " while each lock is held with its token"),
   CLIENT_NAME(

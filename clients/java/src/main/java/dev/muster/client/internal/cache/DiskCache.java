@@ -40,7 +40,11 @@ public final class DiskCache {
   public static final int FILE_BYTES_MAX = 64 << 20;
   public static final long ABANDONED_AFTER_MILLIS = 10 * 60_000;
   private static final Logger LOG = System.getLogger(DiskCache.class.getName());
-  private static final String MAGIC = "muster-cache 1 ";
+  private static final String MAGIC = "muster-cache 2 ";
+
+  /** The format of version 0.3.0 and earlier, which lacks the line with the cluster. */
+  private static final String MAGIC_WITHOUT_CLUSTER = "muster-cache 1 ";
+
   private static final String SUFFIX = ".cache";
   private static final String TEMPORARY_PREFIX = "new-";
   private static final String TEMPORARY = ".tmp";
@@ -145,9 +149,10 @@ public final class DiskCache {
         });
   }
 
-  /** Returns whether the cached version is newer than this snapshot or has the same content. */
+  /** Returns whether the cached version is from the same cluster, and newer or the same. */
   private static boolean isUpToDate(@Nullable ResourceSnapshot cached, ResourceSnapshot snapshot) {
     return cached != null
+        && cached.cluster().equals(snapshot.cluster())
         && (cached.asOf() > snapshot.asOf() || cached.modified() == snapshot.modified());
   }
 
@@ -212,7 +217,7 @@ public final class DiskCache {
   public @Nullable ResourceSnapshot read(String resource) {
     ResourceSnapshot found = read(resource, file(resource));
     if (found != null) {
-      known.merge(resource, found.withoutContent(), (a, b) -> a.asOf() >= b.asOf() ? a : b);
+      known.merge(resource, found.withoutContent(), (a, b) -> a.isNewerThan(b) ? a : b);
     }
     return found;
   }
@@ -246,6 +251,7 @@ public final class DiskCache {
                 Long.toString(snapshot.asOf()),
                 Long.toString(snapshot.modified()),
                 snapshot.contentType(),
+                snapshot.cluster(),
                 "")
             .getBytes(StandardCharsets.UTF_8));
     rest.writeBytes(snapshot.content());
@@ -262,10 +268,11 @@ public final class DiskCache {
     }
     byte[] rest = Arrays.copyOfRange(all, headChars, all.length);
     String head = new String(all, 0, headChars, StandardCharsets.US_ASCII);
-    if (!head.equals(MAGIC + sha256(rest) + "\n")) {
+    boolean hasCluster = head.startsWith(MAGIC);
+    if (!head.equals((hasCluster ? MAGIC : MAGIC_WITHOUT_CLUSTER) + sha256(rest) + "\n")) {
       throw new IOException("checksum mismatch or unknown format");
     }
-    String[] lines = new String[4];
+    String[] lines = new String[hasCluster ? 5 : 4];
     int start = 0;
     for (int i = 0; i < lines.length; i++) {
       int end = start;
@@ -279,6 +286,7 @@ public final class DiskCache {
       throw new IOException("the file belongs to " + lines[0]);
     }
     return new ResourceSnapshot(
+        hasCluster ? lines[4] : "",
         Long.parseLong(lines[1]),
         Long.parseLong(lines[2]),
         lines[3],

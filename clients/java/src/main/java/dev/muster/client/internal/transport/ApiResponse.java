@@ -9,16 +9,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * A server's complete HTTP response.
  *
+ * @param cluster the identity of the cluster that responded. A server of version 0.3.0 sends none,
+ *     and is taken to belong to the cluster that the request named, if any
  * @param mayAlreadyBeApplied whether an earlier attempt of the same write may have been applied
  */
 @SuppressWarnings("ArrayRecordComponent") // The array is never compared or modified.
 public record ApiResponse(
-    URI server, int status, HttpHeaders headers, byte[] body, boolean mayAlreadyBeApplied) {
+    URI server,
+    String cluster,
+    int status,
+    HttpHeaders headers,
+    byte[] body,
+    boolean mayAlreadyBeApplied) {
   static final String REVISION = "Muster-Revision";
 
   /** Returns the store revision that the response was read from, or -1 if the header is missing. */
   public long revision() {
     return parseNumber(headers.firstValue(REVISION).orElse(""));
+  }
+
+  /** Returns whether the node has no contact with a leader, so that its data may be outdated. */
+  public boolean isCutOff() {
+    return headers.firstValue("Muster-Cut-Off").isPresent();
   }
 
   /** Returns the numeric ETag, or -1 if there is none. */
@@ -39,7 +51,7 @@ public record ApiResponse(
   }
 
   public ApiResponse withUncertainEarlierAttempt() {
-    return new ApiResponse(server, status, headers, body, true);
+    return new ApiResponse(server, cluster, status, headers, body, true);
   }
 
   public boolean isSuccess() {

@@ -21,6 +21,9 @@ public record Call(
     int waitSeconds,
     boolean repeatable) {
 
+  /** The header that names a cluster, in a request and in a response. */
+  static final String CLUSTER = "Muster-Cluster";
+
   /** What a request needs from a server. Retry-After applies to each category separately. */
   public enum Category {
     /** Served by any server from its local state. */
@@ -102,6 +105,29 @@ public record Call(
                 seconds,
                 repeatable)
             .withHeader("Prefer", "wait=" + seconds);
+  }
+
+  /** Returns a copy of a long poll that the server must respond to at once. */
+  public Call immediate() {
+    return waitSeconds == 0
+        ? this
+        : new Call(Category.READ, method, path, headers, body, 0, repeatable)
+            .withHeader("Prefer", "wait=0");
+  }
+
+  /**
+   * Returns a copy that only one cluster may execute, because it contains a revision or token of
+   * that cluster.
+   *
+   * @param cluster the cluster's identity, or an empty string if its servers have not sent one
+   */
+  public Call inCluster(String cluster) {
+    return withHeader(CLUSTER, cluster);
+  }
+
+  /** Returns the cluster that the call is bound to, or null if any cluster may execute it. */
+  public @Nullable String cluster() {
+    return headers.get(CLUSTER);
   }
 
   public Call withHeader(String name, String value) {

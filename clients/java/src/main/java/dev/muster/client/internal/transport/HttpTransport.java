@@ -15,6 +15,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -87,7 +88,13 @@ public final class HttpTransport {
                 call.method(),
                 body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
     request.setHeader("User-Agent", USER_AGENT);
-    call.headers().forEach(request::setHeader);
+    call.headers()
+        .forEach(
+            (name, value) -> {
+              if (!(name.equals(Call.CLUSTER) && value.isEmpty())) {
+                request.setHeader(name, value);
+              }
+            });
     if (token != null) {
       request.setHeader("Authorization", "Bearer " + token.get());
     }
@@ -115,9 +122,19 @@ public final class HttpTransport {
               if (failure != null) {
                 result.completeExceptionally(Failures.unwrap(failure));
               } else {
+                String cluster =
+                    response
+                        .headers()
+                        .firstValue(Call.CLUSTER)
+                        .orElse(Objects.requireNonNullElse(call.cluster(), ""));
                 result.complete(
                     new ApiResponse(
-                        server, response.statusCode(), response.headers(), response.body(), false));
+                        server,
+                        cluster,
+                        response.statusCode(),
+                        response.headers(),
+                        response.body(),
+                        false));
               }
             });
     var unusedAfter =

@@ -17,17 +17,23 @@ import java.util.random.RandomGenerator;
  */
 public final class ServerSelector {
   public static final long STICKY_MILLIS = 15 * 60_000;
+
+  /** How long the client stays with a cut-off server after it has found no better one. */
+  static final long SEARCH_PAUSE_MILLIS = 5_000;
+
   private final List<URI> servers;
   private final Map<Call.Category, long[]> notBeforeMillis = new EnumMap<>(Call.Category.class);
   private final Timer timer;
   private final RandomGenerator random;
   private int preferred;
   private long preferredUntilMillis;
+  private long nextSearchMillis;
 
   public ServerSelector(List<URI> servers, Timer timer, RandomGenerator random) {
     this.servers = List.copyOf(servers);
     this.timer = timer;
     this.random = random;
+    this.nextSearchMillis = timer.nowMillis();
     for (Call.Category category : Call.Category.values()) {
       long[] now = new long[servers.size()];
       Arrays.fill(now, timer.nowMillis());
@@ -73,6 +79,18 @@ public final class ServerSelector {
     if (index != preferred) {
       prefer(index);
     }
+  }
+
+  /** Returns whether a read should try the other servers when one says that it is cut off. */
+  public synchronized boolean shouldSearch() {
+    return timer.nowMillis() - nextSearchMillis >= 0;
+  }
+
+  /**
+   * Records that every server was cut off or unreachable, so that not every read tries them all.
+   */
+  public synchronized void pauseSearch() {
+    nextSearchMillis = timer.nowMillis() + SEARCH_PAUSE_MILLIS;
   }
 
   /** Records a server's Retry-After for one category of call. */

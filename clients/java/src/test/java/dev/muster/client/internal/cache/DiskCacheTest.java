@@ -37,7 +37,7 @@ class DiskCacheTest {
 
   private static ResourceSnapshot snapshot(long revision, String content) {
     return new ResourceSnapshot(
-        revision, revision, "text/plain", content.getBytes(StandardCharsets.UTF_8));
+        "east", revision, revision, "text/plain", content.getBytes(StandardCharsets.UTF_8));
   }
 
   private static String text(DiskCache cache) {
@@ -53,6 +53,31 @@ class DiskCacheTest {
     try (Stream<Path> files = Files.list(directory)) {
       return files.toList().stream();
     }
+  }
+
+  @Test
+  void anotherClusterReplacesAnyRevision() throws IOException {
+    cache.write(ITEM, snapshot(7, "seven"));
+    cache.write(ITEM, new ResourceSnapshot("west", 7, 7, "text/plain", new byte[] {'w'}));
+    assertEquals("w", text(new DiskCache(directory)));
+    assertEquals("west", new DiskCache(directory).read(ITEM).cluster());
+
+    cache.write(ITEM, snapshot(3, "three"));
+    assertEquals("three", text(new DiskCache(directory)));
+  }
+
+  @Test
+  void readsTheFormatOfVersion030() throws IOException {
+    cache.write(ITEM, snapshot(7, "seven"));
+    Files.writeString(
+        file(),
+        "muster-cache 1 d711a4a392a8b0f8d410f884164ae50c1056e55322b7d276f249ef52b04a0838\n"
+            + ITEM
+            + "\n9\n8\ntext/plain\na\nb");
+
+    ResourceSnapshot found = new DiskCache(directory).read(ITEM);
+    assertEquals(List.of("", 9L, 8L), List.of(found.cluster(), found.asOf(), found.modified()));
+    assertEquals("a\nb", text(new DiskCache(directory)));
   }
 
   @Test
