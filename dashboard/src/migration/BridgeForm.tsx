@@ -13,6 +13,7 @@ import { useCreateBridge } from "./api";
 import {
   bodyOf,
   EMPTY_DRAFT,
+  fillsObjects,
   hasSetting,
   isComplete,
   nameOf,
@@ -169,6 +170,8 @@ export function BridgeForm({
             "Keeps applications' configuration in ConfigMaps.",
           )}
           {flag("secrets", "Write Secrets", "Keeps configuration with secrets in Secrets.")}
+          {fillsObjects(draft) &&
+            text("applications", "Applications", "Names or patterns to write. Empty for all")}
         </>
       )}
     </FormDialog>

@@ -4,7 +4,8 @@ import { RelativeTime } from "../ui/time";
 import type { Bridge } from "./api";
 
 /** A bridge's errors, and the instances and keys that it cannot copy. */
-export function BridgeProblems({ bridge: { name, type, status } }: { bridge: Bridge }) {
+export function BridgeProblems({ bridge }: { bridge: Bridge }) {
+  const { name, type, retainSeconds, status } = bridge;
   const { error, lastSuccessMillis, retainedUntilMillis, config } = status;
   return (
     <>
@@ -20,6 +21,9 @@ export function BridgeProblems({ bridge: { name, type, status } }: { bridge: Bri
               Last worked <RelativeTime at={lastSuccessMillis} />.
             </p>
           )}
+          {status.state === "failing" && retainSeconds === 0 && status.imported > 0 && (
+            <p>Its copies in this cluster do not expire.</p>
+          )}
           {retainedUntilMillis !== undefined && status.imported > 0 && (
             <p>
               Its copies in this cluster expire <RelativeTime at={retainedUntilMillis} />.
@@ -28,7 +32,11 @@ export function BridgeProblems({ bridge: { name, type, status } }: { bridge: Bri
         </Alert>
       )}
       <Problems
-        title={`${name}: ${formatCount(status.problemsTotal, type === "kubernetes" ? "object" : "instance")} not copied`}
+        title={
+          type === "kubernetes"
+            ? `${name}: ${formatCount(status.problemsTotal, "problem")}`
+            : `${name}: ${formatCount(status.problemsTotal, "instance")} not copied`
+        }
         lines={status.problems.map(({ service, id, detail }) => `${service}/${id}: ${detail}`)}
         total={status.problemsTotal}
       />

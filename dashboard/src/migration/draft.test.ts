@@ -9,6 +9,7 @@ const filled = {
   group: "SHOP",
   prefixes: "config/",
   labelSelector: "team=shop",
+  applications: "cart",
   followsConfig: true,
   secrets: true,
 };
@@ -47,6 +48,7 @@ test("Kubernetes needs a namespace, but no URL or direction", () => {
     labelSelector: "team=shop",
     configMaps: false,
     secrets: true,
+    applications: ["cart"],
   });
   expect(isComplete(draft)).toBe(true);
   expect(isComplete({ ...filled, type: "kubernetes" })).toBe(false);

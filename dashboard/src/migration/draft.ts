@@ -14,6 +14,7 @@ export const EMPTY_DRAFT = {
   group: "",
   prefixes: "",
   labelSelector: "",
+  applications: "",
   followsConfig: false,
   configMaps: false,
   secrets: false,
@@ -46,6 +47,10 @@ export function nameOf(draft: Draft): string {
   return draft.name.trim() || draft.type;
 }
 
+export function fillsObjects(draft: Draft): boolean {
+  return draft.type === "kubernetes" && (draft.configMaps || draft.secrets);
+}
+
 export function usesHttps(draft: Draft): boolean {
   return /https:\/\//i.test(draft.url);
 }
@@ -73,6 +78,7 @@ export function bodyOf(draft: Draft): BridgeBody {
     labelSelector: type === "kubernetes" ? draft.labelSelector.trim() : "",
   };
   const services = listOf(draft.services);
+  const applications = fillsObjects(draft) ? listOf(draft.applications) : [];
   const followsConfig = hasSetting(draft, "config") && draft.followsConfig;
   return {
     type: type as BridgeBody["type"],
@@ -80,5 +86,6 @@ export function bodyOf(draft: Draft): BridgeBody {
     ...(services.length > 0 && { services }),
     ...(followsConfig && { config: { prefixes: listOf(draft.prefixes) } }),
     ...(type === "kubernetes" && { configMaps, secrets }),
+    ...(applications.length > 0 && { applications }),
   };
 }

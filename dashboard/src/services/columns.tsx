@@ -20,6 +20,11 @@ export function columnsOf(selected: string): readonly Column<Instance>[] {
               {unreachable ? "unreachable region" : "other region"}
             </Label>
           )}
+          {unreachable && !remote && (
+            <Label isCompact color="orange">
+              Kubernetes unreachable
+            </Label>
+          )}
         </>
       ),
     },

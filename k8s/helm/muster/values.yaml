@@ -13,13 +13,16 @@ imagePullSecrets: []
 # Replace "muster" in names and labels, or the whole prefix of names. Neither can change after the installation.
 nameOverride: ""
 fullnameOverride: ""
+# Labels for all objects and pods.
+commonLabels: {}
 
 # The number of members. A single member cannot become a cluster later. replicaCount is an alias.
 replicas: 3
 # New members wait to be added instead of founding a cluster. Required to raise replicas.
 join: false
 # Lowering replicas is refused unless the last pods have logged that they were removed from the cluster.
-# List here those that cannot, because they are down or were never added.
+# List here those that cannot, because they are down or were never added. With scaleGuard and a tool that only
+# renders the chart, such as Argo CD, list all of them.
 removedMembers: []
 # Pods sleep instead of running the server, so that you can restore a backup to their volumes.
 maintenance: false
@@ -109,6 +112,8 @@ monitoring:
   enabled: false
   # The labels by which your Prometheus selects monitors and rules.
   labels: {}
+  # The NetworkPolicy peers that may scrape. By default, these are the operator's Prometheus pods in all namespaces.
+  scrapers: []
 
 # The main Service. Also takes nodePort, clusterIP, externalTrafficPolicy and loadBalancer{Class,IP,SourceRanges}.
 service:
@@ -116,6 +121,7 @@ service:
   # Nacos clients use this port plus 1000.
   port: 8080
   annotations: {}
+  labels: {}
 
 ingress:
   enabled: false
@@ -144,11 +150,18 @@ networkPolicy:
 antiAffinity: preferred
 # A podAntiAffinity here replaces that of antiAffinity.
 affinity: {}
+# Replaces the default, which prefers different zones. A constraint without a labelSelector selects the members.
+topologySpreadConstraints: []
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
 podAnnotations: {}
 podLabels: {}
+
+# Takes maxUnavailable or minAvailable, and unhealthyPodEvictionPolicy. The default is maxUnavailable: 1.
+# A single member has no budget.
+podDisruptionBudget:
+  enabled: true
 
 # Any user id works. On OpenShift, set runAsUser, runAsGroup and fsGroup to null.
 # In the values.yaml of a parent chart, where Helm ignores null, set them to "".
@@ -172,10 +185,15 @@ readinessProbe: {periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 2}
 livenessProbe: {periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
 
 # Any other setting of docs/reference/configuration.md, as container environment variables, and the files that it needs.
-# volumes and volumeMounts are aliases.
+# extraEnv replaces a variable that the chart sets, and extraEnvFrom does not. volumes and volumeMounts are aliases.
 extraEnv: []
+extraEnvFrom: []
 extraVolumes: []
 extraVolumeMounts: []
+
+# A container without a securityContext gets the server's.
+initContainers: []
+extraContainers: []
 
 # Do not set this. It is missing after "helm upgrade --reuse-values" from a chart that had fewer values.
 valuesVersion: 2

@@ -7,3 +7,5 @@ resources:
   - ../../monitoring
 patches:
   - path: apart.yaml
+  - path: scrapers.yaml
+    target: {kind: NetworkPolicy, name: muster}

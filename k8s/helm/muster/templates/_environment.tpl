@@ -1,5 +1,20 @@
-{{/* The server's settings. The comments in k8s/base/stateful-set.yaml give the reasons. */}}
+{{/* The server's variables, each name once. */}}
 {{- define "muster.environment" -}}
+{{- $extra := .Values.extraEnv | default list -}}
+{{- $replaced := dict -}}
+{{- range $extra }}{{ $_ := set $replaced .name true }}{{ end -}}
+{{- range include "muster.settings" . | fromYamlArray }}
+{{- if not (hasKey $replaced .name) }}
+- {{ toJson . }}
+{{- end }}
+{{- end }}
+{{- range $extra }}
+- {{ toJson . }}
+{{- end }}
+{{- end -}}
+
+{{/* The variables that the chart sets. The comments in k8s/base/stateful-set.yaml give the reasons. */}}
+{{- define "muster.settings" -}}
 {{- $name := include "muster.name" . -}}
 - name: MUSTER_NODE_NAME
   valueFrom:
@@ -81,8 +96,5 @@
 {{- end }}
 {{- if .Values.backups.enabled }}
 - {name: MUSTER_BACKUP_DIR, value: /backups}
-{{- end }}
-{{- with .Values.extraEnv }}
-{{ toYaml . }}
 {{- end }}
 {{- end -}}

@@ -3,7 +3,8 @@ Completes .Values. A template that reads replicas or a newer value calls this fi
 Helm renders them in no fixed order.
 
 "helm upgrade --reuse-values" replaces this chart's defaults with those of the installed chart, so newer defaults are
-added here. resources is left out, because a user may have deleted one of its entries.
+added here. resources is left out, because a user may have deleted one of its entries. For the same reason, nothing
+is added to values that have a valuesVersion: the templates allow for any later value to be missing.
 */}}
 {{- define "muster.completeValues" -}}
 {{- if not .Values.valuesVersion -}}
@@ -52,20 +53,47 @@ app.kubernetes.io/name: {{ .Values.nameOverride | default "muster" | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 
+{{/* Takes the root context, and any maps of labels that override commonLabels. Returns JSON. */}}
 {{- define "muster.labels" -}}
-{{ include "muster.selector" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- $root := first . -}}
+{{- $labels := dict "app.kubernetes.io/version" $root.Chart.AppVersion "app.kubernetes.io/managed-by" $root.Release.Service -}}
+{{- range concat (list (include "muster.selector" $root | fromYaml)) (rest .) (list $root.Values.commonLabels) -}}
+{{- range $name, $value := . -}}
+{{- if not (hasKey $labels $name) }}{{ $_ := set $labels $name $value }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $labels -}}
 {{- end -}}
 
-{{/* Takes the root context and a name suffix. Ends with the labels, so that a template can add more. */}}
+{{/* Takes the root context, a name suffix, and any maps of further labels. */}}
 {{- define "muster.metadata" -}}
 {{- $root := first . -}}
 metadata:
-  name: {{ include "muster.name" $root }}{{ last . }}
+  name: {{ include "muster.name" $root }}{{ index . 1 }}
   namespace: {{ $root.Release.Namespace | quote }}
-  labels:
-    {{- include "muster.labels" $root | nindent 4 }}
+  labels: {{ include "muster.labels" (prepend (rest (rest .)) $root) }}
+{{- end -}}
+
+{{/* Returns the number of members of the installed StatefulSet, or nothing if Helm sees none. */}}
+{{- define "muster.installedMembers" -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "muster.name" .) -}}
+{{- $count := 1 -}}
+{{- $replicas := .spec.replicas -}}
+{{- range (first .spec.template.spec.containers).env -}}
+{{- if eq .name "MUSTER_CLUSTER_MEMBERS" -}}
+{{- $count = ternary (splitList "," (.value | default "") | len) $replicas (hasKey . "value") -}}
+{{- end -}}
+{{- end -}}
+{{- $count -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Takes the root context and a list of containers. They default to the server's securityContext. */}}
+{{- define "muster.containers" -}}
+{{- $default := (first .).Values.securityContext | default dict -}}
+{{- range last . }}
+- {{ set (deepCopy .) "securityContext" (dig "securityContext" $default .) | toJson }}
+{{- end }}
 {{- end -}}
 
 {{/* The TCP ports of the main Service, which the network policy opens to clients. */}}

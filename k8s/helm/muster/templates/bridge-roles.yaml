@@ -1,14 +1,14 @@
 {{- include "muster.completeValues" . -}}
 {{- range .Values.bridge.namespaces }}
 {{- $name := print (include "muster.qualifiedName" $) ".bridge" }}
-{{- $metadata := dict "name" $name "namespace" .name "labels" (include "muster.labels" $ | fromYaml) | toJson }}
+{{- $metadata := dict "name" $name "namespace" .name "labels" (include "muster.labels" (list $) | fromJson) | toJson }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {{ $metadata }}
 rules:
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
-  - {apiGroups: [""], resources: [pods], verbs: [list, watch]}
+  - {apiGroups: [""], resources: [pods, services], verbs: [list, watch]}
   {{- if .configMaps }}
   - {apiGroups: [""], resources: [configmaps], verbs: [list, watch, patch]}
   {{- end }}

@@ -2,10 +2,7 @@
 {{- $name := include "muster.name" . -}}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
-{{ include "muster.metadata" (list . "") }}
-    {{- with .Values.monitoring.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+{{ include "muster.metadata" (list . "" .Values.monitoring.labels) }}
 spec:
   # Selects the headless Service, because each member reports only its own metrics.
   selector:
@@ -32,17 +29,13 @@ spec:
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
-{{ include "muster.metadata" (list . "") }}
-    {{- with .Values.monitoring.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+{{ include "muster.metadata" (list . "" .Values.monitoring.labels) }}
 spec:
   {{- (.Files.Get "files/alerts.yaml" | fromYaml).spec | toYaml | nindent 2 }}
 ---
 apiVersion: v1
 kind: ConfigMap
-{{ include "muster.metadata" (list . "-dashboard") }}
-    grafana_dashboard: "1"
+{{ include "muster.metadata" (list . "-dashboard" (dict "grafana_dashboard" "1")) }}
 data:
   muster.json: |
     {{- .Files.Get "files/grafana-dashboard.json" | trim | nindent 4 }}

@@ -32,6 +32,19 @@ spec:
     - ports:
         - port: http
     {{- end }}
+    {{- if .Values.monitoring.enabled }}
+    - ports:
+        - port: http
+      from:
+        {{- range .Values.monitoring.scrapers }}
+        - {{ toJson . }}
+        {{- else }}
+        - namespaceSelector: {}
+          podSelector:
+            matchExpressions:
+              - {key: app.kubernetes.io/name, operator: In, values: [prometheus, prometheus-agent]}
+        {{- end }}
+    {{- end }}
 {{- if .Values.dns.enabled }}
 ---
 # Allows queries from this namespace and from CoreDNS.

@@ -5,8 +5,7 @@ kind: ServiceAccount
 metadata:
   name: {{ include "muster.serviceAccount" . }}
   namespace: {{ .Release.Namespace | quote }}
-  labels:
-    {{- include "muster.labels" . | nindent 4 }}
+  labels: {{ include "muster.labels" (list .) }}
   {{- with .Values.serviceAccount.annotations }}
   annotations: {{ toJson . }}
   {{- end }}

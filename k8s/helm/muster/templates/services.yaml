@@ -3,12 +3,12 @@
 # Routes to members that are in a quorum and up to date.
 apiVersion: v1
 kind: Service
-{{ include "muster.metadata" (list . "") }}
+{{ include "muster.metadata" (list . "" $service.labels) }}
   {{- with $service.annotations }}
   annotations: {{ toJson . }}
   {{- end }}
 spec:
-  {{- range $field, $value := omit $service "port" "nodePort" "annotations" }}
+  {{- range $field, $value := omit $service "port" "nodePort" "annotations" "labels" }}
   {{- if $value }}
   {{ $field }}: {{ toJson $value }}
   {{- end }}
@@ -39,8 +39,7 @@ spec:
 # Gives each member a name. Members must find each other before any can be ready.
 apiVersion: v1
 kind: Service
-{{ include "muster.metadata" (list . "-members") }}
-    app.kubernetes.io/component: members
+{{ include "muster.metadata" (list . "-members" (dict "app.kubernetes.io/component" "members")) }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true

@@ -7,6 +7,15 @@
 apiVersion: apps/v1
 kind: StatefulSet
 {{ include "muster.metadata" (list . "") }}
+  {{- /* Tells scale-guard.yaml which members may stop. validate.yaml has checked those that an upgrade drops. */}}
+  {{- $removed := .Values.removedMembers | default list }}
+  {{- range untilStep .Values.replicas (include "muster.installedMembers" . | int) 1 }}
+  {{- $removed = append $removed (printf "%s-%d" $name .) }}
+  {{- end }}
+  {{- with $removed }}
+  annotations:
+    muster.dev/removed-members: {{ uniq . | join "," | quote }}
+  {{- end }}
 spec:
   serviceName: {{ $name }}-members
   replicas: {{ .Values.replicas }}
@@ -33,7 +42,7 @@ spec:
             storage: {{ .Values.persistence.size }}
   template:
     metadata:
-      labels: {{ merge (include "muster.labels" . | fromYaml) (.Values.podLabels | default dict) | toJson }}
+      labels: {{ include "muster.labels" (list . .Values.podLabels) }}
       {{- with .Values.podAnnotations }}
       annotations: {{ toJson . }}
       {{- end }}
@@ -55,11 +64,9 @@ spec:
         {{- end }}
       {{- end }}
       topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels: {{ $selector }}
+        {{- range .Values.topologySpreadConstraints | default (list (dict "topologyKey" "topology.kubernetes.io/zone" "maxSkew" 1 "whenUnsatisfiable" "ScheduleAnyway")) }}
+        - {{ set (deepCopy .) "labelSelector" (.labelSelector | default (dict "matchLabels" (fromJson $selector))) | toJson }}
+        {{- end }}
       affinity:
         {{- range $kind, $rules := .Values.affinity }}
         {{ $kind }}: {{ toJson $rules }}
@@ -82,6 +89,10 @@ spec:
         {{- end }}
       {{- /* As the first process, sleep ignores SIGTERM. */}}
       terminationGracePeriodSeconds: {{ ternary 1 30 .Values.maintenance }}
+      {{- with .Values.initContainers }}
+      initContainers:
+        {{- include "muster.containers" (list $ .) | trim | nindent 8 }}
+      {{- end }}
       containers:
         - name: muster
           image: {{ list $image .Values.image.digest | compact | join "@" | quote }}
@@ -89,7 +100,10 @@ spec:
           imagePullPolicy: {{ . }}
           {{- end }}
           env:
-            {{- include "muster.environment" . | nindent 12 }}
+            {{- include "muster.environment" . | trim | nindent 12 }}
+          {{- with .Values.extraEnvFrom }}
+          envFrom: {{ toJson . }}
+          {{- end }}
           ports:
             {{- range include "muster.clientPorts" . | fromYamlArray }}
             - {name: {{ .name }}, containerPort: {{ .port }}}
@@ -127,6 +141,7 @@ spec:
             {{- range concat (.Values.extraVolumeMounts | default list) (.Values.volumeMounts | default list) }}
             - {{ toJson . }}
             {{- end }}
+        {{- include "muster.containers" (list . .Values.extraContainers) | trim | nindent 8 }}
       volumes:
         - name: tmp
           emptyDir: {sizeLimit: 256Mi}

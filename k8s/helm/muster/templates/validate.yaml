@@ -15,8 +15,10 @@
 {{- fail "httpRoute.enabled requires httpRoute.parentRefs" }}
 {{- end }}
 {{- range $label, $_ := include "muster.selector" . | fromYaml }}
-{{- if hasKey ($.Values.podLabels | default dict) $label }}
-{{- fail (printf "podLabels cannot set %s, which selects the pods." $label) }}
+{{- range $value, $labels := dict "podLabels" $.Values.podLabels "commonLabels" $.Values.commonLabels "service.labels" $.Values.service.labels }}
+{{- if hasKey ($labels | default dict) $label }}
+{{- fail (printf "%s cannot set %s, which selects the pods." $value $label) }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- if and .Values.bridge.namespaces (eq (include "muster.serviceAccount" .) (quote "default")) }}
@@ -30,13 +32,8 @@
 {{- end }}
 
 {{- /* Rejects upgrades after which members would not start. "helm template" sees no installed release. */}}
-{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
-{{- $installed := 1 }}
-{{- range (first .spec.template.spec.containers).env }}
-{{- if eq .name "MUSTER_CLUSTER_MEMBERS" }}
-{{- $installed = splitList "," .value | len }}
-{{- end }}
-{{- end }}
+{{- with include "muster.installedMembers" . }}
+{{- $installed := int . }}
 {{- $wanted := $.Values.replicas }}
 {{- if ne (eq $installed 1) (eq $wanted 1) }}
 {{- fail "replicas cannot change to or from 1. Install another release and restore a backup into it." }}

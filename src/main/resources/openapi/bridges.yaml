@@ -7,7 +7,7 @@ BridgeBody, BridgeView:
   caCertificate: The PEM certificates of a private CA, to trust instead of the JVM's
   direction: "`both` (default), `import` into Muster only, or `export` from Muster only; always `import` for Kubernetes"
   services: The services to copy, by name, in which `*` matches any text; all by default
-  retainSeconds: How long copies stay while the two sides cannot reach each other; 300 by default
+  retainSeconds: How long copies stay while the two sides cannot reach each other, or 0 for no limit; by default 0 for Muster and Kubernetes, and otherwise 300
   datacenter: The Consul datacenter; the agent's own by default
   remoteNamespace: The namespace in Nacos (the public one by default), in the other Muster cluster (the same name by default) or in Kubernetes
   group: The only Nacos group to copy; all by default
@@ -15,6 +15,7 @@ BridgeBody, BridgeView:
   labelSelector: Selects the Kubernetes Services to import; all by default
   configMaps: Whether to fill the ConfigMaps that have the label `muster.dev/application`
   secrets: Whether to fill the Secrets that have that label, including secret values
+  applications: The applications that those ConfigMaps and Secrets may name, in which `*` matches any text; all by default
 
 BridgeBody:
   credential: A token or `USER:PASSWORD`; kept if omitted, removed if empty, and required again if the bridge would reach anything new
@@ -37,7 +38,7 @@ BridgeProgress:
   state: "The state of the instances: `starting`, `synced`, `incomplete` (there are problems), `failing`, `paused` or `deleting`"
   sinceMillis: Since when the bridge has been working, or failing
   lastSuccessMillis: When a failing bridge last worked; absent if that is unknown
-  retainedUntilMillis: When the imported copies are removed, if the other registry cannot be listed until then
+  retainedUntilMillis: When the imported copies are removed, if the other registry cannot be listed until then; absent if they stay
   error: Why the bridge is failing or paused
   imported: The number of copies in Muster
   exported: The number of copies in the other registry, when it was last listed

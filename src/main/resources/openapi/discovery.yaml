@@ -37,7 +37,7 @@ ServiceInstance, InstanceDetail:
   drainingSinceMillis: When the drain began, in Unix milliseconds; absent unless draining
   maintenance: The reason why the instance's host is in maintenance; absent if it is not
   remote: True if the instance is registered in another region; otherwise absent
-  unreachable: True if the instance's region cannot be reached, so that consumers get it only as a last resort; otherwise absent
+  unreachable: True if the instance's region or Kubernetes API server cannot be reached, so that it may be out of date; otherwise absent. Consumers get such an instance of another region only as a last resort
   registeredBy: The client whose registration created or last changed the instance; absent for a bridge's copy, or if an earlier release stored it
   port: The default port; 0 if the instance has none
   graceSeconds: The seconds from lease expiry to removal; absent if the registration set none, in which case the TTL applies

@@ -31,7 +31,8 @@ final class BridgeClient {
           "caCertificate",
           "labelSelector",
           "configMaps",
-          "secrets");
+          "secrets",
+          "applications");
 
   private final ConnectionOptions connection;
   private final ApiClient api;
@@ -198,9 +199,13 @@ final class BridgeClient {
                 bridge.path("type").asText(),
                 bridge.path("url").asText()));
     lines.add(
-        (isRegion(bridge)
-                ? "Instances: %s. Copies in this region: %d. Copies in the other region: %d."
-                : "Instances: %s. Copies in Muster: %d. Copies on the old server: %d.")
+        (switch (bridge.path("type").asText()) {
+              case "muster" ->
+                  "Instances: %s. Copies in this region: %d. Copies in the other region: %d.";
+              case "kubernetes" ->
+                  "Instances: %s. Copies in Muster: %d. Filled ConfigMaps and Secrets: %d.";
+              default -> "Instances: %s. Copies in Muster: %d. Copies on the old server: %d.";
+            })
             .formatted(
                 state(bridge), status.path("imported").asInt(), status.path("exported").asInt()));
     addError(lines, status);

@@ -4,7 +4,19 @@ package dev.muster.outbound;
 public final class RemoteException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  private final int status;
+
   public RemoteException(String message) {
+    this(message, 0);
+  }
+
+  public RemoteException(String message, int status) {
     super(message, null, false, false);
+    this.status = status;
+  }
+
+  /** Returns the status of the response that caused the failure, or 0 if there was none. */
+  public int status() {
+    return status;
   }
 }

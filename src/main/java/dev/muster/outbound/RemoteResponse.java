@@ -222,6 +222,6 @@ public final class RemoteResponse {
 
   /** Returns an exception that names the request and what it returned. */
   public RemoteException failure(String returned) {
-    return new RemoteException(request + " returned " + returned);
+    return new RemoteException(request + " returned " + returned, status);
   }
 }

@@ -29,9 +29,10 @@ import java.util.stream.Stream;
  * it is unreachable or unavailable, and then to the next.
  *
  * <p>A request blocks, and returns the response whatever its status is. It throws {@link
- * RemoteException} if the address is not allowed, the response does not arrive in time, or the
- * response exceeds {@link #RESPONSE_BYTES_MAX}. The response is charged to the thread's current
- * fetch, so a request for more than one instance or key must run in {@link FetchMemory#run}.
+ * RemoteException} if the server has asked for a {@linkplain Throttle pause}, the address is not
+ * allowed, the response does not arrive in time, or the response exceeds {@link
+ * #RESPONSE_BYTES_MAX}. The response is charged to the thread's current fetch, so a request for
+ * more than one instance or key must run in {@link FetchMemory#run}.
  */
 public final class RemoteServer {
   public static final int RESPONSE_BYTES_MAX = 64 << 20;
@@ -42,6 +43,7 @@ public final class RemoteServer {
   private final OutboundHttp http;
   private final List<Peer> peers;
   private final String caCertificate;
+  private final Throttle throttle;
 
   /** The index of the peer that gets the next request. */
   private volatile int current;
@@ -69,11 +71,13 @@ public final class RemoteServer {
       OutboundHttp http,
       List<Peer> peers,
       String caCertificate,
+      Throttle throttle,
       Map<String, String> authentication,
       String loginForm) {
     this.http = http;
     this.peers = peers;
     this.caCertificate = caCertificate;
+    this.throttle = throttle;
     this.authentication = authentication;
     this.loginForm = loginForm;
   }
@@ -88,6 +92,7 @@ public final class RemoteServer {
         http,
         HttpUrl.split(urls).stream().map(url -> peer(url, defaultPath)).toList(),
         "",
+        new Throttle(),
         authentication,
         loginForm);
   }
@@ -100,7 +105,12 @@ public final class RemoteServer {
 
   /** Returns a client that trusts these PEM certificates, or the JVM's if the text is empty. */
   public RemoteServer trusting(String pem) {
-    return new RemoteServer(http, peers, pem, authentication, loginForm);
+    return new RemoteServer(http, peers, pem, throttle, authentication, loginForm);
+  }
+
+  /** Returns a client that shares its pauses with other clients of the same server. */
+  public RemoteServer throttledBy(Throttle shared) {
+    return new RemoteServer(http, peers, caCertificate, shared, authentication, loginForm);
   }
 
   /**
@@ -201,12 +211,14 @@ public final class RemoteServer {
       Duration silenceMax,
       Runnable onOpen,
       Consumer<RemoteResponse> reader) {
+    throttle.check("GET");
     int index = current;
     Peer peer = peers.get(index);
     var request = new Request("GET", path, JSON, "", Map.of("accept", accept));
     try (LineStream lines =
         http.stream(options(peer, request, authentication), caCertificate, silenceMax)) {
       var head = lines.awaitHead(http.timeout());
+      throttle.observe("GET", head.statusCode(), head.headers().get("retry-after"));
       Function<byte[], RemoteResponse> response =
           body ->
               new RemoteResponse(
@@ -272,6 +284,7 @@ public final class RemoteServer {
    * has failed may have executed the request, so all requests must be idempotent.
    */
   private RemoteResponse exchange(Request request, Map<String, String> credentials) {
+    throttle.check(request.method);
     int first = current;
     for (int attempt = 1; ; attempt++) {
       int index = (first + attempt - 1) % peers.size();
@@ -297,6 +310,7 @@ public final class RemoteServer {
       var response =
           http.trusting(caCertificate)
               .exchange(options, Buffer.buffer(request.body), limit(name, memory), http.timeout());
+      throttle.observe(request.method, response.status(), response.headers().get("retry-after"));
       byte[] received = response.body().readAllBytes();
       memory.release(received.length);
       return new RemoteResponse(name, response.status(), response.headers(), received, memory);

@@ -6,6 +6,7 @@ import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundHttp.Response;
 import dev.muster.outbound.OutboundPolicy;
+import dev.muster.outbound.RetryAfter;
 import dev.muster.outbox.Delivery;
 import dev.muster.outbox.Delivery.Attempt;
 import dev.muster.outbox.Outbox;

@@ -142,6 +142,8 @@ class HelmChartTest {
     "ingress.enabled=true, ingress.hosts",
     "httpRoute.enabled=true, httpRoute.parentRefs",
     "podLabels.app\\.kubernetes\\.io/name=x, podLabels",
+    "commonLabels.app\\.kubernetes\\.io/name=x, commonLabels",
+    "'podDisruptionBudget.minAvailable=2,podDisruptionBudget.maxUnavailable=1', only one",
     "removedMembers={muster-2}, removedMembers",
     "'bridge.namespaces[0].name=shop,serviceAccount.create=false', serviceAccount.name",
     "zookeeper.tls=true, tls.enabled"
@@ -191,6 +193,19 @@ class HelmChartTest {
         POD/securityContext/runAsNonRoot=true
         ServiceAccount/identity/metadata/annotations/role="reader"
         Service/config/spec/type="LoadBalancer"
+        Service/config/metadata/labels/exposed="yes"
+        Service/config-members/metadata/labels/app.kubernetes.io/component="members"
+        ServiceAccount/identity/metadata/labels/owner="platform"
+        StatefulSet/config/spec/template/metadata/labels/owner="platform"
+        PodDisruptionBudget/config/spec/minAvailable=4
+        NetworkPolicy/config/spec/ingress/3/from/0/namespaceSelector={}
+        NetworkPolicy/config/spec/ingress/3/from/0/podSelector/matchExpressions/0/values/0="prometheus"
+        POD/topologySpreadConstraints/0/topologyKey="rack"
+        POD/topologySpreadConstraints/0/labelSelector/matchLabels/app.kubernetes.io/name="registry"
+        POD/containers/muster/env/QUARKUS_SHUTDOWN_DELAY/value="9S"
+        POD/containers/muster/envFrom/0/secretRef/name="settings"
+        POD/containers/agent/securityContext/runAsUser=7
+        POD/initContainers/prepare/securityContext/allowPrivilegeEscalation=false
         Service/config/spec/ports/http/nodePort=30080
         Ingress/config/spec/rules/0/http/paths/0/path="/"
         HTTPRoute/config/spec/rules/0/timeouts/request="0s"
@@ -201,7 +216,8 @@ class HelmChartTest {
         List.of(),
         matching(
             fields,
-            ".*(runAsUser|runAsGroup|fsGroup)=.*|.*livenessProbe/httpGet.*|.*/ingress/0/from.*"));
+            "POD/securityContext/(runAsUser|runAsGroup|fsGroup)=.*|.*livenessProbe/httpGet.*|.*/ingress/0/from.*"
+                + "|.*maxUnavailable.*|.*SHUTDOWN_DELAY/value=.5S."));
     assertEquals(2, matching(fields, "POD/affinity/.*/(topologyKey|key)=.*").size());
   }
 
@@ -227,9 +243,9 @@ class HelmChartTest {
     assertEquals(
         """
         a [endpointslices] [list,watch]
-        a [pods] [list,watch]
+        a [pods,services] [list,watch]
         b [endpointslices] [list,watch]
-        b [pods] [list,watch]
+        b [pods,services] [list,watch]
         b [secrets] [list,watch,patch]""",
         String.join("\n", grants).replace("\"", ""));
     assertTrue(yaml.contains("automountServiceAccountToken: true"));

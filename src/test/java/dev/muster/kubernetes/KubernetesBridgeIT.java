@@ -79,7 +79,7 @@ class KubernetesBridgeIT {
     CLIENT.putJson(muster.uri(), NAMESPACE, Map.of()).expect(200, 201);
     await(
         () -> get("/api/v1/cluster/settings"),
-        settings -> settings.toString().matches("(?i).*regions.*"));
+        settings -> settings.toString().matches("(?i).*kubernetes.bridge.*"));
   }
 
   @AfterEach
@@ -138,8 +138,60 @@ class KubernetesBridgeIT {
     await(() -> ids("cart", ""), List::isEmpty);
   }
 
+  /**
+   * The controller orders a slice's ports by a hash, so some of these Services list them reversed.
+   */
   @Test
-  void terminatingPodLeavesTrafficHoweverItRegistered() throws Exception {
+  void readsServicesOnceTheRoleOfTheLastReleaseIsExtended() throws Exception {
+    for (int i = 0; i < 8; i++) {
+      api.send(
+          "POST",
+          CORE + "services",
+          """
+          metadata: {name: rpc-%d, labels: {team: rpc}}
+          spec: {selector: {app: rpc}, ports: [{name: grpc, port: 900%1$d}, {name: metrics, port: 9090}]}
+          """
+              .formatted(i));
+    }
+    api.send(
+        "POST",
+        CORE + "services",
+        """
+        metadata: {name: db, labels: {team: rpc}}
+        spec: {type: ExternalName, externalName: db.example., ports: [{port: 5432}]}
+        """);
+    shop.createPod("rpc", "rpc-1", "10.244.3.1");
+    api.send("PATCH", CORE + "pods/rpc-1", "{\"metadata\": {\"labels\": {\"version\": \"2\"}}}");
+    String role = "/apis/rbac.authorization.k8s.io/v1/namespaces/shop/roles/muster.muster.bridge";
+    String rules = "{\"rules\": %s}".formatted(api.get(role).path("rules"));
+    api.send("PATCH", role + "?fieldManager=helm", rules.replace(",\"services\"", ""));
+    try {
+      putBridge(Map.of("labelSelector", "team=rpc"));
+      JsonNode status =
+          await(KubernetesBridgeIT::status, each -> each.path("imported").asInt() == 8);
+      assertEquals("incomplete", status.path("state").asText());
+      assertTrue(problems().contains("list and watch services"), status::toString);
+    } finally {
+      api.send("PATCH", role + "?fieldManager=helm", rules);
+    }
+    awaitState("synced");
+
+    boolean isReversed = false;
+    for (int i = 0; i < 8; i++) {
+      JsonNode instance = get(NAMESPACE + "/services/rpc-" + i + "/instances/rpc-1");
+      assertEquals(9000 + i, instance.path("port").asInt());
+      assertEquals("2", instance.path("version").asText());
+      assertEquals("2", instance.at("/metadata/version").asText());
+      assertEquals("rpc", instance.at("/metadata/team").asText());
+      JsonNode slice = api.get(SLICES + "?labelSelector=kubernetes.io/service-name%3Drpc-" + i);
+      isReversed |= slice.at("/items/0/ports/0/name").asText().equals("metrics");
+    }
+    assertTrue(isReversed, "the slices alone would have sufficed");
+    assertEquals(5432, get(NAMESPACE + "/services/db/instances/db.example").path("port").asInt());
+  }
+
+  @Test
+  void unreadyOrTerminatingPodLeavesTrafficHoweverItRegistered() throws Exception {
     String address = "10.244.2.1";
     List<String> services = List.of("by-rest", "by-eureka", "by-consul", "by-nacos");
     shop.createService("pay");
@@ -151,6 +203,16 @@ class KubernetesBridgeIT {
     registerByEveryProtocol(address);
     awaitPass("pay", "pay-2", "10.244.2.2");
     assertEquals(5, inTraffic(services).size());
+
+    api.setPodStatus("shop", "pay-1", address, false);
+    await(() -> inTraffic(services), List.of("neighbour")::equals);
+    JsonNode listed =
+        CLIENT
+            .get(muster.uri(), "/eureka/apps/BY-EUREKA/self", "Accept", "application/json")
+            .json();
+    assertEquals("STARTING", listed.at("/instance/status").asText());
+    api.setPodStatus("shop", "pay-1", address, true);
+    await(() -> inTraffic(services), ids -> ids.size() == 5);
 
     api.send("DELETE", CORE + "pods/pay-1", "");
     awaitTraffic("pay", "pay-2");
@@ -224,6 +286,70 @@ class KubernetesBridgeIT {
   }
 
   @Test
+  void reportsEachObjectThatItMustNotOrCannotFill() throws Exception {
+    shop.grant(IMPORT + ",bridge.namespaces[0].configMaps=true");
+    String admission = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolic";
+    api.send(
+        "POST",
+        admission + "ies",
+        """
+        metadata: {name: frozen}
+        spec:
+          matchConstraints:
+            resourceRules:
+              - {apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [configmaps], resourceNames: [a-frozen]}
+          validations: [{expression: "false", reason: Forbidden}]
+        """);
+    api.send(
+        "POST",
+        admission + "ybindings",
+        "metadata: {name: frozen}\nspec: {policyName: frozen, validationActions: [Deny]}");
+    publish("application.yaml", "shared: true");
+    publish(
+        "till.yaml",
+        "lanes: 1\n---\nspring.config.activate.on-cloud-platform: kubernetes\nlanes: 2");
+    publish("gate.yaml", "open: true");
+    createObject("configmaps", "a-frozen", "till", "");
+    createObject("configmaps", "foreign", "gate", "");
+    createObject("configmaps", "misspelt", "tilll", "");
+    JsonNode taken =
+        createObject(
+            "configmaps",
+            "taken",
+            "till",
+            "muster.dev/bridge: default/k8s, muster.dev/cluster: other");
+    createObject("configmaps", "till", "till", "");
+    await(
+        () -> api.tryPatch(CORE + "configmaps/a-frozen?dryRun=All", "{\"data\": {\"a\": \"b\"}}"),
+        accepted -> !accepted);
+
+    putBridge(
+        Map.of("labelSelector", "app=none", "configMaps", true, "applications", List.of("til*")));
+    awaitValue("configmaps/till", "application.properties", "lanes=2");
+    for (String expected :
+        List.of(
+            "a-frozen: Kubernetes forbids",
+            "foreign: The bridge's 'applications'",
+            "misspelt: Muster knows no application tilll",
+            "taken: The bridge default/k8s of another")) {
+      await(KubernetesBridgeIT::problems, all -> all.contains(expected));
+    }
+    assertEquals(taken, api.get(CORE + "configmaps/taken"));
+    assertEquals(1, api.get(CORE + "configmaps/foreign").path("data").size());
+    assertTrue(get("/api/v1/audit?action=bridge.fill").toString().contains("shop/till"));
+
+    api.send(
+        "PATCH",
+        CORE + "configmaps/taken",
+        "{\"metadata\": {\"annotations\": {\"muster.dev/bridge\": null}}}");
+    awaitValue("configmaps/taken", "application.properties", "lanes=2");
+    for (String name : List.of("a-frozen", "foreign", "misspelt", "taken", "till")) {
+      api.send("DELETE", CORE + "configmaps/" + name, "");
+    }
+    CLIENT.delete(muster.uri(), NAMESPACE + "/configs/application.yaml").expect(200, 204);
+  }
+
+  @Test
   void reportsAMissingPermissionUntilItIsGranted() throws Exception {
     shop.grant(IMPORT);
     putBridge(Map.of("labelSelector", "app=none", "secrets", true));
@@ -261,6 +387,9 @@ class KubernetesBridgeIT {
       Files.writeString(tokenFile, shop.token(""));
       api.restart("--watch-cache=false --etcd-compaction-interval=2s");
       assertFalse(awaitState("failing").path("error").asText().isEmpty());
+      await(
+          () -> get(NAMESPACE + "/services/mail/instances/mail-1"), pod -> pod.has("unreachable"));
+      assertFalse(status().has("retainedUntilMillis"));
       assertEquals(List.of("mail-1"), ids("mail", "?health=passing"));
       api.send("DELETE", CORE + "pods/job-1?gracePeriodSeconds=0", "");
       shop.createPod("mail", "mail-2", "10.244.4.2");
@@ -453,6 +582,14 @@ class KubernetesBridgeIT {
 
   private static JsonNode status() throws IOException {
     return get(BRIDGE).path("status");
+  }
+
+  private static String problems() throws IOException {
+    return status()
+        .path("problems")
+        .valueStream()
+        .map(each -> each.path("id").asText() + ": " + each.path("detail").asText())
+        .collect(Collectors.joining("\n"));
   }
 
   private static long applied() throws IOException {

@@ -172,6 +172,45 @@ class KubernetesIT {
     assertTrue(helm.fail(upgrade + values + ",fullnameOverride=new").contains("cannot rename"));
   }
 
+  /**
+   * Applies the rendered chart, as Argo CD does. No controller runs, so the test sets the status.
+   */
+  @Test
+  void scaleGuardRefusesToDropAMemberWhileAnyPodIsDown() throws Exception {
+    String chart = " guarded " + CHART + " -n shop --set scaleGuard.enabled=true";
+    String set = "/apis/apps/v1/namespaces/shop/statefulsets/muster-guarded";
+    helm.run("install" + chart);
+    apiServer.send(
+        "PATCH", set + "/status", "{\"status\": {\"replicas\": 3, \"readyReplicas\": 2}}");
+    Await.until(
+        "the policy applies",
+        () -> !apiServer.tryPatch(set + "/scale?dryRun=All", "{\"spec\": {\"replicas\": 2}}"));
+    assertTrue(apiServer.tryPatch(set + "/scale?dryRun=All", "{\"spec\": {\"replicas\": 0}}"));
+
+    Path rendered = home.resolve("shrunk.yaml");
+    String template = "template" + chart + " -s templates/stateful-set.yaml --set replicas=2";
+    String apply = "apply --dry-run=server -f " + rendered;
+    Files.writeString(rendered, helm.run(template));
+    assertTrue(kubectl.fail(apply).contains("may still be a member"));
+    Files.writeString(rendered, helm.run(template + ",removedMembers={muster-guarded-2}"));
+    kubectl.run(apply);
+
+    // Helm itself sees that the pod has logged its removal.
+    String pods = "/api/v1/namespaces/shop/pods";
+    apiServer.send(
+        "POST",
+        pods,
+        "metadata: {name: muster-guarded-2}\nspec: {serviceAccountName: payment, containers: [{name: muster, image: muster}]}");
+    apiServer.send(
+        "PATCH",
+        pods + "/muster-guarded-2/status",
+        """
+        {"status": {"containerStatuses": [{"name": "muster", "state": {"terminated":
+          {"exitCode": 1, "message": "muster-guarded-2 was removed from the cluster"}}}]}}
+        """);
+    helm.run("upgrade" + chart + ",replicas=2");
+  }
+
   @Test
   void installsConventionalValues() throws Exception {
     helm.run(

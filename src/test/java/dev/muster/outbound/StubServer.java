@@ -8,12 +8,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.ToIntFunction;
 
 /**
  * A loopback server for the delays and stale responses that a real one cannot produce on demand.
  */
 public final class StubServer implements AutoCloseable {
   public final OutboundHttp http = OutboundHttp.pooled(OutboundPolicy.of("127.0.0.1/32"));
+
+  /** Returns the status for a request. A 429 asks for a pause of 30 seconds. */
+  public volatile ToIntFunction<String> status = request -> 200;
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpServer server;
@@ -30,10 +34,14 @@ public final class StubServer implements AutoCloseable {
         "/",
         exchange -> {
           try (exchange) {
-            String body =
-                handler.respond(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+            String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+            String body = handler.respond(request);
+            int code = status.applyAsInt(request);
+            if (code == 429) {
+              exchange.getResponseHeaders().set("Retry-After", "30");
+            }
             exchange.getResponseHeaders().set("X-Consul-Index", "1");
-            exchange.sendResponseHeaders(200, 0);
+            exchange.sendResponseHeaders(code, 0);
             exchange.getResponseBody().write(body.replace('\'', '"').getBytes(UTF_8));
           } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();

@@ -4,6 +4,7 @@ import static dev.muster.LimitsPage.assertTable;
 import static dev.muster.LimitsPage.row;
 
 import dev.muster.outbound.HttpUrl;
+import dev.muster.outbound.RetryAfter;
 import dev.muster.outbox.ItemNames;
 import dev.muster.outbox.Outbox;
 import java.util.List;

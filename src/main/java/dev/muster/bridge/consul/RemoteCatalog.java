@@ -1,6 +1,7 @@
 package dev.muster.bridge.consul;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.RemoteRegistry.Listing;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -409,7 +411,18 @@ final class RemoteCatalog {
     extras.put(Extras.Key.NODE_ID, node.path("ID").asText());
     extras.put(
         Extras.Key.NODE_META, node.path("Meta").isEmpty() ? "" : node.path("Meta").toString());
+    extras.putJson(Extras.Key.NODE_FIELDS, nodeFields(node, address), Map.of());
     return instance.withMetadata(extras.metadata());
+  }
+
+  /** Returns a node's optional fields, unless Muster would respond with the same by default. */
+  private static Map<String, JsonNode> nodeFields(JsonNode node, String address) {
+    JsonNode implied =
+        JsonNodeFactory.instance.objectNode().put("lan", address).put("wan", address);
+    Map<String, JsonNode> fields = new TreeMap<>();
+    List.of("TaggedAddresses", "Locality").forEach(name -> fields.put(name, node.path(name)));
+    fields.values().removeIf(value -> value.isEmpty() || value.equals(implied));
+    return fields;
   }
 
   private RemoteResponse get(String template) {

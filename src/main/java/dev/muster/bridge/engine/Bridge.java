@@ -192,7 +192,9 @@ public record Bridge(String namespace, String name, Node node, Definition defini
 
   private static Change put(Path path, Object value) {
     return new Change.Put(
-        path, Bytes.utf8(JSON.valueToTree(value).toString()), Change.attributes(Map.of()));
+        path,
+        Bytes.utf8(StoredRetention.encode(JSON.valueToTree(value)).toString()),
+        Change.attributes(Map.of()));
   }
 
   private static Bridge of(String namespace, String name, Node node) {
@@ -201,7 +203,7 @@ public record Bridge(String namespace, String name, Node node, Definition defini
 
   private static <T> T decode(Node node, Class<T> type) {
     try {
-      return JSON.readValue(node.data().array(), type);
+      return JSON.treeToValue(StoredRetention.decode(JSON.readTree(node.data().array())), type);
     } catch (IOException corrupt) {
       throw new UncheckedIOException(corrupt);
     }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param url the base URLs of the registry's servers, without trailing slashes and separated by
  *     commas. It is empty for the Kubernetes cluster in which Muster runs.
  * @param services the services to copy, named as Muster lists them. {@code *} matches any text.
- * @param retainSeconds how long copies are kept while the two sides cannot reach each other
+ * @param retainSeconds how long copies are kept while the two sides cannot reach each other, or
+ *     {@link #RETAIN_UNLIMITED}
  * @param datacenter the Consul datacenter, or empty for that of the agent
  * @param remoteNamespace the namespace in Nacos, Kubernetes or the other Muster cluster. If it is
  *     empty, Nacos uses {@code public}, and Muster the bridge's own namespace.
@@ -38,7 +39,9 @@ public record BridgeSettings(
     @Nullable ConfigSettings config,
     String caCertificate,
     KubernetesSettings kubernetes) {
+  public static final int RETAIN_UNLIMITED = 0;
   public static final int RETAIN_SECONDS_DEFAULT = 300;
+  public static final int RETAIN_SECONDS_MAX = 86_400;
 
   /**
    * The kind of server at the other end. Each type has a package with its clients, which a {@code
@@ -59,6 +62,18 @@ public record BridgeSettings(
 
     public String product() {
       return product;
+    }
+
+    /**
+     * Returns whether such a bridge is meant to stay. The others serve a migration, at whose end
+     * the registry is switched off together with the instances that it still lists.
+     */
+    boolean isPermanent() {
+      return this == MUSTER || this == KUBERNETES;
+    }
+
+    public int defaultRetainSeconds() {
+      return isPermanent() ? RETAIN_UNLIMITED : RETAIN_SECONDS_DEFAULT;
     }
 
     /** Returns the settings that this type accepts in addition to those of every type. */
@@ -105,7 +120,7 @@ public record BridgeSettings(
         url,
         Direction.BOTH,
         List.of("*"),
-        RETAIN_SECONDS_DEFAULT,
+        type.defaultRetainSeconds(),
         "",
         "",
         "",
@@ -130,6 +145,14 @@ public record BridgeSettings(
             caCertificate,
             kubernetes)
         : this;
+  }
+
+  /**
+   * Returns how long the other side keeps the exported copies without hearing from the bridge. That
+   * is always limited, because the other side has no bridge that an operator could delete.
+   */
+  public int exportRetainSeconds() {
+    return retainSeconds == RETAIN_UNLIMITED ? RETAIN_SECONDS_MAX : retainSeconds;
   }
 
   public List<String> urls() {
@@ -157,7 +180,7 @@ public record BridgeSettings(
   /** Also accepts a pattern, which matches only if all the names that it stands for do. */
   private boolean matchesServices(String service) {
     String name = service.toLowerCase(Locale.ROOT);
-    return services.stream().anyMatch(glob -> matches(glob.toLowerCase(Locale.ROOT), name));
+    return services.stream().anyMatch(glob -> Globs.matches(glob.toLowerCase(Locale.ROOT), name));
   }
 
   /**
@@ -174,6 +197,9 @@ public record BridgeSettings(
         .allowIf(
             "config.prefixes", config != null && next.config != null && config.covers(next.config))
         .allowIf("kubernetes.labelSelector", kubernetes.labelSelector().isBlank())
+        .allowIf(
+            "kubernetes.applications",
+            next.kubernetes.applications().stream().allMatch(kubernetes::fills))
         .allowIf("kubernetes.configMaps", !next.kubernetes.configMaps())
         .allowIf("kubernetes.secrets", !next.kubernetes.secrets());
   }
@@ -196,25 +222,5 @@ public record BridgeSettings(
   private static String groupOf(String service) {
     int end = service.indexOf("@@");
     return end < 0 ? "DEFAULT_GROUP" : service.substring(0, end);
-  }
-
-  /**
-   * Returns whether a name matches a pattern. The text between two asterisks is matched at its
-   * first occurrence. That needs no backtracking, so no pattern can make the match slow.
-   */
-  private static boolean matches(String glob, String name) {
-    String[] parts = glob.split("\\*", -1);
-    if (parts.length == 1 || !name.startsWith(parts[0])) {
-      return glob.equals(name);
-    }
-    int from = parts[0].length();
-    for (int i = 1; i < parts.length - 1; i++) {
-      int found = name.indexOf(parts[i], from);
-      if (found < 0) {
-        return false;
-      }
-      from = found + parts[i].length();
-    }
-    return name.substring(from).endsWith(parts[parts.length - 1]);
   }
 }

@@ -248,7 +248,8 @@ final class BridgeSync {
   /**
    * Finishes a pass that could not read the registry, and records the error. The imported copies
    * keep their last state for {@code retainSeconds} after the first such pass, and are then
-   * removed. The start of that period is stored, so a new leader keeps the deadline.
+   * removed, unless it is unlimited. The start of that period is stored, so a new leader keeps the
+   * deadline.
    *
    * @return whether copies remain to be removed
    */
@@ -266,8 +267,9 @@ final class BridgeSync {
             : failure.retainedSinceMillis();
     boolean isRetaining =
         settings.imports()
-            && context.clock().ageMillis(since)
-                < TimeUnit.SECONDS.toMillis(settings.retainSeconds());
+            && (settings.retainSeconds() == BridgeSettings.RETAIN_UNLIMITED
+                || context.clock().ageMillis(since)
+                    < TimeUnit.SECONDS.toMillis(settings.retainSeconds()));
     SyncResult imports = reuseOrReplan(isRetaining, () -> pruneImports(isRetaining)).imports;
     boolean sameRemote = before.exportGeneration() == bridge.definition().target().generation();
     status.record(imports.copies, sameRemote ? before.exported() : 0, List.of(), error, since);

@@ -92,6 +92,12 @@ public class BridgeWriter {
           "Bridges of type %s need all members of the cluster to be upgraded."
               .formatted(settings.type().text()));
     }
+    if (!state.settings().has(Feature.KUBERNETES_BRIDGE)
+        && settings.kubernetes().restrictsApplications()) {
+      throw new MusterException(
+          ErrorCode.INAPPLICABLE_CHANGE,
+          "'applications' needs all members of the cluster to be upgraded.");
+    }
     Bridge before = key.find(state);
     Bridge active = key.findActive(state);
     List<Guard> guards = new ArrayList<>();

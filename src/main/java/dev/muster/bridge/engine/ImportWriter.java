@@ -236,7 +236,7 @@ final class ImportWriter {
           Copies.writeTo(status.writeTo(TreePMap.empty()), bridge.name(), copy.instance());
       if (bridge.isRegion()) {
         attributes = Copies.withOriginalDrain(attributes, before, copy.drained(), clock.millis());
-        attributes = Copies.asRemote(attributes, bridge.bridgeId(), false);
+        attributes = Copies.asRemote(attributes, bridge.bridgeId());
       }
       return List.of(
           new Change.Require(GuardedWrites.unchanged(key.path(), before)),

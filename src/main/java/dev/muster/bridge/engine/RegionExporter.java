@@ -69,7 +69,7 @@ final class RegionExporter {
           region.export(
               new RegionExport(
                   bridge.definition().id(),
-                  bridge.settings().retainSeconds(),
+                  bridge.settings().exportRetainSeconds(),
                   batch.puts,
                   batch.removals));
     } catch (RuntimeException failure) {

@@ -15,11 +15,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the copies from a silent region as unreachable, and removes the mark when the region is
- * back. It also removes what another region has exported, once that bridge's retention has ended.
- * It runs in the leader's ticks for one term, and never blocks.
+ * Marks the copies from a silent region or Kubernetes cluster as unreachable, and removes the mark
+ * when it is back. It also removes what another region has exported, once that bridge's retention
+ * has ended. It runs in the leader's ticks for one term, and never blocks.
  */
 final class RegionMonitor {
   /** How long a region may be silent before it counts as unreachable. */
@@ -34,8 +35,19 @@ final class RegionMonitor {
     LOST
   }
 
-  /** A bridge that maintains copies in a namespace of this cluster. */
-  record Link(String namespace, String bridgeId) {}
+  /**
+   * A bridge that maintains copies in a namespace of this cluster.
+   *
+   * @param name the name of a bridge whose copies belong to this region, or null for a bridge
+   *     between regions
+   */
+  record Link(String namespace, String bridgeId, @Nullable String name) {
+    boolean owns(Node instance) {
+      return name == null
+          ? bridgeId.equals(Copies.regionBridgeId(instance))
+          : name.equals(Copies.bridgeOf(instance));
+    }
+  }
 
   private final SyncContext context;
 
@@ -64,7 +76,9 @@ final class RegionMonitor {
             (namespace, leases) ->
                 leases
                     .children()
-                    .forEach((id, lease) -> contacts.put(new Link(namespace, id), contact(lease))));
+                    .forEach(
+                        (id, lease) ->
+                            contacts.put(new Link(namespace, id, null), contact(lease))));
     settled.entrySet().retainAll(contacts.entrySet());
     for (var link : contacts.entrySet()) {
       if (!settled.containsKey(link.getKey())) {
@@ -99,7 +113,7 @@ final class RegionMonitor {
     for (var service : children(state, services).entrySet()) {
       for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
         Node copy = instance.getValue();
-        if (!link.bridgeId.equals(Copies.regionBridgeId(copy))) {
+        if (!link.owns(copy)) {
           continue;
         }
         hasCopies = true;
@@ -111,7 +125,7 @@ final class RegionMonitor {
               contact == Contact.LOST
                   ? new Change.Delete(path)
                   : new Change.SetAttributes(
-                      path, Copies.asRemote(copy.attributes(), link.bridgeId, isUnreachable)));
+                      path, Copies.withUnreachable(copy.attributes(), isUnreachable)));
         }
       }
     }

@@ -52,7 +52,7 @@ final class EurekaRemote implements RemoteRegistry {
   EurekaRemote(RemoteServer server, BridgeSettings settings) {
     this.server = server;
     this.apps = new RemoteApps(server, EurekaRemote::convert, System::nanoTime);
-    this.leaseSeconds = Math.max(3 * RENEWAL_SECONDS, settings.retainSeconds());
+    this.leaseSeconds = Math.max(3 * RENEWAL_SECONDS, settings.exportRetainSeconds());
   }
 
   @Override

@@ -1,10 +1,13 @@
 package dev.muster.bridge.kubernetes;
 
+import dev.muster.audit.AuditEntry;
+import dev.muster.audit.AuditOutcome;
 import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.engine.RemoteRegistry.RejectedCopyException;
 import dev.muster.bridge.engine.SyncContext;
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
@@ -21,9 +24,15 @@ import dev.muster.store.hash.Sha256;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,44 +50,54 @@ final class ConfigFiller {
   private final Supplier<RemoteServer> server;
   private final String namespacePath;
   private final EffectiveConfigs configs;
+  private final Consumer<AuditEntry> audit;
+  private final Ownership ownership = new Ownership();
   private @Nullable CompletableFuture<Round> running;
-  private Round last = new Round(new Inputs(List.of(), 0), 0, new Outcome(0, List.of(), null));
+  private Round last = new Round(new Inputs(List.of(), 0), 0, Outcome.NONE);
 
-  ConfigFiller(Supplier<RemoteServer> server, String namespacePath, EffectiveConfigs configs) {
+  ConfigFiller(
+      Supplier<RemoteServer> server,
+      String namespacePath,
+      EffectiveConfigs configs,
+      Consumer<AuditEntry> audit) {
     this.server = server;
     this.namespacePath = namespacePath;
     this.configs = configs;
+    this.audit = audit;
   }
 
   /**
    * The state of all objects.
    *
    * @param filled the number of objects that were seen to have their application's configuration
-   * @param error why the API server accepts no writes, or null if it does
+   * @param error why a write failed for a reason that is not specific to its object, or null
    */
-  record Outcome(int filled, List<Problem> problems, @Nullable String error) {}
+  record Outcome(int filled, List<Problem> problems, @Nullable String error) {
+    static final Outcome NONE = new Outcome(0, List.of(), null);
+  }
 
   private record Inputs(List<ConfigObject> objects, long configRevision) {}
 
   /** One finished attempt to fill all objects. */
   private record Round(Inputs inputs, long endMillis, Outcome outcome) {}
 
-  /**
-   * Starts a round if an object or an item has changed, or if the last round left an object out.
-   */
+  /** Starts a round if an object or an item has changed, or if the last round had a problem. */
   Outcome update(SyncContext context, Bridge bridge, List<ConfigObject> objects) {
     State state = context.store().local();
     long revision = state.tree().subtreeRevision(NamespaceNodes.configs(bridge.namespace()));
     var inputs = new Inputs(objects, objects.isEmpty() ? 0 : revision);
     awaitRound(0);
     boolean isRetryDue =
-        last.outcome.filled < objects.size()
+        (last.outcome.error != null || !last.outcome.problems.isEmpty())
             && context.clock().monotonicMillis() - last.endMillis >= RETRY_MILLIS;
     if (running == null && (isRetryDue || !inputs.equals(last.inputs))) {
       running =
           CompletableFuture.supplyAsync(
               () -> {
-                Outcome outcome = fillAll(context, bridge, state, objects);
+                Outcome outcome =
+                    objects.isEmpty()
+                        ? Outcome.NONE
+                        : new Filling(context, bridge, state).fillAll(objects);
                 return new Round(inputs, context.clock().monotonicMillis(), outcome);
               },
               context.threads());
@@ -103,30 +122,6 @@ final class ConfigFiller {
     }
   }
 
-  private Outcome fillAll(
-      SyncContext context, Bridge bridge, State state, List<ConfigObject> objects) {
-    int filled = 0;
-    List<Problem> problems = new ArrayList<>();
-    for (ConfigObject object : objects) {
-      try {
-        Layers layers = fillOrEmpty(context, bridge, state, object);
-        filled++;
-        if (!layers.withheld().isEmpty()) {
-          problems.add(
-              new Problem(
-                  object.kind().text,
-                  object.name(),
-                  "It lacks the values of secret items. Label a Secret instead, and enable 'secrets'."));
-        }
-      } catch (RejectedCopyException | MusterException rejected) {
-        problems.add(new Problem(object.kind().text, object.name(), describe(rejected)));
-      } catch (RuntimeException failure) {
-        return new Outcome(filled, problems, SyncContext.describe(failure));
-      }
-    }
-    return new Outcome(filled, problems, null);
-  }
-
   /**
    * Describes a problem by its code unless it is with the object. The status is shown to callers
    * who may not read items, and other messages can quote them.
@@ -137,33 +132,6 @@ final class ConfigFiller {
         : String.valueOf(rejected.getMessage());
   }
 
-  /**
-   * Fills an object. If its configuration is broken, the object keeps its content, unless it is a
-   * ConfigMap that may have the values of an item that has since become a secret.
-   */
-  private Layers fillOrEmpty(SyncContext context, Bridge bridge, State state, ConfigObject object) {
-    List<String> secrets = new ArrayList<>();
-    boolean mayReveal = object.kind() == ConfigObject.Kind.SECRET;
-    Viewer viewer =
-        item -> {
-          secrets.add(item);
-          return mayReveal;
-        };
-    try {
-      return fill(context, bridge, state, object, viewer);
-    } catch (MusterException broken) {
-      byte[] empty = {};
-      if (!mayReveal
-          && !object.bridge().isEmpty()
-          && !object.checksum().equals(Sha256.hex(empty))
-          && secrets.stream().anyMatch(item -> wasPlain(state, bridge.namespace(), item))
-          && context.isCurrent(bridge)) {
-        Heap.FETCHES.run(() -> apply(object, object.patch(object.bridge(), empty)));
-      }
-      throw broken;
-    }
-  }
-
   private static boolean wasPlain(State state, String namespace, String item) {
     return Releases.page(state, namespace, item, Long.MAX_VALUE, ConfigLimits.RETAINED_RELEASES_MAX)
         .entries()
@@ -171,31 +139,144 @@ final class ConfigFiller {
         .anyMatch(at -> at.action() != Releases.Action.DELETED && !at.metadata().isSecret());
   }
 
-  /** Writes an object unless it is up to date, and returns the layers that it has. */
-  private Layers fill(
-      SyncContext context, Bridge bridge, State state, ConfigObject object, Viewer viewer) {
-    String writer = bridge.namespace() + "/" + bridge.name();
-    if (!object.bridge().isEmpty() && !object.bridge().equals(writer)) {
-      throw new RejectedCopyException(
-          "The bridge %s fills it. Remove the annotation %s to hand it over."
-              .formatted(object.bridge(), ConfigObject.BRIDGE));
+  /** The work of one round. The failure of an object does not keep the others from being filled. */
+  private final class Filling {
+    private final SyncContext context;
+    private final Bridge bridge;
+    private final State state;
+    private final Ownership.Writer writer;
+    private final List<Problem> problems = new ArrayList<>();
+
+    Filling(SyncContext context, Bridge bridge, State state) {
+      this.context = context;
+      this.bridge = bridge;
+      this.state = state;
+      this.writer = Ownership.Writer.of(state, bridge);
     }
-    PropertyForm form = object.form();
-    Layers layers = configs.layers(state, object.client(bridge.namespace()), viewer);
-    if (layers.layers().isEmpty() && layers.withheld().isEmpty()) {
-      throw new RejectedCopyException(
-          "No item applies to the application " + object.application() + ".");
+
+    Outcome fillAll(List<ConfigObject> objects) {
+      ownership.retain(objects);
+      int filled = 0;
+      String error = null;
+      for (ConfigObject object : objects) {
+        try {
+          requireAllowed(object.application());
+          ownership.check(writer, object);
+          fillOrEmpty(object);
+          filled++;
+        } catch (RejectedCopyException | MusterException rejected) {
+          report(object, describe(rejected));
+        } catch (RuntimeException failure) {
+          error = error != null ? error : SyncContext.describe(failure);
+          if (failure instanceof CompletionException) {
+            break; // The store is unavailable, and each further object would wait for it.
+          }
+        }
+      }
+      return new Outcome(filled, problems, error);
     }
-    // Spring and Quarkus resolve references in their own formats, also from the pod's environment.
-    boolean resolves = form == PropertyForm.TYPED || form == PropertyForm.ENV;
-    byte[] content = object.content(EffectiveConfig.of(layers, resolves).values());
-    if (object.bridge().isEmpty() || !object.checksum().equals(Sha256.hex(content))) {
+
+    private void report(ConfigObject object, String detail) {
+      problems.add(new Problem(object.kind().text, object.name(), detail));
+    }
+
+    private void requireAllowed(String application) {
+      if (!bridge.settings().kubernetes().fills(application)) {
+        throw new RejectedCopyException(
+            "The bridge's 'applications' do not include " + application + ".");
+      }
+    }
+
+    /**
+     * Fills an object. If its configuration is broken, the object keeps its content, unless it is a
+     * ConfigMap that may have the values of an item that has since become a secret.
+     */
+    private void fillOrEmpty(ConfigObject object) {
+      Set<String> secrets = new TreeSet<>();
+      boolean mayReveal = object.kind() == ConfigObject.Kind.SECRET;
+      Viewer viewer =
+          item -> {
+            secrets.add(item);
+            return mayReveal;
+          };
+      try {
+        fill(object, viewer);
+      } catch (MusterException broken) {
+        byte[] empty = {};
+        if (!mayReveal
+            && !object.bridge().isEmpty()
+            && !object.checksum().equals(Sha256.hex(empty))
+            && secrets.stream().anyMatch(item -> wasPlain(state, bridge.namespace(), item))) {
+          write(object, empty);
+        }
+        throw broken;
+      }
+    }
+
+    /** Writes an object unless it is up to date, and reports what it lacks. */
+    private void fill(ConfigObject object, Viewer viewer) {
+      String application = object.application();
+      PropertyForm form = object.form();
+      Layers layers = configs.layers(state, object.client(bridge.namespace()), viewer);
+      if (layers.layers().isEmpty() && layers.withheld().isEmpty()) {
+        throw new RejectedCopyException("No item applies to the application " + application + ".");
+      }
+      ApplicationIndex index = ApplicationIndex.of(state, bridge.namespace());
+      // With the profile "admin", the application "cart" reads the files of "cart-admin".
+      index.applications().stream()
+          .filter(other -> other.name().startsWith(application + "-"))
+          .filter(other -> !Collections.disjoint(other.items(), layers.revisions().keySet()))
+          .forEach(other -> requireAllowed(other.name()));
+
+      // Spring and Quarkus resolve references in their own formats, also from the pod's
+      // environment.
+      boolean resolves = form == PropertyForm.TYPED || form == PropertyForm.ENV;
+      byte[] content = object.content(EffectiveConfig.of(layers, resolves).values());
+      if (!writer.hasFilled(object) || !object.checksum().equals(Sha256.hex(content))) {
+        write(object, content);
+      }
+      if (!layers.withheld().isEmpty()) {
+        report(
+            object,
+            "It lacks the values of secret items. Label a Secret instead, and enable 'secrets'.");
+      }
+      if (index.find(application) == null) {
+        report(
+            object,
+            "Muster knows no application %s, so it has only the shared values. Check the name, or publish an item for it."
+                .formatted(application));
+      }
+    }
+
+    /** Sends the content, and audits the write unless the API server has refused it. */
+    private void write(ConfigObject object, byte[] content) {
       if (!context.isCurrent(bridge)) {
         throw new RemoteException("The leader or the bridge's settings have changed");
       }
-      Heap.FETCHES.run(() -> apply(object, object.patch(writer, content)));
+      try {
+        Heap.FETCHES.run(() -> apply(object, object.patch(writer, content)));
+      } catch (RemoteException failure) {
+        if (failure.status() / 100 != 4) {
+          audit(object, content, AuditOutcome.UNKNOWN);
+        }
+        throw failure;
+      }
+      ownership.recordWrite(object);
+      audit(object, content, AuditOutcome.DONE);
     }
-    return layers;
+
+    private void audit(ConfigObject object, byte[] content, AuditOutcome outcome) {
+      String subject = "namespaces/%s/bridges/%s".formatted(bridge.namespace(), bridge.name());
+      Map<String, String> facts =
+          Map.of(
+              "kind", object.kind().text,
+              "object", bridge.settings().remoteNamespace() + "/" + object.name(),
+              "application", object.application(),
+              "profiles", object.profiles(),
+              "bytes", Integer.toString(content.length));
+      audit.accept(
+          new AuditEntry("", "", "", "", "bridge.fill", subject, "", outcome, null, 0, facts));
+    }
   }
 
   private void apply(ConfigObject object, String patch) {
@@ -206,9 +287,14 @@ final class ConfigFiller {
         server.get().send("PATCH", namespacePath + path, "application/apply-patch+yaml", patch);
     switch (response.status()) {
       case 404, 409 -> throw new RejectedCopyException("It changed while it was being written.");
+      case 403 ->
+          throw new RejectedCopyException(
+              "Kubernetes forbids the change (403). Check the admission policies, and the permission to patch "
+                  + object.kind().resource
+                  + ".");
       case 400, 413, 422 ->
           throw new RejectedCopyException(
-              "Kubernetes rejects the change. Check that the object is not immutable, that its key is valid, and that it stays below 1 MiB.");
+              "Kubernetes rejects the change. Check the admission policies, that the object is not immutable, that its key is valid, and that it stays below 1 MiB.");
       default -> response.requireSuccess();
     }
   }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.EffectiveLimits;
+import dev.muster.config.effective.parse.Activation;
 import dev.muster.error.MusterException;
 import dev.muster.format.Property;
 import dev.muster.format.edit.EnvText;
@@ -14,7 +15,9 @@ import dev.muster.format.edit.PropertyForm;
 import dev.muster.store.hash.Sha256;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +27,8 @@ import java.util.stream.Stream;
  * @param key the key to fill, whose extension selects the format
  * @param envPrefix the start of each variable's name in a {@code .env} file
  * @param bridge the bridge that has filled the object, or empty if none has
+ * @param cluster identifies that bridge's cluster. It is empty if version 0.3.0 has filled the
+ *     object.
  * @param checksum the SHA-256 of the key's value, or empty if the object's annotation has another
  */
 record ConfigObject(
@@ -36,12 +41,14 @@ record ConfigObject(
     String key,
     String envPrefix,
     String bridge,
+    String cluster,
     String checksum) {
   static final String APPLICATION = "muster.dev/application";
   static final String PROFILES = "muster.dev/profiles";
   static final String KEY = "muster.dev/key";
   static final String ENV_PREFIX = "muster.dev/env-prefix";
   static final String BRIDGE = "muster.dev/bridge";
+  static final String CLUSTER = "muster.dev/cluster";
   static final String CHECKSUM = "muster.dev/checksum";
 
   enum Kind {
@@ -77,6 +84,7 @@ record ConfigObject(
         key,
         annotations.path(ENV_PREFIX).asText(),
         annotations.path(BRIDGE).asText(),
+        annotations.path(CLUSTER).asText(),
         value.isTextual() && checksum.equals(annotations.path(CHECKSUM).asText()) ? checksum : "");
   }
 
@@ -112,7 +120,7 @@ record ConfigObject(
     }
   }
 
-  /** Describes the application as a client in a namespace. Fails if a name is invalid. */
+  /** Describes the application as a client that runs on Kubernetes. Fails if a name is invalid. */
   ClientSpec client(String namespace) {
     List<String> names =
         Stream.of(profiles.split(","))
@@ -130,7 +138,8 @@ record ConfigObject(
     if (application.isEmpty()) {
       throw MusterException.invalidField(APPLICATION, "must name an application");
     }
-    return ClientSpec.of(namespace, application, names);
+    return ClientSpec.of(namespace, application, names)
+        .withLabels(new TreeMap<>(Map.of(Activation.PLATFORM_LABEL, "kubernetes")));
   }
 
   /**
@@ -138,7 +147,7 @@ record ConfigObject(
    * server rejects it if the object has changed or is gone, and removes a key that Muster has set
    * before.
    */
-  String patch(String writer, byte[] content) {
+  String patch(Ownership.Writer writer, byte[] content) {
     ObjectNode patch =
         JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", kind.text);
     patch
@@ -147,7 +156,8 @@ record ConfigObject(
         .put("uid", uid)
         .put("resourceVersion", resourceVersion)
         .putObject("annotations")
-        .put(BRIDGE, writer)
+        .put(BRIDGE, writer.bridge())
+        .put(CLUSTER, writer.cluster())
         .put(CHECKSUM, Sha256.hex(content));
     patch
         .putObject("data")
@@ -160,6 +170,11 @@ record ConfigObject(
   }
 
   long heapBytes() {
-    return 1_024L + profiles.length() + key.length() + envPrefix.length() + bridge.length();
+    return 1_024L
+        + profiles.length()
+        + key.length()
+        + envPrefix.length()
+        + bridge.length()
+        + cluster.length();
   }
 }

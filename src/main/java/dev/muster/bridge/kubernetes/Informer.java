@@ -168,7 +168,9 @@ final class Informer<T> {
               () -> opening.complete(null),
               line -> apply(line.json("")));
         } while (System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(1));
-      } catch (RemoteException | FetchMemory.TooLargeException ended) {
+      } catch (RemoteException ended) {
+        failure = new RemoteException("Cannot watch: " + ended.getMessage(), ended.status());
+      } catch (FetchMemory.TooLargeException ended) {
         failure = new RemoteException("Cannot watch: " + ended.getMessage());
       } finally {
         hasEnded = true;

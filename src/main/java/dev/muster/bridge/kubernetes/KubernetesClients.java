@@ -1,5 +1,6 @@
 package dev.muster.bridge.kubernetes;
 
+import dev.muster.audit.AuditLog;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteRegistry;
 import dev.muster.bridge.remote.ClientFactory;
@@ -7,8 +8,12 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.outbound.RemoteServer;
+import dev.muster.outbound.Throttle;
+import dev.muster.store.replicated.ClusterClock;
+import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
+import java.util.function.Supplier;
 
 /** Creates a bridge's client for Kubernetes. */
 @Singleton
@@ -16,6 +21,8 @@ final class KubernetesClients implements ClientFactory {
   private final OutboundHttp http;
   private final ServiceAccount account;
   private final EffectiveConfigs configs;
+  private final AuditLog auditLog;
+  private final ClusterClock clock;
 
   /**
    * The node's settings name its own API server, so the list of allowed addresses does not apply.
@@ -23,10 +30,17 @@ final class KubernetesClients implements ClientFactory {
   private final OutboundHttp ownCluster =
       OutboundHttp.pooled(OutboundPolicy.of("0.0.0.0/0", "::/0"));
 
-  KubernetesClients(OutboundHttp http, ServiceAccount account, EffectiveConfigs configs) {
+  KubernetesClients(
+      OutboundHttp http,
+      ServiceAccount account,
+      EffectiveConfigs configs,
+      AuditLog auditLog,
+      ReplicatedStore store) {
     this.http = http;
     this.account = account;
     this.configs = configs;
+    this.auditLog = auditLog;
+    this.clock = store.clock();
   }
 
   @Override
@@ -36,12 +50,22 @@ final class KubernetesClients implements ClientFactory {
 
   @Override
   public RemoteRegistry registry(BridgeSettings settings, String credential) {
+    return new KubernetesRemote(
+        server(settings, credential),
+        settings,
+        configs,
+        entry -> auditLog.record(entry).join(),
+        clock);
+  }
+
+  private Supplier<RemoteServer> server(BridgeSettings settings, String credential) {
     if (settings.url().isEmpty()) {
-      return new KubernetesRemote(() -> account.connect(ownCluster), settings, configs);
+      var throttle = new Throttle();
+      return () -> account.connect(ownCluster).throttledBy(throttle);
     }
     RemoteServer server =
         RemoteServer.withToken(http, settings.url(), credential).trusting(settings.caCertificate());
-    return new KubernetesRemote(() -> server, settings, configs);
+    return () -> server;
   }
 
   @PreDestroy

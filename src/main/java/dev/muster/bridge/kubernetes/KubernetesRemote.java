@@ -1,65 +1,107 @@
 package dev.muster.bridge.kubernetes;
 
+import static java.util.Objects.requireNonNullElse;
+
+import dev.muster.audit.AuditEntry;
 import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.RemotePlatform;
 import dev.muster.bridge.engine.SyncContext;
+import dev.muster.bridge.kubernetes.PodRegistrations.ServicePod;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.store.memory.FetchMemory;
 import dev.muster.store.memory.Heap;
+import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bridge's client for one Kubernetes namespace. If only the pods, ConfigMaps or Secrets cannot be
- * read, the bridge fails but keeps importing.
+ * A bridge's client for one Kubernetes namespace. It keeps importing as long as it can read the
+ * EndpointSlices, and the status says what else it cannot read.
  */
 final class KubernetesRemote implements RemotePlatform {
-  private final Informer<Listing> slices;
+  /** The pause between requests for the Services while the permission is missing. */
+  private static final long FORBIDDEN_RETRY_MILLIS = 5_000;
+
+  /** The Role of version 0.3.0 does not cover Services. */
+  private static final Problem SERVICES_FORBIDDEN =
+      new Problem(
+          "*",
+          "services",
+          "The bridge lacks the permission to list and watch services. Add it to the Role, or upgrade the chart."
+              + " Until then, a default port that is not named http can be the wrong one, and ExternalName Services are missing.");
+
+  private final Informer<EndpointSlice> slices;
+  private final Informer<Service> services;
   private final Informer<Pod> pods;
   private final List<Informer<ConfigObject>> configObjects = new ArrayList<>();
   private final PodRegistrations registrations;
   private final ConfigFiller filler;
+  private final ClusterClock clock;
+  private final boolean isFiltered;
 
-  /** Covers the pods and objects. The engine accounts for the slices, as part of the listing. */
+  /** Covers the informers' objects. The engine accounts for the listing. */
   private final FetchMemory.Retention retained = Heap.FETCHES.retention();
 
   private volatile boolean isWatching;
+
+  /** When the Services were last refused, or null if they have been read since. */
+  private @Nullable Long forbiddenMillis;
+
+  /** The inputs of {@link #listing}, or null before the first. */
+  private @Nullable Routing routing;
+
+  private Listing listing = new Listing(List.of(), List.of());
   private Seen seen = new Seen(null, List.of(), null);
 
+  private record Routing(List<Service> services, List<EndpointSlice> slices, List<Pod> pods) {
+    long heapBytes() {
+      return services.stream().mapToLong(Service::heapBytes).sum()
+          + slices.stream().mapToLong(EndpointSlice::heapBytes).sum()
+          + pods.stream().mapToLong(Pod::heapBytes).sum();
+    }
+  }
+
   /**
-   * What the latest listing has read besides the slices.
+   * What the latest listing has read for {@link #reconcile}.
    *
-   * @param pods null if they could not be read
-   * @param error why the pods or some objects could not be read, or null
+   * @param routing null if the pods could not be read
+   * @param error why some kind of object could not be read, or null
    */
   private record Seen(
-      @Nullable List<Pod> pods, List<ConfigObject> objects, @Nullable String error) {}
+      @Nullable Routing routing, List<ConfigObject> objects, @Nullable String error) {}
 
   KubernetesRemote(
-      Supplier<RemoteServer> server, BridgeSettings settings, EffectiveConfigs configs) {
+      Supplier<RemoteServer> server,
+      BridgeSettings settings,
+      EffectiveConfigs configs,
+      Consumer<AuditEntry> audit,
+      ClusterClock clock) {
+    this.clock = clock;
     String namespace = RemoteServer.encode("/namespaces/%s", settings.remoteNamespace());
     String core = "/api/v1" + namespace;
     KubernetesSettings options = settings.kubernetes();
-    String selector =
-        EndpointSlices.SERVICE_LABEL
-            + (options.labelSelector().isBlank() ? "" : "," + options.labelSelector());
+    isFiltered = !options.labelSelector().isBlank();
+    String selector = isFiltered ? options.labelSelector() : "";
     slices =
         new Informer<>(
             server,
             "/apis/discovery.k8s.io/v1" + namespace + "/endpointslices",
-            selector,
-            EndpointSlices::read,
-            listing -> 0); // Reading charges it.
+            EndpointSlice.SERVICE_LABEL + (isFiltered ? "," + selector : ""),
+            EndpointSlice::read,
+            EndpointSlice::heapBytes);
+    services =
+        new Informer<>(server, core + "/services", selector, Service::read, Service::heapBytes);
     pods = new Informer<>(server, core + "/pods", "", Pod::read, Pod::heapBytes);
     for (ConfigObject.Kind kind : ConfigObject.Kind.values()) {
       if (kind == ConfigObject.Kind.SECRET ? options.secrets() : options.configMaps()) {
@@ -73,7 +115,7 @@ final class KubernetesRemote implements RemotePlatform {
       }
     }
     registrations = new PodRegistrations(settings.remoteNamespace());
-    filler = new ConfigFiller(server, core, configs);
+    filler = new ConfigFiller(server, core, configs, audit);
   }
 
   @Override
@@ -89,54 +131,108 @@ final class KubernetesRemote implements RemotePlatform {
   }
 
   private Stream<Informer<?>> informers() {
-    return Stream.concat(Stream.of(slices, pods), configObjects.stream());
+    return Stream.concat(Stream.of(slices, services, pods), configObjects.stream());
   }
 
   @Override
   public Listing list() {
-    Listing listing = EndpointSlices.join(slices.current());
-    List<Pod> currentPods = null;
+    List<EndpointSlice> currentSlices = slices.current();
+    List<String> errors = new ArrayList<>();
+    List<Service> currentServices = tryRead(this::currentServices, errors);
+    List<Pod> currentPods = tryRead(pods::current, errors);
     List<ConfigObject> objects = new ArrayList<>();
-    String error = null;
-    try {
-      currentPods = pods.current();
-      configObjects.forEach(informer -> objects.addAll(informer.current()));
-    } catch (RemoteException failure) {
-      if (!isWatching) {
-        throw failure; // A preview has no other way to report it.
-      }
-      error = failure.getMessage();
+    for (Informer<ConfigObject> informer : configObjects) {
+      objects.addAll(requireNonNullElse(tryRead(informer::current, errors), List.of()));
     }
+    // A preview has no other way to report an error. And without the Services, a first listing
+    // would change the ports of the copies that an earlier leader has made.
+    if (isWatching ? currentServices == null && routing == null : !errors.isEmpty()) {
+      throw new RemoteException(errors.get(0));
+    }
+    Routing last = requireNonNullElse(routing, new Routing(List.of(), List.of(), List.of()));
+    var current =
+        new Routing(
+            requireNonNullElse(currentServices, last.services),
+            currentSlices,
+            requireNonNullElse(currentPods, last.pods));
     if (isWatching) {
-      long podBytes =
-          currentPods == null ? 0 : currentPods.stream().mapToLong(Pod::heapBytes).sum();
-      retained.resize(podBytes + objects.stream().mapToLong(ConfigObject::heapBytes).sum());
+      retained.resize(
+          current.heapBytes() + objects.stream().mapToLong(ConfigObject::heapBytes).sum());
     }
-    seen = new Seen(currentPods, objects, error);
+    if (!current.equals(routing)) {
+      listing = ServiceInstances.join(current.services, current.slices, current.pods, isFiltered);
+    }
+    routing = current;
+    seen =
+        new Seen(
+            currentPods == null ? null : current, objects, errors.isEmpty() ? null : errors.get(0));
     return listing;
+  }
+
+  /** Returns the objects, or else adds an error and returns null. */
+  private static <T> @Nullable List<T> tryRead(Supplier<List<T>> read, List<String> errors) {
+    try {
+      return read.get();
+    } catch (RemoteException failure) {
+      errors.add(SyncContext.describe(failure));
+      return null;
+    }
+  }
+
+  /** Returns the Services, or none if the bridge may not read them. */
+  private List<Service> currentServices() {
+    if (forbiddenMillis != null
+        && clock.monotonicMillis() - forbiddenMillis < FORBIDDEN_RETRY_MILLIS) {
+      return List.of();
+    }
+    try {
+      List<Service> current = services.current();
+      forbiddenMillis = null;
+      return current;
+    } catch (RemoteException failure) {
+      if (failure.status() != 403) {
+        throw failure;
+      }
+      forbiddenMillis = clock.monotonicMillis();
+      return List.of();
+    }
   }
 
   @Override
   public Reconciled reconcile(SyncContext context, Bridge bridge, Listing listing) {
-    if (seen.pods == null) {
-      return new Reconciled(listing, 0, List.of(), seen.error, false);
+    List<Problem> problems = new ArrayList<>();
+    if (forbiddenMillis != null) {
+      problems.add(SERVICES_FORBIDDEN);
     }
-    PodRegistrations.Outcome bound =
-        registrations.update(context, bridge, seen.pods, listing.instances());
-    // A pod shows that it is terminating before the controller updates its slices.
-    Set<String> terminating =
-        seen.pods.stream().filter(Pod::isTerminating).map(Pod::uid).collect(Collectors.toSet());
-    List<RemoteInstance> imports =
-        listing.instances().stream()
-            .filter(each -> !terminating.contains(each.handle()))
-            .filter(each -> !bound.registered().contains(List.of(each.service(), each.handle())))
-            .toList();
+    List<RemoteInstance> imports = listing.instances();
+    boolean hasBacklog = false;
+    Routing current = seen.routing;
+    if (current != null) {
+      PodRegistrations.Outcome bound =
+          registrations.update(context, bridge, current.pods, current.services, imports);
+      // A pod shows that it is terminating before the controller updates its slices.
+      Set<String> terminating =
+          current.pods.stream()
+              .filter(Pod::isTerminating)
+              .map(Pod::uid)
+              .collect(Collectors.toSet());
+      imports =
+          imports.stream()
+              .filter(each -> !terminating.contains(each.handle()))
+              .filter(
+                  each ->
+                      !bound.registered().contains(new ServicePod(each.service(), each.handle())))
+              .toList();
+      problems.addAll(bound.problems());
+      hasBacklog = !bound.isComplete();
+    }
     ConfigFiller.Outcome filled = filler.update(context, bridge, seen.objects);
+    problems.addAll(filled.problems());
     return new Reconciled(
         new Listing(imports, listing.problems()),
         filled.filled(),
-        filled.problems(),
+        problems,
         seen.error != null ? seen.error : filled.error(),
-        !bound.isComplete());
+        hasBacklog);
   }
 }

@@ -7,14 +7,21 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The fields of a pod that tell which registrations are its own.
+ * The fields of a pod that tell which registrations are its own, and how to route to them.
  *
  * @param created the creation time in RFC 3339, which sorts as text
  * @param addresses its IP addresses, and {@code hostname.subdomain.svc} if it has a DNS name. A pod
  *     in the host's network shares the node's address, so it has {@code address:port} for each
  *     declared port instead, once it has started. A pod whose containers have ended has none.
  */
-record Pod(String name, String uid, String created, boolean isTerminating, List<String> addresses) {
+record Pod(
+    String name,
+    String uid,
+    String created,
+    boolean isTerminating,
+    boolean isReady,
+    List<String> addresses,
+    Labels labels) {
   static final String DNS_SUFFIX = ".svc";
 
   /** Of two pods with one address, the greater one has it now. */
@@ -30,7 +37,14 @@ record Pod(String name, String uid, String created, boolean isTerminating, List<
         metadata.path("uid").asText(),
         metadata.path("creationTimestamp").asText(),
         metadata.hasNonNull("deletionTimestamp"),
-        hasEnded ? List.of() : addresses(name, pod));
+        pod.at("/status/conditions").valueStream().anyMatch(Pod::isReady),
+        hasEnded ? List.of() : addresses(name, pod),
+        Labels.read(pod));
+  }
+
+  private static boolean isReady(JsonNode condition) {
+    return condition.path("type").asText().equals("Ready")
+        && condition.path("status").asText().equals("True");
   }
 
   private static List<String> addresses(String name, JsonNode pod) {
@@ -60,6 +74,6 @@ record Pod(String name, String uid, String created, boolean isTerminating, List<
   }
 
   long heapBytes() {
-    return 512 + 128L * addresses.size();
+    return 512 + 128L * addresses.size() + labels.heapBytes();
   }
 }

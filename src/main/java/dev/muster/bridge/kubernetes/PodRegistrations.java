@@ -6,10 +6,12 @@ import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.PodBinding;
 import dev.muster.bridge.engine.RemoteInstance;
+import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.engine.SyncContext;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.GuardedWrites;
+import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceAddresses;
 import dev.muster.discovery.instance.InstanceKey;
@@ -39,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An instance with a lease or session, in a selected service and at a selected pod's address, is
  * bound to that pod by an attribute, so that a later leader, too, can tell the pod from one that
- * reuses the address. The instance is in maintenance while its pod terminates, and is removed once
- * the pod no longer has the address. One thread at a time may use this class.
+ * reuses the address. The instance is in maintenance while its pod is not ready or terminates, and
+ * is removed once the pod no longer has the address. One thread at a time may use this class.
  */
 final class PodRegistrations {
   /** The UID in the binding of an instance that has registered again after its pod was deleted. */
@@ -70,6 +72,8 @@ final class PodRegistrations {
     domain = Pattern.compile("\\." + Pattern.quote(kubernetesNamespace) + "\\.svc(\\..*)?$");
   }
 
+  record ServicePod(String service, String podUid) {}
+
   /**
    * The result of a pass.
    *
@@ -77,14 +81,18 @@ final class PodRegistrations {
    *     has not expired
    * @param isComplete false if a write conflicted or was left to the next pass
    */
-  record Outcome(Set<List<String>> registered, boolean isComplete) {}
+  record Outcome(Set<ServicePod> registered, List<Problem> problems, boolean isComplete) {}
 
   /** Brings the instances of the bridge's namespace in line with its pods. Blocks. */
   Outcome update(
-      SyncContext context, Bridge bridge, List<Pod> pods, List<RemoteInstance> endpoints) {
+      SyncContext context,
+      Bridge bridge,
+      List<Pod> pods,
+      List<Service> services,
+      List<RemoteInstance> endpoints) {
     endpoints.forEach(endpoint -> listedPods.add(endpoint.handle()));
     listedPods.retainAll(pods.stream().map(Pod::uid).collect(Collectors.toSet()));
-    var plan = new Plan(context, bridge, pods);
+    var plan = new Plan(context, bridge, pods, services);
     bridge
         .services(plan.state)
         .forEach(
@@ -94,13 +102,14 @@ final class PodRegistrations {
     // A conflict with a pod that is starting must not delay the pods that are stopping.
     boolean hasStopped = PodBinding.commit(context, bridge, plan.stops);
     boolean hasBound = PodBinding.commit(context, bridge, plan.others);
-    return new Outcome(plan.registered, hasStopped && hasBound);
+    return new Outcome(plan.registered, plan.problems, hasStopped && hasBound);
   }
 
   /** Collects the writes of one pass, each as the changes of one instance. */
   private final class Plan {
     final State state;
-    final Set<List<String>> registered = new HashSet<>();
+    final Set<ServicePod> registered = new HashSet<>();
+    final List<Problem> problems = new ArrayList<>();
     final List<List<Change>> stops = new ArrayList<>();
     final List<List<Change>> others = new ArrayList<>();
     private final ClusterClock clock;
@@ -110,7 +119,15 @@ final class PodRegistrations {
     private final Set<String> otherOwners = new HashSet<>();
     private final Map<String, Pod> byAddress = new HashMap<>();
 
-    Plan(SyncContext context, Bridge bridge, List<Pod> pods) {
+    /** The Services whose pods must find each other to become ready. */
+    private final Set<String> publishingUnready;
+
+    Plan(SyncContext context, Bridge bridge, List<Pod> pods, List<Service> services) {
+      publishingUnready =
+          services.stream()
+              .filter(Service::publishesUnready)
+              .map(Service::name)
+              .collect(Collectors.toSet());
       state = context.store().local();
       clock = context.clock();
       settings = bridge.settings();
@@ -141,23 +158,29 @@ final class PodRegistrations {
 
       boolean isReplaced = boundUid != null && !boundUid.equals(pod == null ? DELETED : pod.uid());
       if (pod != null && !isReplaced && !InstanceStatus.of(node).isLeaseExpired()) {
-        registered.add(List.of(service, pod.uid()));
+        registered.add(new ServicePod(service, pod.uid()));
       }
       boolean isSelected =
           settings.selects(service) && (pod == null || boundUid != null || selects(pod));
       if (!isSelected || !node.stat().lifetime().isEphemeral()) {
         bind(path, node, null, null);
+        if (isSelected
+            && pod != null
+            && isUnready(service, pod)
+            && InstanceStatus.receivesTraffic(node, Health.WARNING)) {
+          problems.add(
+              new Problem(
+                  service,
+                  id,
+                  "Its pod is not ready, but it gets traffic. Register it with a lease, or give it a health check that fails."));
+        }
       } else if (isReplaced) {
         removed.put(registration, true);
         stops.add(
             List.of(
                 new Change.Require(GuardedWrites.unchanged(path, node)), new Change.Delete(path)));
       } else if (pod != null) {
-        bind(
-            path,
-            node,
-            new PodBinding(owner, pod.uid(), endpoint),
-            pod.isTerminating() ? "The pod " + pod.name() + " is terminating." : null);
+        bind(path, node, new PodBinding(owner, pod.uid(), endpoint), stopping(service, pod));
       } else if ((boundUid != null || removed.getIfPresent(registration) != null)
           && clock.ageMillis(node.stat().createdMillis()) < SHUTDOWN_MAX.toMillis()) {
         // Removing it again would only make the process register again.
@@ -183,6 +206,18 @@ final class PodRegistrations {
         return pod != null && pod.hasShortName(address) ? pod : null;
       }
       return byAddress.getOrDefault(OriginMark.endpoint(instance), byAddress.get(address));
+    }
+
+    /** Returns why a pod must not receive a service's traffic, or null if it may. */
+    private @Nullable String stopping(String service, Pod pod) {
+      if (pod.isTerminating()) {
+        return "The pod " + pod.name() + " is terminating.";
+      }
+      return isUnready(service, pod) ? InstanceStatus.NOT_READY : null;
+    }
+
+    private boolean isUnready(String service, Pod pod) {
+      return !pod.isReady() && !publishingUnready.contains(service);
     }
 
     private boolean selects(Pod pod) {

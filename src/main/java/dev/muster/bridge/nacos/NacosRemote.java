@@ -93,7 +93,7 @@ final class NacosRemote implements RemoteRegistry {
   NacosRemote(RemoteServer server, BridgeSettings settings) {
     this.server = server;
     this.namespace = settings.remoteNamespace().isEmpty() ? "public" : settings.remoteNamespace();
-    this.leaseMillis = Math.max(LEASE_MILLIS_MIN, settings.retainSeconds() * 1_000L);
+    this.leaseMillis = Math.max(LEASE_MILLIS_MIN, settings.exportRetainSeconds() * 1_000L);
   }
 
   @Override

@@ -22,14 +22,18 @@ public final class BridgeRules {
   public static final int URLS_MAX = 8;
   public static final int CA_CHARS_MAX = 65_536;
   public static final int SERVICES_MAX = 256;
+  public static final int APPLICATIONS_MAX = 256;
   public static final int RETAIN_SECONDS_MIN = 1;
-  public static final int RETAIN_SECONDS_MAX = 86_400;
+  public static final int RETAIN_SECONDS_MAX = BridgeSettings.RETAIN_SECONDS_MAX;
   public static final int CREDENTIAL_CHARS_MAX = 4_096;
   public static final int SELECTOR_CHARS_MAX = 1_024;
 
   private static final Pattern SCOPE = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
   private static final Pattern KUBERNETES_NAMESPACE =
       Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
+
+  /** An object names its application in a label's value. */
+  private static final Pattern APPLICATION_GLOB = Pattern.compile("[A-Za-z0-9._*-]{1,63}");
 
   private BridgeRules() {}
 
@@ -43,7 +47,8 @@ public final class BridgeRules {
       checkKubernetes(settings, credential);
     } else if (!settings.kubernetes().equals(KubernetesSettings.NONE)) {
       throw invalidField(
-          "type", "must be kubernetes to use 'labelSelector', 'configMaps' or 'secrets'");
+          "type",
+          "must be kubernetes to use 'labelSelector', 'configMaps', 'secrets' or 'applications'");
     } else if (settings.url().isEmpty()) {
       throw invalidField("url", "must not be empty");
     }
@@ -67,7 +72,7 @@ public final class BridgeRules {
     Limits.requireBetween(
         "bridge.retainSeconds",
         settings.retainSeconds(),
-        RETAIN_SECONDS_MIN,
+        BridgeSettings.RETAIN_UNLIMITED,
         RETAIN_SECONDS_MAX,
         "seconds");
     checkScope(settings.type(), "datacenter", settings.datacenter());
@@ -99,6 +104,12 @@ public final class BridgeRules {
     Limits.requireAtMost(
         "bridge.labelSelector", selector.length(), SELECTOR_CHARS_MAX, "characters");
     DisplayText.requirePlain("labelSelector", selector);
+    List<String> applications = settings.kubernetes().applications();
+    Limits.requireBetween("bridge.applications", applications.size(), 1, APPLICATIONS_MAX, "names");
+    if (!applications.stream().allMatch(APPLICATION_GLOB.asMatchPredicate())) {
+      throw invalidField(
+          "applications", "must list application names, in which '*' matches any text");
+    }
   }
 
   private static void checkCertificates(String pem, List<HttpUrl> urls) {

@@ -33,6 +33,7 @@ public record BridgeView(
     @Nullable String labelSelector,
     @Nullable Boolean configMaps,
     @Nullable Boolean secrets,
+    @Nullable List<String> applications,
     boolean hasCredential,
     long revision,
     BridgeProgress status) {
@@ -77,6 +78,7 @@ public record BridgeView(
         orNull(settings.kubernetes().labelSelector()),
         settings.kubernetes().configMaps() ? true : null,
         settings.kubernetes().secrets() ? true : null,
+        settings.kubernetes().restrictsApplications() ? settings.kubernetes().applications() : null,
         !bridge.definition().target().credential().isEmpty(),
         bridge.revision(),
         progress(call, state, bridge, lag));
@@ -94,7 +96,9 @@ public record BridgeView(
         phase.text(),
         isRunning ? status.sinceMillis() : null,
         failure == null ? null : failure.lastSuccessMillis(),
-        retainedSince == null ? null : retainedSince + retainMillis,
+        retainedSince == null || retainMillis == BridgeSettings.RETAIN_UNLIMITED
+            ? null
+            : retainedSince + retainMillis,
         failure != null ? failure.error() : phase == Phase.PAUSED ? PAUSED_REASON : null,
         status.imported(),
         status.exported(),

@@ -71,7 +71,7 @@ public enum Failover {
   public boolean includes(Node instance) {
     return switch (this) {
       case OWN -> !Copies.isRemote(instance);
-      case REACHABLE -> !Copies.isUnreachable(instance);
+      case REACHABLE -> OWN.includes(instance) || !Copies.isUnreachable(instance);
       case ALL -> true;
     };
   }

@@ -78,16 +78,20 @@ public final class Copies {
     return instance.attributes().get(REGION_BRIDGE);
   }
 
-  /** Returns whether a remote instance's bridge has lost contact, so that the copy may be stale. */
+  /** Returns whether a copy's bridge has lost contact, so that the copy may be stale. */
   public static boolean isUnreachable(Node instance) {
     return instance.attributes().containsKey(UNREACHABLE);
   }
 
   /** Returns a copy's attributes together with those that mark it as remote. */
   public static PSortedMap<String, String> asRemote(
-      PSortedMap<String, String> attributes, String bridgeId, boolean isUnreachable) {
-    var remote = attributes.plus(REGION_BRIDGE, bridgeId);
-    return isUnreachable ? remote.plus(UNREACHABLE, "") : remote.minus(UNREACHABLE);
+      PSortedMap<String, String> attributes, String bridgeId) {
+    return attributes.plus(REGION_BRIDGE, bridgeId);
+  }
+
+  public static PSortedMap<String, String> withUnreachable(
+      PSortedMap<String, String> attributes, boolean isUnreachable) {
+    return isUnreachable ? attributes.plus(UNREACHABLE, "") : attributes.minus(UNREACHABLE);
   }
 
   /**

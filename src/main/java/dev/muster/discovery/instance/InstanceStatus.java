@@ -48,6 +48,9 @@ public record InstanceStatus(
   /** The output of a check that has no result yet. */
   public static final String NOT_CHECKED = "has not been checked yet";
 
+  /** The reason for the maintenance of an instance whose pod fails its readiness probe. */
+  public static final String NOT_READY = "The pod is not ready.";
+
   static final String HEALTH_ATTRIBUTE = "health";
   static final String STATUS_ATTRIBUTE = "status";
   static final String HISTORY_ATTRIBUTE = "history";

@@ -21,11 +21,17 @@ record ListedInstance(
 
   static ListedInstance of(String service, InstanceView view) {
     InstanceInfo info = InstanceMapping.toEureka(service, view);
-    var rules = StatusRules.of(info, view.isDrained() || view.instance().weight() == 0);
+    // Spring's health endpoint fails while the application is listed as OUT_OF_SERVICE or DOWN. A
+    // pod that uses it as its readiness probe would then never become ready.
+    boolean isStarting = view.awaitsReadiness();
+    var rules =
+        StatusRules.of(info, (view.isDrained() && !isStarting) || view.instance().weight() == 0);
     EurekaStatus status = rules.effectiveStatus();
     EurekaStatus override = rules.override();
     if (!rules.isDraining()) {
-      status = status == EurekaStatus.UP && !view.acceptsTraffic() ? EurekaStatus.DOWN : status;
+      if (status == EurekaStatus.UP && !view.acceptsTraffic()) {
+        status = isStarting ? EurekaStatus.STARTING : EurekaStatus.DOWN;
+      }
       // Stork routes to an instance with the override UP, whatever its status is.
       override =
           override == EurekaStatus.UP && status == EurekaStatus.UP

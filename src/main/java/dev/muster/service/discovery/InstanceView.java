@@ -137,6 +137,13 @@ public final class InstanceView {
     return InstanceStatus.isDrained(node);
   }
 
+  /** Returns whether the instance is drained only because its pod is not ready. */
+  public boolean awaitsReadiness() {
+    return isDrained()
+        && InstanceStatus.NOT_READY.equals(status().maintenance())
+        && status().drainingSinceMillis() == null;
+  }
+
   /** Returns whether a bridge has copied the instance from another registry. */
   public boolean isCopy() {
     return Copies.isCopy(node);

@@ -37,7 +37,10 @@ public enum Feature {
   /** Allows bridges to other Muster clusters and to Kubernetes. */
   REGIONS(9),
   /** Allows the records of processes, of their applications' reads and of rejected items. */
-  PROCESSES(10);
+  PROCESSES(10),
+
+  /** Allows a Kubernetes bridge to restrict applications, and to mark its copies as unreachable. */
+  KUBERNETES_BRIDGE(15);
 
   private final int number;
 

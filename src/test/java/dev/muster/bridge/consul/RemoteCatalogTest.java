@@ -12,6 +12,7 @@ import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.follow.ConsulAgent;
+import dev.muster.compat.consul.agent.Extras;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.outbound.OutboundHttp;
@@ -121,6 +122,9 @@ class RemoteCatalogTest {
       Listing listing = Heap.FETCHES.call(catalog::list);
       assertEquals(6, proxy.requests.size(), proxy.requests::toString);
       assertEquals(81, listing.instances().get(1).instance().port());
+      var node = new Extras(listing.instances().get(1).instance().metadata());
+      assertEquals(
+          "198.51.100.7", node.json(Extras.Key.NODE_FIELDS).at("/TaggedAddresses/wan").asText());
       proxy.requests.clear();
       assertEquals(listing, catalog.list());
       assertEquals(5, proxy.requests.size(), proxy.requests::toString);
@@ -209,6 +213,8 @@ class RemoteCatalogTest {
                 "h",
                 "NodeMeta",
                 Map.of("rack", "r"),
+                "TaggedAddresses",
+                Map.of("wan", "198.51.100.7"),
                 "Service",
                 service,
                 "Check",

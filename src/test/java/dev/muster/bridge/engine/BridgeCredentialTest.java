@@ -39,6 +39,7 @@ class BridgeCredentialTest extends BridgeFixture {
           kubernetes | kubernetes: {labelSelector: "a"} | kubernetes: {labelSelector: ""}
           kubernetes | kubernetes: null                 | kubernetes: {labelSelector: "", secrets: true}
           kubernetes | kubernetes: null                 | kubernetes: {labelSelector: "", configMaps: true}
+          kubernetes | kubernetes: {labelSelector: "", applications: ["a"]} | kubernetes: {labelSelector: "", applications: ["a*"]}
           """)
   void reachingSomethingElseNeedsTheCredentialAgain(String type, String before, String after)
       throws IOException {
@@ -65,6 +66,7 @@ class BridgeCredentialTest extends BridgeFixture {
           eureka     | services: ["c*", "pay"]    | services: ["Cart*"], direction: "export"
           nacos      | group: ""                  | group: "a"
           kubernetes | kubernetes: {labelSelector: "", secrets: true} | kubernetes: {labelSelector: "a"}
+          kubernetes | kubernetes: null           | kubernetes: {labelSelector: "", applications: ["a*"]}
           """)
   void narrowingKeepsTheCredential(String type, String before, String after) throws IOException {
     bridges.put(BRIDGE, parse(type, before), "token").join();

@@ -2,6 +2,8 @@ package dev.muster.bridge.engine;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.bridge.engine.BridgeSettings.Direction;
 import dev.muster.bridge.engine.BridgeStatus.Phase;
 import dev.muster.config.namespace.Namespaces;
@@ -144,6 +146,12 @@ public abstract class BridgeFixture {
         null,
         "",
         KubernetesSettings.NONE);
+  }
+
+  static BridgeSettings retaining(BridgeSettings settings, int seconds) {
+    var json = new ObjectMapper();
+    return json.convertValue(
+        json.<ObjectNode>valueToTree(settings).put("retainSeconds", seconds), BridgeSettings.class);
   }
 
   protected void put(BridgeSettings settings) {

@@ -27,6 +27,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.session.Sessions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +57,7 @@ class RegionsTest {
   private final Set<String> cut = new HashSet<>();
 
   private final List<RegionExport> exports = new ArrayList<>();
+  private int retainSeconds = BridgeSettings.Type.MUSTER.defaultRetainSeconds();
 
   private final class Region extends BridgeFixture {
     final String name;
@@ -201,7 +203,10 @@ class RegionsTest {
 
   private void join(String... links) {
     for (String link : links) {
-      var settings = BridgeSettings.of(BridgeSettings.Type.MUSTER, "http://" + link.charAt(1));
+      var settings =
+          BridgeFixture.retaining(
+              BridgeSettings.of(BridgeSettings.Type.MUSTER, "http://" + link.charAt(1)),
+              retainSeconds);
       region(link.charAt(0)).bridges.put(new BridgeKey(NS, link), settings, null).join();
     }
     passes(3);
@@ -243,6 +248,7 @@ class RegionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"ab", "ba"})
   void silentRegionIsTheLastResortUntilItsRetentionEnds(String link) {
+    retainSeconds = 300;
     join(link, "ac");
     a.failOverBelow(2);
     assertEquals(List.of(A1, B1, C1), a.routed());
@@ -260,7 +266,7 @@ class RegionsTest {
     assertEquals(List.of(A1, B1), a.routed());
 
     silence(link);
-    passes(BridgeSettings.RETAIN_SECONDS_DEFAULT - 2 * SILENT_PASSES);
+    passes(retainSeconds - 2 * SILENT_PASSES);
     assertEquals(List.of(A1, B1, C1), a.all());
     passes(2 * SILENT_PASSES);
     assertEquals(List.of(A1, C1), a.all());
@@ -268,6 +274,20 @@ class RegionsTest {
     Region target = region(link.charAt(1));
     assertNull(
         target.store.local().tree().find(RegionLeases.path(NS, bridge(link).definition().id())));
+  }
+
+  @Test
+  void silentRegionStaysByDefaultAndForADayWithoutAnOwnBridge() {
+    join("ab");
+    silence("ab");
+    passes(1_000);
+    assertTrue(Copies.isUnreachable(a.node(BridgeFixture.key("1@" + B1 + ":80"))));
+    assertEquals(List.of(A1, B1), b.all());
+    assertEquals(List.of(B1), b.routed());
+    regions.forEach(region -> region.elapsedMillis += Duration.ofDays(1).toMillis());
+    passes(2);
+    assertEquals(List.of(A1, B1), a.all());
+    assertEquals(List.of(B1), b.all());
   }
 
   @Test

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.audit.AuditEntry;
 import dev.muster.bridge.engine.BridgeFixture;
 import dev.muster.bridge.engine.BridgeSettings;
+import dev.muster.bridge.engine.KubernetesSettings;
+import dev.muster.bridge.engine.RemoteRegistry.Problem;
 import dev.muster.bridge.engine.SyncContext;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.effective.EffectiveConfigs;
@@ -23,17 +26,85 @@ import dev.muster.store.hash.Sha256;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ConfigFillerTest extends BridgeFixture {
   private final Secrets secrets = new Secrets(TestMasterKeys.of("a"));
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
+  private final List<AuditEntry> audited = new ArrayList<>();
+  private final StubServer api =
+      new StubServer(
+          request -> {
+            requests.add(request);
+            return "{}";
+          });
+  private final ConfigFiller filler =
+      new ConfigFiller(
+          () -> RemoteServer.withToken(api.http, api.url(), ""),
+          "",
+          new EffectiveConfigs(secrets),
+          audited::add);
+
+  ConfigFillerTest() throws IOException {}
+
+  @AfterEach
+  void stopServer() {
+    api.close();
+  }
+
   @Test
-  void emptiesAConfigMapThatCannotBeFilledAndHasANewSecret() throws IOException {
-    put(BridgeSettings.of(BridgeSettings.Type.EUREKA, "http://old"));
+  void fillsAndAuditsOnlyTheAllowedApplications() {
+    allow("cart");
+    List.of("cart.yaml", "pay.yaml", "cart-admin.yaml", "cart-admin-prod.yaml")
+        .forEach(item -> publish(item, "a: 1", false));
+    ObjectNode byProfile = object("cart");
+    byProfile.withObject("/metadata/annotations").put(ConfigObject.PROFILES, "admin");
+    assertLinesMatch(
+        List.of(".* include pay.", ".* include cart-admin."),
+        round(object("pay"), byProfile, object("cart")).problems().stream()
+            .map(Problem::detail)
+            .toList());
+    assertEquals(1, requests.size());
+    assertEquals(List.of("bridge.fill shop/cart done"), auditedObjects());
+  }
+
+  @Test
+  void aFailedWriteStopsNoOther() {
+    allow("*");
+    List.of("a.yaml", "b.yaml", "c.yaml").forEach(item -> publish(item, "a: 1", false));
+    api.status = request -> request.contains("/a?") ? 403 : request.contains("/b?") ? 500 : 200;
+    var outcome = round(object("a"), object("b"), object("c"));
+    assertEquals(1, outcome.filled());
+    assertEquals(List.of("a"), outcome.problems().stream().map(Problem::id).toList());
+    assertEquals("PATCH /configmaps/b returned HTTP 500", outcome.error());
+    assertEquals(
+        List.of("bridge.fill shop/b unknown", "bridge.fill shop/c done"), auditedObjects());
+  }
+
+  private List<String> auditedObjects() {
+    return audited.stream()
+        .map(at -> at.action() + " " + at.facts().get("object") + " " + at.outcome().text())
+        .toList();
+  }
+
+  @Test
+  void adoptsTheObjectOfAnOldVersionButDoesNotFightOverIt() {
+    allow("*");
+    publish("cart.yaml", "a: 1", false);
+    assertEquals(1, round(filledByOldVersion("cart", "1")).filled());
+    assertEquals(1, round(filledByOldVersion("cart", "3")).problems().size());
+    assertEquals(1, requests.size());
+  }
+
+  @Test
+  void emptiesAConfigMapThatCannotBeFilledAndHasANewSecret() {
+    allow("*");
     publish("application.yaml", "password: hunter2", false);
     publish("cart.yaml", "muster.include: missing.yaml", false);
     fill("hunter2");
@@ -59,36 +130,60 @@ class ConfigFillerTest extends BridgeFixture {
   }
 
   /** Runs a round that fails to fill a ConfigMap, to which the bridge has written this content. */
-  private void fill(String content) throws IOException {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+  private void fill(String content) {
+    ObjectNode json = filledByOldVersion("cart", "1");
     json.putObject("data").put("cart.json", content);
-    ObjectNode metadata = json.putObject("metadata").put("name", "cart");
-    metadata.putObject("labels").put(ConfigObject.APPLICATION, "cart");
-    metadata
-        .putObject("annotations")
+    json.withObject("/metadata/annotations")
         .put(ConfigObject.KEY, "cart.json")
-        .put(ConfigObject.BRIDGE, NS + "/" + bridge().name())
+        .put(ConfigObject.CLUSTER, Ownership.Writer.of(store.local(), bridge()).cluster())
         .put(ConfigObject.CHECKSUM, Sha256.hex(Bytes.utf8(content).array()));
+    var outcome = round(json);
+    assertEquals(0, outcome.filled());
+    assertEquals(1, outcome.problems().size());
+  }
+
+  private static ObjectNode object(String application) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ObjectNode metadata =
+        json.putObject("metadata").put("name", application).put("uid", application);
+    metadata.putObject("labels").put(ConfigObject.APPLICATION, application);
+    return json;
+  }
+
+  private ObjectNode filledByOldVersion(String application, String resourceVersion) {
+    ObjectNode json = object(application);
+    json.withObject("/metadata").put("resourceVersion", resourceVersion);
+    json.withObject("/metadata/annotations").put(ConfigObject.BRIDGE, NS + "/" + BRIDGE.name());
+    return json;
+  }
+
+  private ConfigFiller.Outcome round(ObjectNode... objects) {
     var term = new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision());
     var context =
         new SyncContext(
             store, term, connector, InstanceLimits.DEFAULT, store.clock(), Runnable::run);
-    try (var api =
-        new StubServer(
-            request -> {
-              requests.add(request);
-              return "{}";
-            })) {
-      var filler =
-          new ConfigFiller(
-              () -> RemoteServer.withToken(api.http, api.url(), ""),
-              "",
-              new EffectiveConfigs(secrets));
-      var outcome =
-          filler.update(
-              context, bridge(), List.of(ConfigObject.read(ConfigObject.Kind.CONFIG_MAP, json)));
-      assertEquals(0, outcome.filled());
-      assertEquals(1, outcome.problems().size());
-    }
+    return filler.update(
+        context,
+        bridge(),
+        Stream.of(objects)
+            .map(json -> ConfigObject.read(ConfigObject.Kind.CONFIG_MAP, json))
+            .toList());
+  }
+
+  private void allow(String... applications) {
+    var options = new KubernetesSettings("", true, false, List.of(applications));
+    put(
+        new BridgeSettings(
+            BridgeSettings.Type.KUBERNETES,
+            "http://old",
+            BridgeSettings.Direction.IMPORT,
+            List.of("*"),
+            0,
+            "",
+            "shop",
+            "",
+            null,
+            "",
+            options));
   }
 }

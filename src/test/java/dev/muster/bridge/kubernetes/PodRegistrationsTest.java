@@ -43,14 +43,17 @@ class PodRegistrationsTest extends BridgeFixture {
   private static final InstanceKey CART = key("cart-1");
   private static final String OLD = pod("cart-1", "old", "10.0.0.1");
   private static final String TERMINATING = OLD.replace("'uid'", "'deletionTimestamp':'now','uid'");
+  private static final String UNREADY = OLD.replace("'True'", "'False'");
   private static final String SUCCESSOR = pod("cart-2", "new", "10.0.0.1");
 
   private volatile String pods = OLD;
   private volatile String slices = "";
+  private volatile String services = "";
   private StubServer api;
 
   private static String pod(String name, String uid, String address) {
-    return "{'metadata':{'name':'%s','uid':'%s'},'spec':{},'status':{'podIPs':[{'ip':'%s'}]}}"
+    return ("{'metadata':{'name':'%s','uid':'%s'},'spec':{},'status':{'podIPs':[{'ip':'%s'}],"
+            + "'conditions':[{'type':'Ready','status':'True'}]}}")
         .formatted(name, uid, address);
   }
 
@@ -66,12 +69,17 @@ class PodRegistrationsTest extends BridgeFixture {
         new StubServer(
             request ->
                 "{'metadata':{'resourceVersion':'1'},'items':[%s]}"
-                    .formatted(request.contains("/pods") ? pods : slices));
+                    .formatted(
+                        request.contains("/pods")
+                            ? pods
+                            : request.contains("/services") ? services : slices));
     var configs = new EffectiveConfigs(new Secrets(TestMasterKeys.of("a")));
     RemoteServer server = RemoteServer.withToken(api.http, api.url(), "");
     connector =
         (state, bridge, target) ->
-            withoutWatches(new KubernetesRemote(() -> server, target.settings(), configs));
+            withoutWatches(
+                new KubernetesRemote(
+                    () -> server, target.settings(), configs, entry -> {}, () -> elapsedMillis));
     elect();
     select("*", "");
   }
@@ -89,7 +97,7 @@ class PodRegistrationsTest extends BridgeFixture {
             "",
             null,
             "",
-            new KubernetesSettings(labelSelector, false, false)));
+            new KubernetesSettings(labelSelector, false, false, List.of("*"))));
   }
 
   /** Makes each pass list again, so that the test needs no thread. */
@@ -136,6 +144,34 @@ class PodRegistrationsTest extends BridgeFixture {
 
     register(CART, A.withMetadata("changed", "yes"));
     assertFalse(receivesTraffic(CART));
+  }
+
+  @Test
+  void anUnreadyPodGetsNoTrafficUnlessItsServicePublishesIt() {
+    registerAndBind(A);
+    show(UNREADY);
+    register(CART, A.withMetadata("changed", "yes"));
+    assertFalse(receivesTraffic(CART));
+    show(OLD);
+    assertTrue(receivesTraffic(CART));
+
+    services = "{'metadata':{'name':'cart'},'spec':{'publishNotReadyAddresses':true}}";
+    show(UNREADY);
+    assertTrue(receivesTraffic(CART));
+  }
+
+  @Test
+  void thePortsDoNotChangeWhileTheServicesFail() {
+    slices = slice("10.0.0.1", "{'name':'metrics','port':9090},{'name':'grpc','port':9000}");
+    services = "{'metadata':{'name':'cart'},'spec':{'ports':[{'name':'grpc'},{'name':'metrics'}]}}";
+    show(OLD);
+    api.status = request -> request.contains("/services") ? 500 : 200;
+    for (int leader = 0; leader < 2; leader++) {
+      passes(2);
+      assertEquals(BridgeStatus.Phase.FAILING, phase());
+      assertEquals(9000, StoredInstance.of(node(CART)).instance().port());
+      elect();
+    }
   }
 
   @Test
@@ -279,6 +315,9 @@ class PodRegistrationsTest extends BridgeFixture {
   @Test
   void anInstanceWithoutALeaseIsLeftAlone() {
     registry.register(CART, new Registration(A, new Presence.Persistent())).join();
+    pods = UNREADY;
+    passes(2);
+    assertEquals(CART.id(), bridge().status().problems().get(0).id());
     show(TERMINATING);
     show();
     assertTrue(receivesTraffic(CART));

@@ -23,7 +23,7 @@ public record Activation(
   static final Activation ALWAYS = new Activation(Map.of(), null, 0);
 
   /** The server cannot detect a client's platform, so the client names it in this label. */
-  private static final String PLATFORM_LABEL = "cloud-platform";
+  public static final String PLATFORM_LABEL = "cloud-platform";
 
   /**
    * Also matches Spring's relaxed spellings, and {@code spring.profiles} from before Spring Boot

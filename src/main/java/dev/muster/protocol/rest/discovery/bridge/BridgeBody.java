@@ -29,7 +29,7 @@ public record BridgeBody(
     @Nullable List<@Nullable String> services,
     @Nullable String credential,
     @Schema(
-            minimum = "" + BridgeRules.RETAIN_SECONDS_MIN,
+            minimum = "" + BridgeSettings.RETAIN_UNLIMITED,
             maximum = "" + BridgeRules.RETAIN_SECONDS_MAX)
         @Nullable Integer retainSeconds,
     @Nullable String datacenter,
@@ -39,7 +39,8 @@ public record BridgeBody(
     @Nullable String caCertificate,
     @Nullable String labelSelector,
     @Nullable Boolean configMaps,
-    @Nullable Boolean secrets) {
+    @Nullable Boolean secrets,
+    @Nullable List<@Nullable String> applications) {
 
   public record BridgeConfigBody(
       @Nullable List<@Nullable String> prefixes,
@@ -66,7 +67,7 @@ public record BridgeBody(
             ? (isKubernetes ? Direction.IMPORT : Direction.BOTH)
             : choice("direction", direction, Direction.values(), Direction::text),
         services == null ? List.of("*") : requireNoNulls("services", services),
-        requireNonNullElse(retainSeconds, BridgeSettings.RETAIN_SECONDS_DEFAULT),
+        requireNonNullElse(retainSeconds, chosen.defaultRetainSeconds()),
         requireNonNullElse(datacenter, ""),
         isKubernetes
             ? required("remoteNamespace", remoteNamespace)
@@ -84,7 +85,10 @@ public record BridgeBody(
         new KubernetesSettings(
             requireNonNullElse(labelSelector, ""),
             Boolean.TRUE.equals(configMaps),
-            Boolean.TRUE.equals(secrets)));
+            Boolean.TRUE.equals(secrets),
+            applications == null
+                ? KubernetesSettings.ALL_APPLICATIONS
+                : requireNoNulls("applications", applications)));
   }
 
   private static String required(String field, @Nullable String value) {

@@ -1,4 +1,4 @@
-package dev.muster.webhook;
+package dev.muster.outbound;
 
 import java.math.BigInteger;
 import java.time.Duration;
@@ -8,13 +8,13 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code Retry-After} header, which holds seconds or a date. */
-final class RetryAfter {
-  static final Duration MAX = Duration.ofHours(1);
+public final class RetryAfter {
+  public static final Duration MAX = Duration.ofHours(1);
 
   private RetryAfter() {}
 
   /** Returns the delay, at most {@link #MAX}, or 0 if the header is absent or malformed. */
-  static long millis(@Nullable String header, long nowMillis) {
+  public static long millis(@Nullable String header, long nowMillis) {
     if (header == null) {
       return 0;
     }

@@ -1,0 +1,77 @@
+package dev.muster.bridge.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.bridge.engine.BridgeSettings.Type;
+import dev.muster.discovery.catalog.Failover;
+import dev.muster.discovery.instance.Copies;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Node;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RetentionTest extends BridgeFixture {
+  private static final BridgeSettings KUBERNETES = BridgeSettings.of(Type.KUBERNETES, URL);
+
+  @Test
+  void podsStayInTrafficThroughAnyOutageByDefault() {
+    remote.register("cart", "pod", A, Health.PASSING);
+    put(KUBERNETES);
+    remote.down = true;
+    passes(400);
+    elect();
+    elapsedMillis += Duration.ofDays(7).toMillis();
+    passes(2);
+    Node pod = node(key("pod"));
+    assertTrue(Copies.isUnreachable(pod));
+    assertTrue(InstanceStatus.receivesTraffic(pod, Health.PASSING));
+    assertTrue(Stream.of(Failover.values()).allMatch(regions -> regions.includes(pod)));
+
+    remote.down = false;
+    passes(2);
+    assertFalse(Copies.isUnreachable(node(key("pod"))));
+  }
+
+  @Test
+  void anExplicitRetentionEnds() {
+    remote.register("cart", "pod", A, Health.PASSING);
+    put(retaining(KUBERNETES, 300));
+    remote.down = true;
+    passes(300);
+    assertEquals(List.of("cart/pod"), copyNames());
+    pass();
+    assertEquals(List.of(), copyNames());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kubernetes, 300, 0", "muster, 300, 0", "muster, 60, 60", "consul, 300, 300"})
+  void theDefaultOfVersion030BecomesTodays(String type, int stored, int expected) {
+    put(DEFAULTS);
+    String definition =
+        """
+        {"id": "1", "deleted": false, "target": {"credential": "", "generation": 1, "settings": {
+          "type": "%s", "url": "http://old", "direction": "import", "services": ["*"],
+          "retainSeconds": %d, "datacenter": "", "remoteNamespace": "shop", "group": "",
+          "kubernetes": {"labelSelector": "", "configMaps": false, "secrets": false}}}}
+        """;
+    write(new Change.SetData(BRIDGE.path(), Bytes.utf8(definition.formatted(type, stored))));
+    assertEquals(expected, bridge().settings().retainSeconds());
+    assertEquals(KubernetesSettings.NONE, bridge().settings().kubernetes());
+  }
+
+  @Test
+  void version030ReadsAnUnlimitedRetentionAsItsDefault() {
+    put(retaining(DEFAULTS, BridgeSettings.RETAIN_UNLIMITED));
+    assertEquals(BridgeSettings.RETAIN_UNLIMITED, bridge().settings().retainSeconds());
+    assertTrue(bridge().node().data().utf8().contains("\"retainSeconds\":300"));
+  }
+}
