@@ -2810,6 +2810,8 @@ export interface components {
             version: number;
         };
         BridgeBody: {
+            /** @description The applications that those ConfigMaps and Secrets may name, in which `*` matches any text; all by default */
+            applications?: string[];
             /** @description The PEM certificates of a private CA, to trust instead of the JVM's */
             caCertificate?: string;
             /** @description The configuration to follow; absent for none */
@@ -2833,7 +2835,7 @@ export interface components {
             remoteNamespace?: string;
             /**
              * Format: int32
-             * @description How long copies stay while the two sides cannot reach each other; 300 by default
+             * @description How long copies stay while the two sides cannot reach each other, or 0 for no limit; by default 0 for Muster and Kubernetes, and otherwise 300
              */
             retainSeconds?: number;
             /** @description Whether to fill the Secrets that have that label, including secret values */
@@ -2931,7 +2933,7 @@ export interface components {
             problemsTotal: number;
             /**
              * Format: int64
-             * @description When the imported copies are removed, if the other registry cannot be listed until then
+             * @description When the imported copies are removed, if the other registry cannot be listed until then; absent if they stay
              */
             retainedUntilMillis?: number;
             /**
@@ -2952,6 +2954,8 @@ export interface components {
             revision: number;
         };
         BridgeView: {
+            /** @description The applications that those ConfigMaps and Secrets may name, in which `*` matches any text; all by default */
+            applications?: string[];
             /** @description The PEM certificates of a private CA, to trust instead of the JVM's */
             caCertificate?: string;
             /** @description The configuration to follow; absent for none */
@@ -2974,7 +2978,7 @@ export interface components {
             remoteNamespace?: string;
             /**
              * Format: int32
-             * @description How long copies stay while the two sides cannot reach each other; 300 by default
+             * @description How long copies stay while the two sides cannot reach each other, or 0 for no limit; by default 0 for Muster and Kubernetes, and otherwise 300
              */
             retainSeconds: number;
             /**
@@ -4655,7 +4659,7 @@ export interface components {
             tags: string[];
             /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
-            /** @description True if the instance's region cannot be reached, so that consumers get it only as a last resort; otherwise absent */
+            /** @description True if the instance's region or Kubernetes API server cannot be reached, so that it may be out of date; otherwise absent. Consumers get such an instance of another region only as a last resort */
             unreachable?: boolean;
             /** @description The version of the instance's software, if any */
             version?: string;
@@ -7052,7 +7056,7 @@ export interface components {
             tags: string[];
             /** @description The seconds within which the next heartbeat must arrive; absent if the instance needs none */
             ttlSeconds?: number;
-            /** @description True if the instance's region cannot be reached, so that consumers get it only as a last resort; otherwise absent */
+            /** @description True if the instance's region or Kubernetes API server cannot be reached, so that it may be out of date; otherwise absent. Consumers get such an instance of another region only as a last resort */
             unreachable?: boolean;
             /** @description The version of the instance's software, if any */
             version?: string;

@@ -164,7 +164,7 @@ class KubernetesBridgeIT {
     api.send("PATCH", CORE + "pods/rpc-1", "{\"metadata\": {\"labels\": {\"version\": \"2\"}}}");
     String role = "/apis/rbac.authorization.k8s.io/v1/namespaces/shop/roles/muster.muster.bridge";
     String rules = "{\"rules\": %s}".formatted(api.get(role).path("rules"));
-    api.send("PATCH", role + "?fieldManager=helm", rules.replace(",\"services\"", ""));
+    api.send("PATCH", role, rules.replace(",\"services\"", ""));
     try {
       putBridge(Map.of("labelSelector", "team=rpc"));
       JsonNode status =
@@ -172,7 +172,8 @@ class KubernetesBridgeIT {
       assertEquals("incomplete", status.path("state").asText());
       assertTrue(problems().contains("list and watch services"), status::toString);
     } finally {
-      api.send("PATCH", role + "?fieldManager=helm", rules);
+      api.send("DELETE", role, ""); // Helm does not take back the fields that others have set.
+      shop.grant(IMPORT);
     }
     awaitState("synced");
 

@@ -38,7 +38,7 @@ final class KubernetesRemote implements RemotePlatform {
       new Problem(
           "*",
           "services",
-          "The bridge lacks the permission to list and watch services. Add it to the Role, or upgrade the chart."
+          "The bridge lacks the permission to list and watch services. Upgrade the chart, or add it to your own Role."
               + " Until then, a default port that is not named http can be the wrong one, and ExternalName Services are missing.");
 
   private final Informer<EndpointSlice> slices;

@@ -37,7 +37,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the traffic to pods that have registered themselves, without waiting for their leases.
+ * Ends the traffic to unready and stopping pods that have registered themselves, without waiting
+ * for their leases.
  *
  * <p>An instance with a lease or session, in a selected service and at a selected pod's address, is
  * bound to that pod by an attribute, so that a later leader, too, can tell the pod from one that
@@ -99,10 +100,13 @@ final class PodRegistrations {
             (service, node) ->
                 InstanceKey.instances(node)
                     .forEach((id, instance) -> plan.add(service, id, instance)));
-    // A conflict with a pod that is starting must not delay the pods that are stopping.
+    // A pod that has become ready gets traffic before the one that it replaces stops. The writes
+    // are
+    // separate, so that a conflict with a pod that is starting does not delay those that stop.
+    boolean hasResumed = PodBinding.commit(context, bridge, plan.resumes);
     boolean hasStopped = PodBinding.commit(context, bridge, plan.stops);
     boolean hasBound = PodBinding.commit(context, bridge, plan.others);
-    return new Outcome(plan.registered, plan.problems, hasStopped && hasBound);
+    return new Outcome(plan.registered, plan.problems, hasResumed && hasStopped && hasBound);
   }
 
   /** Collects the writes of one pass, each as the changes of one instance. */
@@ -110,6 +114,7 @@ final class PodRegistrations {
     final State state;
     final Set<ServicePod> registered = new HashSet<>();
     final List<Problem> problems = new ArrayList<>();
+    final List<List<Change>> resumes = new ArrayList<>();
     final List<List<Change>> stops = new ArrayList<>();
     final List<List<Change>> others = new ArrayList<>();
     private final ClusterClock clock;
@@ -230,7 +235,12 @@ final class PodRegistrations {
           && Objects.equals(stopping, InstanceStatus.stopping(node))) {
         return;
       }
-      (stopping == null ? others : stops).add(PodBinding.write(path, node, binding, stopping));
+      List<Change> write = PodBinding.write(path, node, binding, stopping);
+      if (stopping == null) {
+        (InstanceStatus.stopping(node) == null ? others : resumes).add(write);
+      } else {
+        (stopping.equals(InstanceStatus.NOT_READY) ? others : stops).add(write);
+      }
     }
   }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.bridge.engine.BridgeSettings.Type;
 import dev.muster.discovery.catalog.Failover;
 import dev.muster.discovery.instance.Copies;
 import dev.muster.discovery.instance.Health;
@@ -20,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RetentionTest extends BridgeFixture {
-  private static final BridgeSettings KUBERNETES = BridgeSettings.of(Type.KUBERNETES, URL);
+  private static final BridgeSettings KUBERNETES =
+      BridgeSettings.of(BridgeSettings.Type.KUBERNETES, URL);
 
   @Test
   void podsStayInTrafficThroughAnyOutageByDefault() {
