@@ -43,7 +43,10 @@ public enum Feature {
   CHANGE_RECORDS(11),
 
   /** Allows Spring labels that share their files instead of having items of their own. */
-  SHARED_LABELS(13);
+  SHARED_LABELS(13),
+
+  /** Allows a Kubernetes bridge to restrict applications, and to mark its copies as unreachable. */
+  KUBERNETES_BRIDGE(14);
 
   private final int number;
 
