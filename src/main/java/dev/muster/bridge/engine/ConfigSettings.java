@@ -1,6 +1,6 @@
 package dev.muster.bridge.engine;
 
-import dev.muster.service.config.review.RequestedItem.PlannedRollout;
+import dev.muster.service.config.rollout.PlannedRollout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

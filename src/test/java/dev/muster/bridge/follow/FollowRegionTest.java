@@ -16,7 +16,7 @@ import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
-import dev.muster.service.config.review.RequestedItem.PlannedRollout;
+import dev.muster.service.config.rollout.PlannedRollout;
 import dev.muster.store.core.Bytes;
 import java.util.Map;
 import java.util.TreeMap;

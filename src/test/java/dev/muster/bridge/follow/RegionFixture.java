@@ -29,7 +29,7 @@ import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.outbound.RemoteException;
-import dev.muster.service.config.review.RequestedItem.PlannedRollout;
+import dev.muster.service.config.rollout.PlannedRollout;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;

@@ -7,7 +7,7 @@ import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceRepository;
 import dev.muster.gitsource.SourceSettings;
 import dev.muster.gitsource.SourceWriter;
-import dev.muster.service.config.review.RequestedItem.PlannedRollout;
+import dev.muster.service.config.rollout.PlannedRollout;
 import dev.muster.service.config.rollout.RolloutSpec;
 import java.util.HashMap;
 import java.util.List;
