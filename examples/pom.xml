@@ -97,4 +97,17 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Bad commits against real applications and Prometheus. Too slow for every change. -->
+      <id>canary</id>
+      <modules>
+        <module>canary-test/starter</module>
+        <module>canary-test/config-client</module>
+        <module>canary-test/quarkus</module>
+        <module>canary-test/test</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

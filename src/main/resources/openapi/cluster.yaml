@@ -105,12 +105,14 @@ Namespace:
   created: When the namespace was created (RFC 3339)
   modified: When the settings last changed (RFC 3339)
   freezes: The periods during which items cannot change
+  rollout: The default rollout; absent if there is none
   items: The number of configuration items; only with `counts=true`
   services: The number of services; only with `counts=true`
   bytes: The bytes that count towards `bytesMax`; only with `counts=true`
 
 NamespaceBody:
   freezes: The periods during which items cannot change; replaces the whole list
+  rollout: The default rollout of commits, requests and imports, and the bake time of all changes. An empty object removes it
 
 NamespacePage:
   namespaces: The namespaces on this page

@@ -27,10 +27,20 @@ PropertyChange:
   line: A line of the document to edit, in a multi-document file
 
 PlannedRollout:
-  steps: The percentages of clients with the time at each, such as `5:10m,25:1h,100`; must end with 100
+  steps: The percentages of clients with the time at each, such as `5:10m,25:1h,100`; must end with 100. `none` means no canary, whatever the namespace's default is
   where: A label selector that limits the canary clients
   failures: The number of client failures tolerated before the rollout halts; 0 if omitted
-  service: The service whose canary instances must stay healthy
+  service: The service of the clients that do not reveal their application
+
+PlannedRollout, RolloutSummary:
+  untried: "`publish` goes on without the applications that do not use the canary yet; by default the rollout waits for them"
+  metric: A Prometheus query whose result must stay within a limit for each application's canaries
+  bake: How long after its publication the change is rolled back if it fails, such as `10m`
+
+PlannedMetric:
+  url: The URL of the Prometheus server, which `muster.outbound.allow` must allow
+  query: PromQL with the placeholders `{{namespace}}`, `{{application}}`, `{{instances}}`, `{{addresses}}`, `{{ids}}` and `{{window}}`
+  max: The highest result that passes
 
 RequestedItem:
   delete: Whether the change deletes the item
@@ -124,7 +134,9 @@ RolloutDetail:
 ChangeProgress:
   number: The change request's number in its namespace
   state: The request's state or, once it has started a rollout, one of `running`, `paused`, `halted`, `aborted` and `published`
-  untried: Whether the change has or had a canary that no client, or no client of a running application that it affects, has received
+  untried: Whether the change has or had a canary that no process, or no process of an application that it affects, has used
+  untriedApplications: Those applications, during the rollout and for a week after its automatic promotion
+  bakeEnds: Until when the published change is rolled back if it fails (RFC 3339); absent without a bake time
   rollout: The rollout, as one of its items shows it; absent before it starts and after it ends
   applications: The affected applications, while there is a rollout
   failures: The first 100 failures that clients have reported, while there is a rollout
@@ -156,16 +168,17 @@ RolloutSummary:
   delete: Whether the item does not exist for targeted clients; absent otherwise
   revision: The revision of the canary content, as targeted clients receive it
   state: One of `running`, `paused` and `halted`; a halted rollout serves the published content to all clients
-  why: Why the rollout is paused or halted; absent if there is no reason
+  why: Why the rollout is paused or halted, or what it waits for; absent if there is no reason
+  waiting: Whether the rollout runs but lacks what `why` names, such as a restart. It then goes on by itself; absent otherwise
   percent: The percentage of matching clients that get the canary content, 0 to 100
   where: The label selector that limits the clients `percent` applies to; empty if there is none
   clients: The names of clients that are targeted regardless of `percent`
   addresses: The source addresses and CIDR ranges that are targeted regardless of `percent`
   steps: The automatic steps, such as `5:10m,25:1h,100`; absent if there are none
   next: The percentage of the next automatic step; absent if none is pending
-  nextAt: When the next automatic step is due (RFC 3339); absent if none is pending
+  nextAt: The earliest time of the next automatic step (RFC 3339); absent if none is pending, or the rollout is waiting
   failures: The number of client failures tolerated before the rollout halts
-  service: The service whose canary instances must stay healthy; absent if there is no health gate
+  service: The service of the clients that do not reveal their application; absent if none is named
   author: The rollout's author; may be empty
   message: The reason given by the author; may be empty
   contentType: The canary content's media type

@@ -6,6 +6,7 @@ import dev.muster.boot.observe.BridgeMetrics;
 import dev.muster.boot.observe.CapacityMetrics;
 import dev.muster.boot.observe.NotificationMetrics;
 import dev.muster.boot.observe.ProtectionMetrics;
+import dev.muster.boot.observe.RolloutMetrics;
 import dev.muster.bridge.engine.BridgeScheduler;
 import dev.muster.bridge.follow.FollowScheduler;
 import dev.muster.bridge.follow.RegionLag;
@@ -19,6 +20,9 @@ import dev.muster.config.application.process.Presence;
 import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.application.process.RejectionMonitor;
 import dev.muster.config.change.request.ScheduledRequests;
+import dev.muster.config.controller.AutomaticRollback;
+import dev.muster.config.controller.BakeMonitor;
+import dev.muster.config.controller.MetricSource;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.config.history.HistoryReaper;
@@ -34,6 +38,8 @@ import dev.muster.discovery.protection.LeaseMonitor;
 import dev.muster.discovery.registration.OverrideReaper;
 import dev.muster.gitsource.SourceScheduler;
 import dev.muster.gitsource.git.GitClient;
+import dev.muster.outbound.OutboundHttp;
+import dev.muster.outbound.Prometheus;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Limits;
 import dev.muster.store.leader.HeartbeatRelay;
@@ -57,6 +63,7 @@ import dev.muster.webhook.Sender;
 import dev.muster.webhook.ServiceMonitor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Quarkus;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
@@ -66,6 +73,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -89,6 +97,7 @@ class StoreProducer {
     final Dispatcher webhooks;
     final LeaderTasks leaderTasks;
     final RegionLag regionLag;
+    final AutomaticRollback rollbacks;
     final Scheduler lagExchange = new Scheduler("muster-region-lag");
 
     ClusterNode(
@@ -99,6 +108,7 @@ class StoreProducer {
         Sender webhookSender,
         BridgeConnector bridgeConnector,
         InstanceLimits instanceLimits,
+        Prometheus prometheus,
         Supplier<AuditLog> auditLog) {
       this.raftStore = raft;
       this.store = new EvictingStore(raft, ForkJoinPool.commonPool());
@@ -113,6 +123,11 @@ class StoreProducer {
       this.heartbeats = new HeartbeatRelay(raft, raft.peers(), expiry);
       this.webhooks = new Dispatcher(taskStore, webhookSender);
       this.regionLag = new RegionLag(store, raft.peers());
+      this.rollbacks = new AutomaticRollback(taskStore, new Secrets(masterKeys));
+      Executor worker = task -> Infrastructure.getDefaultWorkerPool().execute(task);
+      MetricSource metrics =
+          (url, query) ->
+              CompletableFuture.supplyAsync(() -> prometheus.highest(url, query), worker);
       this.leaderTasks =
           new LeaderTasks(
               taskStore,
@@ -138,7 +153,10 @@ class StoreProducer {
                       entry -> {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(entry);
-                      }),
+                      },
+                      metrics,
+                      worker),
+                  new BakeMonitor(taskStore, new RegisteredInstances(), metrics, rollbacks, worker),
                   new ProcessReaper(
                       taskStore,
                       new RegisteredInstances(),
@@ -172,6 +190,7 @@ class StoreProducer {
       Sender webhookSender,
       BridgeConnector bridgeConnector,
       InstanceLimits instanceLimits,
+      OutboundHttp http,
       Instance<AuditLog> auditLog) { // Lazy: it depends on this bean.
     UnknownVariables.check(ConfigProvider.getConfig(), DataDirectory.raft(config.data().dir()));
     RaftConfig raft;
@@ -219,11 +238,13 @@ class StoreProducer {
               webhookSender,
               bridgeConnector,
               instanceLimits,
+              new Prometheus(http),
               auditLog::get);
       ProtectionMetrics.registerGauges(registry, node.leaseMonitor);
       CapacityMetrics.register(registry, node.store, node.taskStore);
       BridgeMetrics.register(registry, node.store, node.regionLag);
       NotificationMetrics.register(registry, node.store, node.webhooks);
+      RolloutMetrics.register(registry, node.store, node.rollbacks);
       var unused = node.raftStore.removed().thenRun(StoreProducer::exitAfterRemoval);
       return node;
     } catch (Exception failure) {

@@ -3,11 +3,10 @@ package dev.muster.boot;
 import dev.muster.audit.AuditLog;
 import dev.muster.config.application.process.Presence;
 import dev.muster.config.application.process.ProcessRecorder;
-import dev.muster.config.controller.RolloutProgress;
+import dev.muster.config.controller.RolloutUpdates;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -67,10 +66,8 @@ class SubscriberProducer {
   DeliveryRecorder deliveryRecorder(
       ReplicatedStore store, Peers peers, Instance<AuditLog> auditLog) {
     var rollouts =
-        new RolloutProgress(
+        new RolloutUpdates(
             store,
-            new RegisteredInstances(),
-            store.clock(),
             entry -> {
               // The audit log reports its own failures.
               var unused = auditLog.get().record(entry);

@@ -27,39 +27,35 @@ final class PlanOptions {
 
   @Option(
       names = "--steps",
-      description = "Open a change request with a canary, in steps such as 5:10m,25:1h,100.")
+      description =
+          "Open a change request with a canary, in steps such as 5:10m,25:1h,100. 'none' declines the namespace's default.")
   @Nullable String steps;
 
   @Option(names = "--where", description = "Limit the canary to client labels, as in zone=a.")
   @Nullable String where;
 
-  @Option(names = "--failures", description = "Tolerate this many failed canary clients.")
-  @Nullable Integer failures;
-
-  @Option(names = "--service", description = "Halt if this service's canaries turn unhealthy.")
-  @Nullable String service;
+  @Mixin CheckOptions checks = new CheckOptions();
 
   @Mixin WaitOptions wait = new WaitOptions();
 
   /** Returns whether any of the options can lead to a change request. */
   boolean mayOpenRequest() {
-    return review || reviewIfRequired || steps != null;
+    return review || reviewIfRequired || (steps != null && !steps.equals("none"));
   }
 
   boolean hasCanaryOptions() {
-    return steps != null || where != null || failures != null || service != null;
+    return steps != null || where != null || checks.isAnySet();
   }
 
   /** Adds the options that are set, so that a plain write also works with an older server. */
   ApiRequest applyTo(ApiRequest request, boolean preview) {
-    return request
+    return checks
+        .applyTo(request)
         .param("dryRun", preview ? true : null)
         .param("diff", preview ? true : null)
         .param("review", review ? "always" : reviewIfRequired ? "auto" : null)
         .param("steps", steps)
         .param("where", where)
-        .param("failures", failures)
-        .param("service", service)
         .timeout(Duration.ofMinutes(10));
   }
 

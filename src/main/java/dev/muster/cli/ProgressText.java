@@ -19,12 +19,17 @@ final class ProgressText {
             : "The rollout of " + progress.at("/rollout/name").asText();
     lines.add(subject + " " + describeState(progress));
     if (progress.path("rollout").hasNonNull("why")) {
-      lines.add("Reason: " + progress.at("/rollout/why").asText());
+      lines.add(
+          (progress.at("/rollout/waiting").asBoolean() ? "Waiting: " : "Reason: ")
+              + progress.at("/rollout/why").asText());
     }
     if (progress.path("rollout").has("percent")) {
       lines.addAll(clients(progress));
     }
     String state = progress.path("state").asText();
+    if (state.equals("published") && !progress.path("rolledBack").asBoolean()) {
+      lines.addAll(afterPublication(progress));
+    }
     if (state.equals("halted") || state.equals("paused")) {
       lines.add(
           "Continue with 'muster rollout resume %1$s', or discard the change with 'muster rollout abort %1$s'."
@@ -48,7 +53,7 @@ final class ProgressText {
               + (rollout.hasNonNull("nextAt")
                   ? " Next step: %s%% at %s."
                       .formatted(rollout.path("next"), rollout.path("nextAt").asText())
-                  : " No automatic step follows.");
+                  : rollout.hasNonNull("next") ? "" : " No automatic step follows.");
       case "paused" ->
           "is paused at %s%%. Canary clients keep the change.".formatted(rollout.path("percent"));
       case "halted" -> "has halted. All clients get the published configuration again.";
@@ -62,6 +67,19 @@ final class ProgressText {
                   : ".");
       default -> "was " + state + " and is not published.";
     };
+  }
+
+  private static List<String> afterPublication(JsonNode progress) {
+    List<String> lines = new ArrayList<>();
+    List<String> untried =
+        progress.path("untriedApplications").valueStream().map(JsonNode::asText).toList();
+    if (!untried.isEmpty()) {
+      lines.add("Untried: " + String.join(", ", untried));
+    }
+    if (progress.hasNonNull("bakeEnds")) {
+      lines.add("It is rolled back if it fails before " + progress.path("bakeEnds").asText() + ".");
+    }
+    return lines;
   }
 
   /** Lists the results of each application's clients, and the failures. */

@@ -33,22 +33,17 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
     @Option(names = "--count", description = "Pick this many of the watching clients.")
     @Nullable Integer count;
 
-    @Option(names = "--failures", description = "Tolerate this many failed clients.")
-    @Nullable Integer failures;
-
-    @Option(names = "--service", description = "Halt if this service's canaries turn unhealthy.")
-    @Nullable String service;
+    @Mixin CheckOptions checks = new CheckOptions();
 
     ApiRequest applyTo(ApiRequest request) {
-      return request
+      return checks
+          .applyTo(request)
           .param("steps", steps)
           .param("percent", percent)
           .param("where", where)
           .param("clients", clients)
           .param("addresses", addresses)
-          .param("count", count)
-          .param("failures", failures)
-          .param("service", service);
+          .param("count", count);
     }
   }
 
@@ -78,13 +73,17 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
                 "where",
                 "clients",
                 "addresses",
-                "service")
+                "service",
+                "untried",
+                "bake")
             + "\n"
             + Terminal.details(status, "received", "applied", "needsRestart", "failed"));
     return rollout.path("state").asText().equals("halted") ? Cli.EXIT_CHECK_FAILED : 0;
   }
 
-  @Command(description = "Start a rollout of a file as an item's new content.")
+  @Command(
+      description =
+          "Start a rollout of a file as an item's new content. Without targets, the namespace's default applies.")
   int start(
       @Parameters(paramLabel = "ITEM") String item,
       @Parameters(paramLabel = "FILE", description = "The content, or - for standard input.")

@@ -61,6 +61,12 @@ public final class ConfigLimits {
   public static final long ROLLOUT_WAIT_MILLIS_MIN = 1_000;
   public static final long ROLLOUT_WAIT_MILLIS_MAX = 30L * 86_400_000;
   public static final int ROLLOUT_REASON_CHARS_MAX = 512;
+  public static final long ROLLOUT_BAKE_MILLIS_MAX = 86_400_000;
+  public static final int ROLLOUT_METRIC_URL_CHARS_MAX = 256;
+  public static final int ROLLOUT_METRIC_QUERY_BYTES_MAX = 1 << 10;
+
+  /** The processes that the steps of one rollout select. */
+  public static final int ROLLOUT_CANARIES_MAX = 5_000;
 
   /** The highest value that a rollout's {@code failuresMax} can have. */
   public static final int ROLLOUT_FAILURES_MAX = 10_000;

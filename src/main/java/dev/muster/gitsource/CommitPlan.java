@@ -15,6 +15,7 @@ import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleChanges;
@@ -111,15 +112,14 @@ final class CommitPlan {
             ? StoppedFiles.NONE
             : StoppedFiles.in(fingerprints, differing(), state, progress);
     Plan plan = stopped.removeFrom(whole);
-    SourceSettings.Canary canary = settings.canary();
+    RolloutPlan canary =
+        DefaultRollout.resolve(
+            state, namespace, settings.canary() == null ? null : settings.canary().toPlan());
     // A revert restores what all clients had before, so it needs no canary.
     Plan revert = canary == null ? null : asRevert(plan, progress);
     var route =
         new ChangePipeline.Route(
-            ChangePipeline.ReviewMode.AUTO,
-            canary == null || revert != null ? null : canary.toPlan(),
-            EDITOR,
-            openRequest);
+            ChangePipeline.ReviewMode.AUTO, revert != null ? null : canary, EDITOR, openRequest);
     this.submission = pipeline.prepare(revert == null ? plan : revert, route);
   }
 

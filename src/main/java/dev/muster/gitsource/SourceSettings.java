@@ -2,6 +2,7 @@ package dev.muster.gitsource;
 
 import dev.muster.config.DisplayText;
 import dev.muster.config.effective.layer.RepositoryLayout;
+import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.secret.CredentialScope;
@@ -73,13 +74,29 @@ public record SourceSettings(
   }
 
   /** The rollout that a commit's change request starts for each item that it changes. */
-  public record Canary(String steps, String where, int failures, String service) {
+  public record Canary(
+      String steps, String where, int failures, String service, RolloutChecks checks) {
+    /** Fills in the field that an older member did not store. */
+    public Canary {
+      checks = Objects.requireNonNullElse(checks, RolloutChecks.NONE);
+    }
+
+    public Canary(String steps, String where, int failures, String service) {
+      this(steps, where, failures, service, RolloutChecks.NONE);
+    }
+
+    /** Returns {@link RolloutPlan#NONE} if the source declines the namespace's default. */
     public RolloutPlan toPlan() {
+      if (equals(new Canary("none", "", 0, ""))) {
+        return RolloutPlan.NONE;
+      }
       RolloutSteps parsed = RolloutSteps.parse(steps);
       if (!parsed.endsWithPromotion()) {
         throw new IllegalArgumentException("needs steps that end with 100, such as 5:10m,100");
       }
-      return RolloutPlan.of(parsed, Selector.parse(where), failures).withHealthGate(service);
+      return RolloutPlan.of(parsed, Selector.parse(where), failures)
+          .withHealthGate(service)
+          .withChecks(checks);
     }
   }
 

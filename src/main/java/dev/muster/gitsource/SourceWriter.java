@@ -5,6 +5,7 @@ import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
 
 import dev.muster.config.DisplayText;
 import dev.muster.config.effective.Preview;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -136,6 +137,9 @@ public class SourceWriter {
       throw new MusterException(
           ErrorCode.INAPPLICABLE_CHANGE,
           "'exclude', 'pin', 'labels' and 'repositories' need all members of the cluster to be upgraded.");
+    }
+    if (settings.canary() != null) {
+      DefaultRollout.requireOverrideSupported(state, settings.canary().toPlan());
     }
     Path path = NamespaceNodes.source(namespace);
     Source before = Source.find(state, namespace);

@@ -2,6 +2,10 @@ package dev.muster.gitsource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.config.application.process.ManualProcesses;
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.application.process.Reading;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.controller.RolloutProgress;
@@ -45,6 +49,7 @@ abstract class CanaryFixture extends SourceFixture {
           (task, delay) -> task.run(),
           () -> {},
           DeliveryRecorder.FailureHandler.NONE);
+  private final ManualProcesses processes = new ManualProcesses(store);
   private final RolloutProgress controller =
       new RolloutProgress(store, new RegisteredInstances(), this::clock, event -> {});
 
@@ -57,6 +62,7 @@ abstract class CanaryFixture extends SourceFixture {
 
   /** Lets time pass and the leader take its next step. */
   void advance(long millis) {
+    controller.tick(elapsedMillis); // Selects the canaries.
     elapsedMillis += millis;
     controller.tick(elapsedMillis);
   }
@@ -91,6 +97,13 @@ abstract class CanaryFixture extends SourceFixture {
         canary == null
             ? Configs.find(store.local(), NS, item).stat().modifiedRevision()
             : canary.revision();
+    // Its address names its instance, and a name such as cart@host its application.
+    String application = client.substring(0, Math.max(0, client.indexOf('@')));
+    processes.record(
+        NS,
+        new Identity(client, application, client, "rest", Kind.OWN),
+        Reading.ofItem(item, revision));
+    processes.flush();
     done(deliveries.recordReport(NS, item, client, revision, failure));
   }
 

@@ -1,11 +1,13 @@
 package dev.muster.gitsource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
 import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.history.Releases;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.discovery.instance.Health;
 import dev.muster.gitsource.SourceProgress.Phase;
@@ -123,14 +125,11 @@ class CommitRolloutTest extends CanaryFixture {
   }
 
   @Test
-  void aCanaryThatNoClientHasTriedIsWidenedAndThenPaused() {
+  void aCanaryThatNoClientHasTriedWaits() {
     followWithCanary("", "cart.yml", "pool: 1");
     report("cart-1", "cart.yml", null);
     push("cart.yml", "pool: 2");
-    advance(STEP_MILLIS);
-    assertEquals(99, rollout().plan().audience().percent());
-    advance(STEP_MILLIS);
-    assertEquals(RolloutStatus.PAUSED, rollout().plan().status());
+    assertWaitsFor("cart");
     assertEquals("pool: 1", content("cart.yml"));
     promote();
     assertEquals(ChangeRequest.Outcome.UNTRIED, ChangeRequest.find(store.local(), NS, 1).outcome());
@@ -142,7 +141,7 @@ class CommitRolloutTest extends CanaryFixture {
     register("tea", "10.0.0.2", Health.PASSING);
     push("cart.yml", "pool: 2", "tea.yml", "price: banana");
     report("cart@1", "cart.yml", null);
-    assertPausesFor("tea");
+    assertWaitsFor("tea");
     promote();
     assertEquals(ChangeRequest.Outcome.UNTRIED, ChangeRequest.find(store.local(), NS, 1).outcome());
   }
@@ -153,7 +152,7 @@ class CommitRolloutTest extends CanaryFixture {
     report("cart@prod", "cart-prod.yml", null);
     push("cart.yml", "pool: 3", "cart-prod.yml", "pool: banana");
     report("cart@dev", "cart.yml", null);
-    assertPausesFor("cart-prod.yml");
+    assertWaitsFor("cart");
   }
 
   @Test
@@ -163,26 +162,21 @@ class CommitRolloutTest extends CanaryFixture {
     report("tea@1", "application.yml", null);
     push("application.yml", "size: 2");
     report("cart@1", "application.yml", null);
-    assertPausesFor("tea");
+    assertWaitsFor("tea");
 
-    report("tea@2", "application.yml", null);
-    done(
-        rollouts.updatePlan(
-            NS, "application.yml", plan -> plan.withStatus(RolloutStatus.RUNNING, ""), NONE));
+    report("tea@1", "application.yml", null);
     advance(STEP_MILLIS);
     Await.until("the promotion", () -> "size: 2".equals(content("application.yml")));
     assertEquals(
         ChangeRequest.Outcome.PROMOTED, ChangeRequest.find(store.local(), NS, 1).outcome());
   }
 
-  private void assertPausesFor(String name) {
+  private void assertWaitsFor(String name) {
     advance(STEP_MILLIS);
-    assertEquals(99, rollout().plan().audience().percent());
     advance(STEP_MILLIS);
-    assertEquals(RolloutStatus.PAUSED, rollout().plan().status());
-    assertEquals(
-        "No client of '" + name + "' has tried the canary",
-        rollout().plan().reason().split("\\. ", 2)[0]);
+    RolloutPlan plan = rollout().plan();
+    assertEquals(10, plan.audience().percent());
+    assertTrue(plan.isWaiting() && plan.reason().contains(" of " + name + " "), plan::reason);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.muster.boot.observe;
 
 import dev.muster.config.application.process.RejectionMonitor;
-import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.gitsource.Source;
 import dev.muster.outbox.Delivery.Status;
 import dev.muster.outbox.Outbox;
@@ -16,18 +15,12 @@ import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/**
- * Exports the metrics of webhook deliveries, halted rollouts, rejected items and failed Git
- * sources.
- */
+/** Exports the metrics of webhook deliveries, rejected items and failed Git sources. */
 public final class NotificationMetrics {
   private NotificationMetrics() {}
 
   public static void register(
       MeterRegistry registry, ReplicatedStore store, Dispatcher dispatcher) {
-    Gauge.builder("muster.rollouts.halted", () -> haltedRollouts(store.local()))
-        .description("Rollouts that are halted")
-        .register(registry);
     Gauge.builder("muster.config.rejected", () -> RejectionMonitor.count(store.local()))
         .description("Published items that processes reject")
         .register(registry);
@@ -50,10 +43,6 @@ public final class NotificationMetrics {
           .tag("result", result == Status.PENDING ? "retry" : result.text())
           .register(registry);
     }
-  }
-
-  private static long haltedRollouts(State state) {
-    return ChangeRollout.listAll(state).stream().filter(each -> each.first().isHalted()).count();
   }
 
   private static long failedSources(State state) {

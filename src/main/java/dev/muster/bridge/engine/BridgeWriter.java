@@ -3,6 +3,7 @@ package dev.muster.bridge.engine;
 import dev.muster.bridge.engine.Bridge.Definition;
 import dev.muster.bridge.engine.Bridge.Retired;
 import dev.muster.bridge.engine.Bridge.Target;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -91,6 +92,10 @@ public class BridgeWriter {
           ErrorCode.INAPPLICABLE_CHANGE,
           "Bridges of type %s need all members of the cluster to be upgraded."
               .formatted(settings.type().text()));
+    }
+    if (settings.config() != null && settings.config().rollout() != null) {
+      DefaultRollout.requireOverrideSupported(
+          state, settings.config().rollout().toPlan("config.rollout"));
     }
     Bridge before = key.find(state);
     Bridge active = key.findActive(state);

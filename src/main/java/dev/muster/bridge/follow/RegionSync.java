@@ -17,6 +17,7 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Secrets;
 import dev.muster.outbound.RemoteException;
@@ -258,7 +259,7 @@ final class RegionSync {
           new ChangePipeline(
               open == null ? requests : requests.withStore(new GuardedStore(store, same(open))));
       Plan changes = whole.withSteps(steps);
-      RolloutPlan canary = target.canary();
+      RolloutPlan canary = DefaultRollout.resolve(state, namespace, target.canary());
       // A revert restores what all clients had before, so it needs no canary.
       Plan revert = canary == null ? null : changes.asRollback();
       var route =

@@ -244,7 +244,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
             step.item(),
             content,
             version.origin(),
-            canary,
+            canary.startingIn(state),
             changeSet.publication(),
             changes);
         return;

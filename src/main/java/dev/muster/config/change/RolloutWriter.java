@@ -131,6 +131,7 @@ public class RolloutWriter {
         precondition,
         (state, rollout) -> {
           RolloutPlan plan = change.apply(rollout.plan()).inheritApprovals(rollout.plan());
+          plan.requireSupported(state);
           PlannedWrite write =
               PlannedWrite.put(
                       List.of(rollout.unchanged()),

@@ -1,27 +1,21 @@
 package dev.muster.config.controller;
 
 import dev.muster.audit.AuditEntry;
-import dev.muster.audit.AuditOutbox;
-import dev.muster.audit.AuditedOperation;
-import dev.muster.config.ParseExecutor;
+import dev.muster.concurrent.Scheduler;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.change.ConfigEvents;
-import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.error.ErrorCode;
-import dev.muster.outbox.Outbox;
-import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
+import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.RejectionReason;
-import dev.muster.store.core.Reply;
+import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
@@ -32,37 +26,40 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A leader task that takes the {@linkplain RolloutStep next step} of each rollout. Each step is
- * applied once, and only if the rollout has not changed meanwhile.
+ * A leader task that watches each rollout's canaries, selects them, and carries out the {@link
+ * Decision}. Each step is applied once, and only if the rollout has not changed meanwhile.
  */
 public final class RolloutProgress implements LeaderTask {
-  static final int IN_FLIGHT_MAX = 64;
-
   private final ReplicatedStore store;
-  private final RolloutWriter rollouts;
+  private final RolloutUpdates updates;
   private final RegisteredInstance.Decoder registry;
   private final ClusterClock clock;
-  private final Consumer<AuditEntry> auditLog;
+  private final MetricSource metrics;
+  private final Executor worker;
+  private Term term;
 
-  /** Guarded by this, because replies arrive on other threads. */
-  private final Set<Path> inFlight = new HashSet<>();
-
-  private LeaderTerm leaderTerm = new LeaderTerm(0);
-
-  /** The revision of the last scan; -1 forces another. */
-  private long scannedRevision;
-
-  /** The monotonic time of the last scan. */
-  private long scannedMillis;
-
-  /** How long after the last scan a step is due, even without a write. */
-  private long waitMillis;
+  /** Creates a task that works on the calling thread, and has no source of metrics. */
+  public RolloutProgress(
+      ReplicatedStore store,
+      RegisteredInstance.Decoder registry,
+      ClusterClock clock,
+      Consumer<AuditEntry> auditLog) {
+    this(
+        store,
+        registry,
+        clock,
+        auditLog,
+        (url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty()),
+        Runnable::run);
+  }
 
   /**
    * Creates the task.
@@ -73,190 +70,165 @@ public final class RolloutProgress implements LeaderTask {
       ReplicatedStore store,
       RegisteredInstance.Decoder registry,
       ClusterClock clock,
-      Consumer<AuditEntry> auditLog) {
+      Consumer<AuditEntry> auditLog,
+      MetricSource metrics,
+      Executor worker) {
     this.store = store;
-    this.rollouts = new RolloutWriter(store);
+    this.updates = new RolloutUpdates(store, auditLog);
     this.registry = registry;
     this.clock = clock;
-    this.auditLog = auditLog;
+    this.metrics = metrics;
+    this.worker = worker;
+    this.term = new Term(new LeaderTerm(0));
   }
 
   @Override
-  public synchronized void begin(LeaderTerm newTerm) {
-    leaderTerm = newTerm;
-    inFlight.clear();
-    scannedRevision = -1;
+  public void begin(LeaderTerm leaderTerm) {
+    term = new Term(leaderTerm);
   }
 
   @Override
-  public synchronized void end() {
-    inFlight.clear();
+  public void end() {
+    begin(new LeaderTerm(0));
   }
 
   @Override
-  public synchronized void tick(long termMillis) {
-    State state = store.local();
+  public void tick(long termMillis) {
+    term.tick(termMillis);
+  }
 
-    long revision =
-        Math.max(
-            state.tree().subtreeRevision(Rollouts.ALL),
-            state.tree().subtreeRevision(Deliveries.ALL));
-    long now = clock.monotonicMillis();
-    if (revision == scannedRevision && now - scannedMillis < waitMillis) {
-      return;
+  /** Returns the latest round, which completes with its writes. */
+  CompletableFuture<?> round() {
+    return term.rounds.latest();
+  }
+
+  /** What one term has observed. Only one round at a time uses its watches. */
+  private final class Term {
+    private final Guard fence;
+    private final Rounds rounds = new Rounds(store, worker);
+    private Map<Path, Watch> watches = Map.of();
+    private long scannedRevision = -1;
+
+    Term(LeaderTerm leaderTerm) {
+      this.fence = leaderTerm.fence();
     }
-    scannedRevision = revision;
-    scannedMillis = now;
-    waitMillis = Long.MAX_VALUE;
-    for (ChangeRollout rollout : ChangeRollout.listAll(state)) {
-      if (inFlight.size() >= IN_FLIGHT_MAX) {
-        scannedRevision = -1; // Continue on the next tick.
-      } else if (!rollout.first().isHalted() && !inFlight.contains(rollout.path())) {
-        take(
-            RolloutStep.next(state, rollout, registry, clock, store.capacityBytes()),
-            state,
-            rollout);
+
+    void tick(long termMillis) {
+      State state = store.local();
+      long revision =
+          Math.max(
+              state.tree().subtreeRevision(Rollouts.ALL),
+              state.tree().subtreeRevision(Deliveries.ALL));
+      if (ChangeRollout.listAll(state).stream().allMatch(each -> each.first().isHalted())) {
+        rounds.skip(termMillis);
+      } else if (rounds.tick(termMillis, revision != scannedRevision, this::round)) {
+        scannedRevision = revision;
       }
     }
-  }
 
-  /**
-   * Halts an item's rollout if too many clients have reported a failure. The node that commits a
-   * report calls this, leader or not, so the halt waits for no tick. If that node fails first, the
-   * leader's next tick finds the report.
-   */
-  public CompletableFuture<?> haltIfFailed(String namespace, String item) {
-    State state = store.local();
-    ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
-    if (rollout == null || rollout.first().isHalted()) {
-      return CompletableFuture.completedFuture(null);
-    }
-    return ParseExecutor.run(
-            rollout.items().size() > 1 || Deliveries.isExpensiveToScan(state, namespace, item),
-            () -> Optional.ofNullable(RolloutStep.haltOnReports(state, rollout)))
-        .thenCompose(
-            step ->
-                step.map(halt -> updatePlan(List.of(), rollout, halt.plan(), halt.item()))
-                    .orElse(CompletableFuture.completedFuture(null)));
-  }
-
-  private void take(RolloutStep step, State state, ChangeRollout rollout) {
-    if (step instanceof RolloutStep.Wait wait) {
-      waitMillis = Math.min(waitMillis, wait.millis());
-    } else if (step instanceof RolloutStep.Update update) {
-      List<Guard> fences = new ArrayList<>(List.of(leaderTerm.fence()));
-      if (update.plan().status() == RolloutStatus.RUNNING) {
-        fences.add(ChangeRule.unchanged(state, rollout.namespace()));
+    private CompletableFuture<?> round(State state, long elapsedMillis) {
+      Map<Path, Watch> next = new HashMap<>();
+      List<CompletableFuture<?>> writes = new ArrayList<>();
+      for (ChangeRollout rollout : ChangeRollout.listAll(state)) {
+        if (!rollout.first().isHalted()) {
+          Watch known = watches.get(rollout.path());
+          Watch watch =
+              known != null && known.revision == rollout.first().revision()
+                  ? known
+                  : new Watch(rollout);
+          next.put(rollout.path(), watch);
+          // One rollout's failure must not stop the others.
+          Scheduler.runLoggingFailure(
+              () -> writes.add(watch.advance(fence, state, rollout, elapsedMillis)));
+        }
       }
-      trackInFlight(rollout.path(), updatePlan(fences, rollout, update.plan(), update.item()));
-    } else {
-      trackInFlight(rollout.path(), promote(leaderTerm.fence(), state, rollout));
+      watches = next;
+      return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
     }
   }
 
-  private CompletableFuture<Reply> updatePlan(
-      List<Guard> fences, ChangeRollout rollout, RolloutPlan plan, String item) {
-    List<Guard> guards = new ArrayList<>(fences);
-    guards.add(rollout.unchanged());
-    AuditedOperation auditEvent =
-        auditEvent(store.local(), rollout, actionName(plan), auditFacts(plan));
-    List<Change> event =
-        plan.status() == RolloutStatus.HALTED
-            ? Outbox.emit(store.local(), ConfigEvents.halted(rollout.namespace(), item, plan))
-            : List.of();
-    List<Change> changes = new ArrayList<>(AuditOutbox.recordSuccess(auditEvent));
-    changes.addAll(event);
-    changes.addAll(rollout.setPlan(plan));
-    return store
-        .submit(new Command.Transact(guards, changes))
-        .thenCompose(
-            reply ->
-                reply instanceof Reply.Rejected rejected
-                        && rejected.reason() == RejectionReason.DATA_BUDGET
-                    ? updateOverBudget(
-                        guards,
-                        event,
-                        rollout.setPlan(plan.withStatus(plan.status(), "")),
-                        auditEvent)
-                    : CompletableFuture.completedFuture(reply));
-  }
+  /** The observation of one rollout's content. */
+  private final class Watch {
+    private final long revision;
+    private final TrialWatch canaries = new TrialWatch();
+    private final MetricWatch metric = new MetricWatch(metrics);
+    private RolloutPlan lastPlan;
+    private long planRevision = -1;
 
-  /** Applies a step when the data budget is full. Its audit event goes to {@code auditLog} only. */
-  private CompletableFuture<Reply> updateOverBudget(
-      List<Guard> guards, List<Change> event, List<Change> update, AuditedOperation auditEvent) {
-    List<Change> changes = new ArrayList<>(event);
-    changes.addAll(update);
-    return store
-        .submit(new Command.Transact(guards, changes))
-        .thenApply(
-            reply -> {
-              if (reply instanceof Reply.Done) {
-                auditLog.accept(
-                    AuditEntry.system(
-                        auditEvent.action(), auditEvent.subject(), auditEvent.facts()));
-              }
-              return reply;
-            });
-  }
+    /** The reasons for waiting that this step has sent an event for. */
+    private final Set<String> announced = new HashSet<>();
 
-  /** Promotes the rollout, or pauses it with the reason if the promotion is rejected. */
-  private CompletableFuture<?> promote(Guard fence, State state, ChangeRollout rollout) {
-    List<Change> audit = AuditOutbox.recordSuccess(auditEvent(state, rollout, "promote", Map.of()));
-    return rollouts
-        .promote(rollout, CanaryProgress.wasTried(state, rollout, registry), fence, audit)
-        .thenCompose(
-            result ->
-                result instanceof Rejected rejected && rejected.code() != ErrorCode.CONTENTION
-                    ? updatePlan(
-                        List.of(fence),
-                        rollout,
-                        rollout.plan().withStatus(RolloutStatus.PAUSED, rejected.detail()),
-                        rollout.first().item())
-                    : CompletableFuture.completedFuture(null));
-  }
-
-  private static String actionName(RolloutPlan plan) {
-    return switch (plan.status()) {
-      case HALTED -> "halt";
-      case PAUSED -> "pause";
-      case RUNNING -> "step";
-    };
-  }
-
-  private static Map<String, String> auditFacts(RolloutPlan plan) {
-    Map<String, String> facts = new HashMap<>();
-    facts.put("percent", Integer.toString(plan.audience().percent()));
-    if (!plan.reason().isEmpty()) {
-      facts.put("why", plan.reason());
+    Watch(ChangeRollout rollout) {
+      this.revision = rollout.first().revision();
+      this.lastPlan = rollout.plan();
     }
-    return facts;
+
+    CompletableFuture<?> advance(
+        Guard fence, State state, ChangeRollout rollout, long roundMillis) {
+      RolloutPlan plan = rollout.plan();
+      long elapsedMillis = startStepIfChanged(rollout, roundMillis);
+      Evidence evidence =
+          new EvidenceReader(state, Trial.of(state, rollout), registry, clock::ageMillis).read();
+      Findings findings = canaries.observe(evidence, plan, elapsedMillis);
+      Decision decision =
+          Decision.of(
+              plan,
+              rollout.items().size(),
+              findings,
+              metric.update(rollout.namespace(), plan, findings),
+              obstacle(state, rollout));
+      if (decision instanceof Decision.Halt halt) {
+        return updates.halt(List.of(fence), state, rollout, halt);
+      } else if (decision instanceof Decision.Step step) {
+        return updates.step(fence, state, rollout, step.percent());
+      } else if (decision instanceof Decision.Wait wait) {
+        Roster roster =
+            CanarySelection.next(
+                plan, rollout.first().roster(), findings, rollout.first().seed(), clock.millis());
+        return updates.hold(
+            fence, state, rollout, roster, wait.reason(), !announced.contains(wait.reason()));
+      }
+      Set<Cohort> passed = canaries.passed(plan);
+      Set<String> untried = evidence.untried(passed);
+      return updates.promote(
+          fence, state, rollout, !passed.isEmpty() && untried.isEmpty(), untried);
+    }
+
+    /**
+     * Starts the step's time anew after any write of the plan, except that of a reason for waiting.
+     * Returns the part of a round's time that belongs to the step.
+     */
+    private long startStepIfChanged(ChangeRollout rollout, long roundMillis) {
+      RolloutPlan plan = rollout.plan();
+      Stat stat = rollout.first().node().stat();
+      boolean onlyWaits =
+          !plan.equals(lastPlan)
+              && plan.withStatus(plan.status(), lastPlan.reason()).equals(lastPlan);
+      boolean restarts = stat.modifiedRevision() != planRevision && !onlyWaits;
+      planRevision = stat.modifiedRevision();
+      lastPlan = plan;
+      if (restarts) {
+        canaries.startStep();
+        metric.startStep();
+        announced.clear();
+      }
+      announced.add(plan.reason());
+      return restarts
+          ? Math.max(0, Math.min(roundMillis, clock.ageMillis(stat.modifiedMillis())))
+          : roundMillis;
+    }
   }
 
-  /** Returns the audit event for an automatic step, which has no caller. */
-  private AuditedOperation auditEvent(
-      State state, ChangeRollout rollout, String action, Map<String, String> facts) {
-    Map<String, String> all = new HashMap<>(facts);
-    if (rollout.first().isWholeChange()) {
-      all.put("request", Long.toString(rollout.first().request()));
+  /** Returns why no step can be taken whatever the canaries show, or null. */
+  private @Nullable String obstacle(State state, ChangeRollout rollout) {
+    Rejected rejection = ChangeRule.rejection(state, rollout.namespace(), rollout.plan());
+    if (rejection != null) {
+      return rejection.detail();
+    } else if (DeliveryQuota.dropsCanaries(state, store.capacityBytes())) {
+      return "The storage quota for delivery records is used up, so the canary's clients are unknown.";
     }
-    if (!CanaryProgress.wasTried(state, rollout, registry)) {
-      all.put("tried", "false");
-    }
-    String subject = "namespaces/" + rollout.namespace() + "/rollouts/" + rollout.first().item();
-    return new AuditedOperation("rollout." + action, subject, "", "", "", all);
-  }
-
-  private void trackInFlight(Path path, CompletableFuture<?> command) {
-    inFlight.add(path);
-    LeaderTerm proposedIn = leaderTerm;
-    var unused = command.whenComplete((done, failure) -> onCompleted(proposedIn, path));
-  }
-
-  /** Forces another scan after a command completes, whatever its outcome. */
-  private synchronized void onCompleted(LeaderTerm proposedIn, Path path) {
-    if (proposedIn.equals(leaderTerm)) {
-      inFlight.remove(path);
-      scannedRevision = -1;
-    }
+    return Processes.freeBytes(state, store.capacityBytes()) > 0
+        ? null
+        : "The storage quota for process records is used up, so some processes are unknown.";
   }
 }

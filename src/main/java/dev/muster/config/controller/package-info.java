@@ -1,4 +1,9 @@
-/** The leader task that advances rollouts, and halts those whose canaries fail. */
+/**
+ * Judges changes by the processes that run them. Each round, the leader reads the {@code Evidence}
+ * from the state, adds what it has observed over time ({@code Findings}), and carries out the
+ * {@code Decision}: for a canary in {@code RolloutProgress}, and for a published change in {@code
+ * BakeMonitor}.
+ */
 @NullMarked
 package dev.muster.config.controller;
 

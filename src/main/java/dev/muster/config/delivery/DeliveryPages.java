@@ -86,7 +86,7 @@ final class DeliveryPages {
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(path, NodeLifetime.container()));
     if (pages != null && pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX) {
-      changes.addAll(shrinkPages(path, pages, clock));
+      changes.addAll(shrinkPages(path, pages, canary, clock));
     } else if (pages != null && pages.children().size() >= ConfigLimits.DELIVERY_PAGES_MAX) {
       changes.addAll(mergePages(path, pages, clock));
     }
@@ -171,9 +171,10 @@ final class DeliveryPages {
 
   /**
    * Compacts the pages with the most obsolete records, retaining only failures and each client's
-   * last revision. If no record is obsolete, deletes the oldest pages.
+   * last revision. If no record is obsolete, deletes the oldest pages, those with a canary's
+   * records last.
    */
-  private static List<Change> shrinkPages(Path path, Node pages, ClusterClock clock) {
+  private static List<Change> shrinkPages(Path path, Node pages, long canary, ClusterClock clock) {
     Map<String, List<DeliveryRecord>> byPage = new HashMap<>();
     pages.children().keySet().forEach(name -> byPage.put(name, records(pages, name)));
     Map<String, Long> last = new HashMap<>();
@@ -196,7 +197,7 @@ final class DeliveryPages {
         rewritten += bytes(each.retained);
       }
     }
-    return changes.isEmpty() ? deleteOldest(path, pages) : changes;
+    return changes.isEmpty() ? deleteOldest(path, pages, canary) : changes;
   }
 
   private record Compaction(String name, List<DeliveryRecord> all, List<DeliveryRecord> retained) {
@@ -209,10 +210,16 @@ final class DeliveryPages {
     return Bytes.utf8(Deliveries.encode(records)).length();
   }
 
-  private static List<Change> deleteOldest(Path path, Node pages) {
+  private static List<Change> deleteOldest(Path path, Node pages, long canary) {
     List<Change> changes = new ArrayList<>();
     long freed = 0;
-    for (Map.Entry<String, Node> page : pages.children().entrySet()) {
+    List<Map.Entry<String, Node>> canariesLast = new ArrayList<>(pages.children().entrySet());
+    canariesLast.sort(
+        Comparator.comparing(
+            page ->
+                records(pages, page.getKey()).stream()
+                    .anyMatch(each -> each.revision() == canary)));
+    for (Map.Entry<String, Node> page : canariesLast) {
       if (freed < SHRINK_BYTES) {
         changes.add(new Change.Delete(path.child(page.getKey())));
         freed += page.getValue().subtreeBytes();

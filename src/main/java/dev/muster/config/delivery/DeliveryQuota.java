@@ -23,12 +23,13 @@ import java.util.function.Predicate;
  * record, the larger the part of this quota that may be in use when the record is written.
  */
 public final class DeliveryQuota {
-  // The thresholds, in eighths of the quota.
-  private static final int SHORT = 3;
-  private static final int SENT = 4;
-  private static final int REPORTS = 6;
-  private static final int CANARIES = 7;
-  private static final int FAILURES = 8;
+  // The thresholds, in sixteenths of the quota. The last two are left to canaries.
+  private static final int SHORT = 6;
+  private static final int SENT = 8;
+  private static final int REPORTS = 12;
+  private static final int FAILURES = 14;
+  private static final int CANARIES = 15;
+  private static final int CANARY_FAILURES = 16;
 
   /** The size of the pages that one call of {@link #forget} replaces. */
   private static final int FORGOTTEN_BYTES_MAX = Limits.ENTRY_BYTES_MAX;
@@ -38,10 +39,10 @@ public final class DeliveryQuota {
   /** Returns whether there is room for a record of an item whose canary has a revision, or 0. */
   static boolean accepts(State state, long capacityBytes, DeliveryRecord record, long canary) {
     int threshold;
-    if (record.result() == Result.FAILED) {
+    if (record.revision() == canary) {
+      threshold = record.result() == Result.FAILED ? CANARY_FAILURES : CANARIES;
+    } else if (record.result() == Result.FAILED) {
       threshold = FAILURES;
-    } else if (record.revision() == canary) {
-      threshold = CANARIES;
     } else {
       threshold = record.result() == Result.RECEIVED ? SENT : REPORTS;
     }
@@ -58,10 +59,10 @@ public final class DeliveryQuota {
     return hasReached(state, capacityBytes, CANARIES);
   }
 
-  private static boolean hasReached(State state, long capacityBytes, int eighths) {
+  private static boolean hasReached(State state, long capacityBytes, int sixteenths) {
     Node all = state.tree().find(Deliveries.ALL);
     return (all == null ? 0 : all.subtreeBytes())
-        >= capacityBytes / ConfigLimits.DELIVERY_BUDGET_DIVISOR / FAILURES * eighths;
+        >= capacityBytes / ConfigLimits.DELIVERY_BUDGET_DIVISOR / CANARY_FAILURES * sixteenths;
   }
 
   /**

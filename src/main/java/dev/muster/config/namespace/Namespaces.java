@@ -22,6 +22,8 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.DefaultRollout;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
@@ -109,6 +111,7 @@ public class Namespaces {
    * The settings to change. A null field keeps its value, or has the default in a new namespace.
    *
    * @param instancesMax the maximum number of instances across all of the namespace's services
+   * @param rollout the {@link DefaultRollout}; {@link RolloutPlan#NONE} removes it
    */
   public record NamespaceUpdate(
       @Nullable String description,
@@ -116,7 +119,18 @@ public class Namespaces {
       @Nullable Long instancesMax,
       NamespaceQuota.Update quota,
       ChangeRule.Update rule,
-      @Nullable Boolean appNamedLayers) {
+      @Nullable Boolean appNamedLayers,
+      @Nullable RolloutPlan rollout) {
+    public NamespaceUpdate(
+        @Nullable String description,
+        Retention.Update history,
+        @Nullable Long instancesMax,
+        NamespaceQuota.Update quota,
+        ChangeRule.Update rule,
+        @Nullable Boolean appNamedLayers) {
+      this(description, history, instancesMax, quota, rule, appNamedLayers, null);
+    }
+
     public NamespaceUpdate(
         @Nullable String description,
         Retention.Update history,
@@ -149,8 +163,9 @@ public class Namespaces {
           text.isEmpty() ? TreePMap.empty() : TreePMap.singleton(DESCRIPTION, text);
       var withInstancesMax =
           NamespaceAttributes.withSetting(withDescription, INSTANCES_MAX, instancesMax, before);
+      var withRollout = DefaultRollout.addTo(withInstancesMax, rollout, before);
       return withAppNamedLayers(
-          rule.addTo(history.addTo(quota.addTo(withInstancesMax, before), before), before),
+          rule.addTo(history.addTo(quota.addTo(withRollout, before), before), before),
           appNamedLayers == null ? before.containsKey(APP_NAMED_LAYERS) : appNamedLayers);
     }
   }
@@ -182,6 +197,7 @@ public class Namespaces {
         update.applyTo(
             existing == null ? withAppNamedLayers(TreePMap.empty(), true) : existing.attributes());
     Preconditions.check(precondition, "the namespace '" + name + "'", existing);
+    DefaultRollout.requireSupported(state, update.rollout);
     if (existing == null) {
       Node leftoverHistory = state.tree().find(Releases.path(name));
       if (leftoverHistory != null) {

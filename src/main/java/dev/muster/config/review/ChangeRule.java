@@ -182,9 +182,10 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   /** Treats a rollout's steps as approved while it has as many approvals as the rule requires. */
   public static ReviewStatus reviewStatus(State state, String namespace, RolloutPlan plan) {
     Node node = NamespaceNodes.find(state, namespace);
-    return node != null && plan.approvals() >= of(node).approvals()
-        ? ReviewStatus.APPROVED
-        : ReviewStatus.NONE;
+    if (node == null || plan.approvals() < of(node).approvals()) {
+      return ReviewStatus.NONE;
+    }
+    return plan.isForced() ? ReviewStatus.FORCED : ReviewStatus.APPROVED;
   }
 
   private @Nullable Rejected rejection(State state, String namespace, ReviewStatus reviewStatus) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -80,9 +81,9 @@ public record Audience(
   /**
    * Decides whether a client is targeted.
    *
-   * @param seed makes a client's bucket stable within a rollout, but vary between rollouts
+   * @param byName decides about a named client that the percentage may include
    */
-  public Targeting evaluate(Recipient recipient, long seed) {
+  Targeting evaluate(Recipient recipient, Function<String, Targeting> byName) {
     String client = recipient.client;
     if (client != null && clients.contains(client)) {
       return new Targeting(true, "The client is targeted by name.");
@@ -96,7 +97,7 @@ public record Audience(
     if (percent == 0) {
       return new Targeting(false, "The client is not targeted by name or address.");
     }
-    if (!where.matches(Labels.of(recipient.labels))) {
+    if (!admits(recipient.labels)) {
       return new Targeting(false, "The client's labels do not match the selector '" + where + "'.");
     }
     if (percent == ALL) {
@@ -106,11 +107,33 @@ public record Audience(
       return new Targeting(
           false, "The client sent no name, so a percentage rollout cannot include it.");
     }
+    return byName.apply(client);
+  }
+
+  /**
+   * Decides whether a client is targeted, if the percentage selects by a hash of the name.
+   *
+   * @param seed makes a client's bucket stable within a rollout, but vary between rollouts
+   */
+  public Targeting evaluate(Recipient recipient, long seed) {
+    return evaluate(recipient, client -> byBucket(client, seed));
+  }
+
+  Targeting byBucket(String client, long seed) {
     int bucket = bucket(client, seed);
     return new Targeting(
         bucket < percent,
         "The client is in bucket %d (0 to 99). The rollout includes buckets below %d."
             .formatted(bucket, percent));
+  }
+
+  /** Returns whether a client's labels let the percentage include it. */
+  public boolean admits(Map<String, String> labels) {
+    return where.matches(Labels.of(labels));
+  }
+
+  public boolean admitsAll() {
+    return where.toString().isEmpty();
   }
 
   public boolean includesAddress(String address) {
@@ -129,7 +152,7 @@ public record Audience(
    * Returns the client's bucket, 0 to 99. It is the same on every node, and raising the percentage
    * only adds clients.
    */
-  private static int bucket(String client, long seed) {
+  public static int bucket(String client, long seed) {
     byte[] hash = Sha256.of(Bytes.utf8(seed + " " + client).array());
     return (int) Long.remainderUnsigned(ByteBuffer.wrap(hash).getLong(), ALL);
   }

@@ -27,6 +27,9 @@ public record ChangeRollout(String namespace, List<Rollout> items) {
   private static final NodeCache<Collection<List<Rollout>>> GROUPS =
       new NodeCache<>(ConfigLimits.CACHED_PLANS_MAX, ChangeRollout::group);
 
+  /** The name of the plan's child node that lists the {@link #suspects}. */
+  private static final String SUSPECTS = "suspects";
+
   /** Returns the rollouts of a namespace. */
   public static List<ChangeRollout> list(State state, String namespace) {
     Node all = state.tree().find(Rollouts.path(namespace));
@@ -91,6 +94,35 @@ public record ChangeRollout(String namespace, List<Rollout> items) {
     return AffectedApplications.decode(first().node().data());
   }
 
+  /**
+   * Returns the items that may have caused the halt: those that clients have reported, or those
+   * that the failing application reads. If an operator has halted the rollout, these are all items.
+   */
+  public List<String> suspects() {
+    Node stored = first().node().child(SUSPECTS);
+    return stored == null || stored.stat().modifiedRevision() < first().revision()
+        ? itemNames()
+        : stored.data().utf8().lines().toList();
+  }
+
+  /** Returns the change that stores the {@link #suspects} of a halt. */
+  public Change setSuspects(Collection<String> names) {
+    return new Change.Put(
+        path().child(SUSPECTS), Bytes.utf8(String.join("\n", names)), TreePMap.empty());
+  }
+
+  /** Returns the changes that replace the roster and wake each item's watchers. */
+  public List<Change> setRoster(Roster roster) {
+    List<Change> changes = new ArrayList<>();
+    for (Rollout part : items) {
+      if (part.isWholeChange()) {
+        changes.add(new Change.SetData(Rollouts.path(namespace, part.item()), Bytes.EMPTY));
+      }
+    }
+    changes.add(new Change.Put(path().child(Roster.NODE), roster.encode(), TreePMap.empty()));
+    return changes;
+  }
+
   /** Returns the path of the plan, which identifies the rollout. */
   public Path path() {
     return Rollouts.planPath(namespace, first().item(), first().request());
@@ -119,12 +151,19 @@ public record ChangeRollout(String namespace, List<Rollout> items) {
     return changes;
   }
 
-  /** Returns the changes that delete the plan and the canaries. */
+  /**
+   * Returns the changes that delete the plan and the canaries. A plan with a bake time leaves a
+   * note, which takes effect if the same transaction publishes the items.
+   */
   public List<Change> delete() {
-    return Stream.concat(
+    List<Change> changes = new ArrayList<>();
+    if (plan().checks().bakeMillis() > 0 && !first().isHalted()) {
+      changes.addAll(RolloutNotes.ofPlan(namespace, plan()));
+    }
+    Stream.concat(
             items.stream().map(part -> Rollouts.path(namespace, part.item())), Stream.of(path()))
         .distinct()
-        .<Change>map(Change.DeleteSubtree::new)
-        .toList();
+        .forEach(path -> changes.add(new Change.DeleteSubtree(path)));
+    return changes;
   }
 }

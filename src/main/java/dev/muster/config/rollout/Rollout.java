@@ -9,7 +9,6 @@ import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Node;
 import java.util.function.LongUnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One item's part of a rollout in progress. Immutable.
@@ -50,7 +49,29 @@ public record Rollout(String item, long request, RolloutPlan plan, Node node, No
   public Audience.Targeting evaluate(Recipient recipient) {
     return isHalted()
         ? new Audience.Targeting(false, "the rollout is halted")
-        : plan.audience().evaluate(recipient, node.stat().createdRevision());
+        : plan.audience().evaluate(recipient, this::byName);
+  }
+
+  private Audience.Targeting byName(String client) {
+    if (plan.hasSteps() && Roster.of(node).canaries().containsKey(client)) {
+      return new Audience.Targeting(true, "The client is one of its application's canaries.");
+    }
+    return plan.isCounted() && plan.hasSteps()
+        ? new Audience.Targeting(false, "The client is not one of its application's canaries.")
+        : plan.audience().byBucket(client, seed());
+  }
+
+  /** Returns a number that orders the clients differently for each rollout. */
+  public long seed() {
+    return node.stat().createdRevision();
+  }
+
+  /** Returns the clients that the steps have selected for the current content. */
+  public Roster roster() {
+    Node stored = node.child(Roster.NODE);
+    return stored != null && stored.stat().modifiedRevision() < revision()
+        ? Roster.of(node).renewed(content.stat().modifiedMillis())
+        : Roster.of(node);
   }
 
   public Publication publication() {
@@ -62,19 +83,10 @@ public record Rollout(String item, long request, RolloutPlan plan, Node node, No
     return content.stat().modifiedRevision();
   }
 
-  /** Returns the next automatic percentage, or null. A rollout set to 0 percent stays there. */
-  public @Nullable Integer nextPercent() {
-    int percent = plan.audience().percent();
-    return plan.status() == RolloutStatus.RUNNING && percent > 0
-        ? plan.steps().nextPercentAfter(percent)
-        : null;
-  }
-
   /**
    * Returns how long the next step, if there is one, must still wait. Negative if it is overdue.
    */
   public long remainingMillis(LongUnaryOperator ageMillis) {
-    return plan.steps().waitMillis(plan.audience().percent())
-        - ageMillis.applyAsLong(node.stat().modifiedMillis());
+    return plan.stepMillis() - ageMillis.applyAsLong(node.stat().modifiedMillis());
   }
 }

@@ -2,11 +2,16 @@ package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.DisplayText;
+import dev.muster.config.WriteResult.Rejected;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.Limits;
+import dev.muster.store.core.State;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -14,24 +19,35 @@ import org.pcollections.PSortedMap;
  * A rollout's audience and schedule. Immutable.
  *
  * @param failuresMax how many clients may report a failure; one more halts the rollout
- * @param service the service whose unhealthy instances halt the rollout; empty for none
- * @param reason the human-readable reason for a pause or halt; may be empty
+ * @param service the application of the clients that do not reveal theirs; may be empty
+ * @param reason why the rollout is paused or halted or, if it runs, what it waits for; may be empty
  * @param approvals the approval count of the change request that started it, valid for all steps
+ * @param isForced whether its steps go on during a freeze
+ * @param isCounted whether its percentage selects clients through a {@link Roster}. Otherwise it
+ *     selects them by a hash of their names
  */
 public record RolloutPlan(
     Audience audience,
     RolloutSteps steps,
     int failuresMax,
     String service,
+    RolloutChecks checks,
     RolloutStatus status,
     String reason,
-    int approvals) {
+    int approvals,
+    boolean isForced,
+    boolean isCounted) {
+  /** Asks for no canary, even if the namespace has a {@link DefaultRollout}. */
+  public static final RolloutPlan NONE = of(RolloutSteps.NONE, Selector.all(), 0);
+
   private static final String STEPS = "steps";
   private static final String FAILURES = "failures";
   private static final String SERVICE = "service";
   private static final String STATUS_ATTRIBUTE = "pace";
   private static final String REASON_ATTRIBUTE = "why";
   private static final String APPROVALS = "approvals";
+  private static final String FORCED = "forced";
+  private static final String COUNTED = "counted";
 
   public enum RolloutStatus {
     RUNNING,
@@ -51,7 +67,17 @@ public record RolloutPlan(
   }
 
   public static RolloutPlan of(Audience audience, RolloutSteps steps, int failuresMax) {
-    return new RolloutPlan(audience, steps, failuresMax, "", RolloutStatus.RUNNING, "", 0);
+    return new RolloutPlan(
+        audience,
+        steps,
+        failuresMax,
+        "",
+        RolloutChecks.NONE,
+        RolloutStatus.RUNNING,
+        "",
+        0,
+        false,
+        false);
   }
 
   /** Creates a running plan at its first step. */
@@ -63,27 +89,125 @@ public record RolloutPlan(
   }
 
   public RolloutPlan withAudience(Audience other) {
-    return new RolloutPlan(other, steps, failuresMax, service, status, reason, approvals);
+    return withSettings(other, steps, failuresMax, service, checks);
+  }
+
+  public RolloutPlan withHealthGate(String otherService) {
+    return withSettings(audience, steps, failuresMax, otherService, checks);
+  }
+
+  public RolloutPlan withChecks(RolloutChecks other) {
+    return withSettings(audience, steps, failuresMax, service, other);
+  }
+
+  /** Returns a copy with everything replaced that users set. */
+  public RolloutPlan withSettings(
+      Audience newAudience,
+      RolloutSteps newSteps,
+      int newFailuresMax,
+      String newService,
+      RolloutChecks newChecks) {
+    return new RolloutPlan(
+        newAudience,
+        newSteps,
+        newFailuresMax,
+        newService,
+        newChecks,
+        status,
+        reason,
+        approvals,
+        isForced,
+        isCounted);
   }
 
   /** Returns a copy with another status. A long reason is truncated. */
   public RolloutPlan withStatus(RolloutStatus other, String newReason) {
     String shortened = DisplayText.oneLine(newReason, ConfigLimits.ROLLOUT_REASON_CHARS_MAX);
-    return new RolloutPlan(audience, steps, failuresMax, service, other, shortened, approvals);
-  }
-
-  public RolloutPlan withHealthGate(String otherService) {
-    return new RolloutPlan(audience, steps, failuresMax, otherService, status, reason, approvals);
+    return new RolloutPlan(
+        audience,
+        steps,
+        failuresMax,
+        service,
+        checks,
+        other,
+        shortened,
+        approvals,
+        isForced,
+        isCounted);
   }
 
   public RolloutPlan withApprovals(int count) {
-    return new RolloutPlan(audience, steps, failuresMax, service, status, reason, count);
+    return with(count, isForced, isCounted);
+  }
+
+  /** Returns a copy whose steps and promotion go on during a freeze. */
+  public RolloutPlan withForced() {
+    return with(approvals, true, isCounted);
+  }
+
+  /**
+   * Returns the plan to store for a rollout that starts now. How it selects clients is decided here
+   * and never changes, so that an upgrade does not move a canary.
+   */
+  public RolloutPlan startingIn(State state) {
+    requireSupported(state);
+    return with(approvals, isForced, hasSteps() && state.settings().has(Feature.CANARY_EVIDENCE));
+  }
+
+  /** Throws if a member of the cluster would ignore the plan's checks. */
+  public void requireSupported(State state) {
+    if (!checks.equals(RolloutChecks.NONE) && !state.settings().has(Feature.CANARY_EVIDENCE)) {
+      throw new Rejected(
+              ErrorCode.INAPPLICABLE_CHANGE,
+              "'untried', 'metric' and 'bake' need all members of the cluster to be upgraded.")
+          .toException();
+    }
   }
 
   /** Returns this plan with the previous one's approvals, or none if any setting differs. */
   public RolloutPlan inheritApprovals(RolloutPlan before) {
+    return hasSameSettings(before)
+        ? with(before.approvals, before.isForced, isCounted)
+        : with(0, false, isCounted);
+  }
 
-    return withApprovals(hasSameSettings(before) ? before.approvals : 0);
+  private RolloutPlan with(int newApprovals, boolean forced, boolean counted) {
+    return new RolloutPlan(
+        audience,
+        steps,
+        failuresMax,
+        service,
+        checks,
+        status,
+        reason,
+        newApprovals,
+        forced,
+        counted);
+  }
+
+  public boolean hasSteps() {
+    return !steps.steps().isEmpty();
+  }
+
+  /** Returns the next automatic percentage, or null. A rollout set to 0 percent stays there. */
+  public @Nullable Integer nextPercent() {
+    int percent = audience.percent();
+    return status == RolloutStatus.RUNNING && percent > 0 ? steps.nextPercentAfter(percent) : null;
+  }
+
+  /** Returns whether the next automatic step publishes the change. */
+  public boolean promotesNext() {
+    return Objects.equals(nextPercent(), RolloutSteps.PROMOTION_PERCENT);
+  }
+
+  /** Returns the duration of the current step, or 0 if there are no timed steps. */
+  public long stepMillis() {
+    return steps.waitMillis(audience.percent());
+  }
+
+  /** Returns whether the rollout runs, but lacks something that its {@link #reason} names. */
+  public boolean isWaiting() {
+    return status == RolloutStatus.RUNNING && !reason.isEmpty();
   }
 
   /** Returns whether this plan only pauses the previous one. */
@@ -94,16 +218,21 @@ public record RolloutPlan(
         && approvals <= before.approvals;
   }
 
-  /** Returns whether the rollout is paused at the step after which no more clients can be added. */
+  /**
+   * Returns whether only the promotion is left, and evidence for it is missing. Release 0.3.0
+   * paused such a rollout at 99 percent.
+   */
   public boolean isPausedForLackOfClients() {
-    return status == RolloutStatus.PAUSED && audience.percent() >= RolloutSteps.LAST_TRIAL_PERCENT;
+    return (isWaiting() && promotesNext())
+        || (status == RolloutStatus.PAUSED && audience.percent() >= 99);
   }
 
   private boolean hasSameSettings(RolloutPlan other) {
     return audience.equals(other.audience)
         && steps.equals(other.steps)
         && failuresMax == other.failuresMax
-        && service.equals(other.service);
+        && service.equals(other.service)
+        && checks.equals(other.checks);
   }
 
   /** Reads a plan from attributes, or returns null if they have none. */
@@ -117,21 +246,26 @@ public record RolloutPlan(
         RolloutSteps.parse(attributes.getOrDefault(STEPS, "")),
         Integer.parseInt(attributes.getOrDefault(FAILURES, "0")),
         attributes.getOrDefault(SERVICE, ""),
+        RolloutChecks.of(attributes),
         RolloutStatus.valueOf(
             attributes.getOrDefault(STATUS_ATTRIBUTE, RolloutStatus.RUNNING.name())),
         attributes.getOrDefault(REASON_ATTRIBUTE, ""),
-        Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")));
+        Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")),
+        attributes.containsKey(FORCED),
+        attributes.containsKey(COUNTED));
   }
 
   public PSortedMap<String, String> addTo(PSortedMap<String, String> attributes) {
     PSortedMap<String, String> all =
         audience
-            .addTo(attributes)
+            .addTo(checks.addTo(attributes))
             .plus(STEPS, steps.toString())
             .plus(FAILURES, Integer.toString(failuresMax))
             .plus(STATUS_ATTRIBUTE, status.name())
             .plus(REASON_ATTRIBUTE, reason);
     all = service.isEmpty() ? all.minus(SERVICE) : all.plus(SERVICE, service);
+    all = isForced ? all.plus(FORCED, "true") : all;
+    all = isCounted ? all.plus(COUNTED, "true") : all;
     return approvals == 0 ? all : all.plus(APPROVALS, Integer.toString(approvals));
   }
 }

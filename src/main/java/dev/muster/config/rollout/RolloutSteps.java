@@ -17,10 +17,8 @@ public record RolloutSteps(List<Step> steps) {
   /** The percentage at which the rollout is promoted. */
   public static final int PROMOTION_PERCENT = 100;
 
-  /** The step that is added before the promotion of an untried canary. */
-  public static final int LAST_TRIAL_PERCENT = 99;
-
-  private static final Pattern STEP = Pattern.compile("(\\d{1,3})(?::(\\d{1,9})([smhd]))?");
+  private static final Pattern DURATION = Pattern.compile("(\\d{1,9})([smhd])");
+  private static final Pattern STEP = Pattern.compile("(\\d{1,3})(?::(\\d{1,9}[smhd]))?");
 
   private static final Map<String, Long> UNITS =
       Map.of("s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
@@ -34,15 +32,31 @@ public record RolloutSteps(List<Step> steps) {
   public record Step(int percent, long waitMillis) {
     @Override
     public String toString() {
-      if (waitMillis == 0) {
-        return Integer.toString(percent);
-      }
-      String unit = "s";
-      for (String larger : List.of("m", "h", "d")) {
-        unit = waitMillis % unitMillis(larger) == 0 ? larger : unit;
-      }
-      return percent + ":" + waitMillis / unitMillis(unit) + unit;
+      return waitMillis == 0
+          ? Integer.toString(percent)
+          : percent + ":" + formatDuration(waitMillis);
     }
+  }
+
+  static String formatDuration(long millis) {
+    String unit = "s";
+    for (String larger : List.of("m", "h", "d")) {
+      unit = millis % unitMillis(larger) == 0 ? larger : unit;
+    }
+    return millis / unitMillis(unit) + unit;
+  }
+
+  /**
+   * Parses a duration such as {@code 10m} into milliseconds.
+   *
+   * @throws IllegalArgumentException if it is malformed
+   */
+  public static long parseDuration(String text) {
+    Matcher parts = DURATION.matcher(text);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException("Use a number with the unit s, m, h or d, such as `10m`.");
+    }
+    return Long.parseLong(parts.group(1)) * unitMillis(parts.group(2));
   }
 
   private static long unitMillis(String name) {
@@ -94,7 +108,7 @@ public record RolloutSteps(List<Step> steps) {
               ? "Step \"" + text + "\" is the last step and must not have a duration."
               : "Step \"" + text + "\" needs a duration, for example `" + percent + ":10m`.");
     }
-    long waitMillis = isLast ? 0 : Long.parseLong(parts.group(2)) * unitMillis(parts.group(3));
+    long waitMillis = isLast ? 0 : parseDuration(parts.group(2));
     if (!isLast) {
       Limits.requireBetween(
           "rollout.wait",

@@ -197,6 +197,12 @@ public final class StoredInstance {
     return Objects.requireNonNullElse(StoredJson.findField(node.data(), "address", "tags"), "");
   }
 
+  /** Reads only the port, like {@link #scanAddress}. Returns 0 if there is none. */
+  public static int scanPort(Node node) {
+    String port = StoredJson.findField(node.data(), "port", "tags");
+    return port == null ? 0 : Integer.parseInt(port);
+  }
+
   /** Reads only the zone, if any, like {@link #scanAddress}. */
   public static @Nullable String scanZone(Node node) {
     return StoredJson.findField(node.data(), "zone", "tags");

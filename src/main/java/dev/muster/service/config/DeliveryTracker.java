@@ -18,6 +18,7 @@ import dev.muster.subscription.WatchTargets;
 import jakarta.inject.Singleton;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,11 @@ public class DeliveryTracker {
   public void delivered(Call call, ClientSpec client, SortedMap<String, Long> layers) {
     processes.effectiveRead(call, client, layers, true);
     layers.forEach((item, revision) -> recordSent(call, client.namespace(), item, 0, revision));
+  }
+
+  /** Completes when it is decided whether a client that is starting gets a canary. */
+  public CompletableFuture<?> starting(Call call, ClientSpec client) {
+    return processes.starting(call, client);
   }
 
   /** Notes that a client is still waiting for an effective configuration that cannot be served. */

@@ -1,12 +1,15 @@
 package dev.muster.service.config;
 
+import dev.muster.access.permission.Verb;
 import dev.muster.config.application.process.ProcessLimits;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.ProcessRecorder;
 import dev.muster.config.application.process.Reading;
+import dev.muster.config.controller.CanarySeats;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
+import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.store.core.Path;
 import dev.muster.subscription.Protocols;
@@ -14,6 +17,7 @@ import dev.muster.subscription.WatchTargets;
 import jakarta.inject.Singleton;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Records the processes that authorized requests come from, and what they read. */
@@ -23,9 +27,22 @@ public class ProcessTracker {
   private static final String COMPARISON = "muster-compare";
 
   private final ProcessRecorder recorder;
+  private final CanarySeats seats;
 
-  ProcessTracker(ProcessRecorder recorder) {
+  ProcessTracker(ProcessRecorder recorder, CanarySeats seats) {
     this.recorder = recorder;
+    this.seats = seats;
+  }
+
+  /** Makes a caller that is starting a canary, if a rollout waits for one. Never fails. */
+  CompletableFuture<?> starting(Call call, ClientSpec client) {
+    Identity identity = identify(call, client.app());
+    return identity == null
+        ? CompletableFuture.completedFuture(null)
+        : seats.offer(
+            identity,
+            client,
+            item -> call.isAllowed(Verb.READ, Addresses.item(client.namespace(), item)));
   }
 
   /** Records that the caller was sent an item. */
@@ -102,6 +119,7 @@ public class ProcessTracker {
         ProcessLimits.isApplicationName(named) ? named : "",
         call.caller().address(),
         call.protocol(),
-        isOwn ? Kind.OWN : foreign);
+        isOwn ? Kind.OWN : foreign,
+        call.caller().labels());
   }
 }

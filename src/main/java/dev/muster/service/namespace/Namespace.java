@@ -6,6 +6,9 @@ import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.history.Retention;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.DefaultRollout;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.service.config.rollout.PlannedRollout;
 import dev.muster.store.core.Node;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.time.Instant;
@@ -30,6 +33,7 @@ public record Namespace(
     int approvals,
     List<Freeze> freezes,
     boolean appNamedLayers,
+    @Nullable PlannedRollout rollout,
     @Nullable Integer items,
     @Nullable Integer services,
     @Nullable Long bytes,
@@ -60,6 +64,7 @@ public record Namespace(
     NamespaceQuota quota = NamespaceQuota.of(node);
     ChangeRule reviewPolicy = ChangeRule.of(node);
     Retention retention = Retention.of(node);
+    RolloutPlan rollout = DefaultRollout.setting(node);
 
     return new Namespace(
         name,
@@ -77,6 +82,7 @@ public record Namespace(
         reviewPolicy.approvals(),
         reviewPolicy.freezes().stream().map(Freeze::of).toList(),
         Namespaces.hasAppNamedLayers(node),
+        rollout == null ? null : PlannedRollout.of(rollout),
         usage == null ? null : usage.items(),
         usage == null ? null : usage.services(),
         usage == null ? null : usage.bytes(),

@@ -15,6 +15,7 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
 import dev.muster.service.config.WriteResults;
+import dev.muster.service.config.rollout.PlannedRollout;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -170,6 +171,11 @@ public class NamespaceService {
     Map<String, String> facts = new TreeMap<>();
     if (settings.appNamedLayers() != null) {
       facts.put("appNamedLayers", settings.appNamedLayers().toString());
+    }
+    if (settings.rollout() != null) {
+      PlannedRollout rollout = PlannedRollout.of(settings.rollout());
+      facts.put(
+          "rollout", rollout.steps() + (rollout.bake() == null ? "" : " bake=" + rollout.bake()));
     }
     if (reviewPolicy.approvals() != null) {
       facts.put("approvals", reviewPolicy.approvals().toString());

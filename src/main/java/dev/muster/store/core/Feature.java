@@ -37,7 +37,12 @@ public enum Feature {
   /** Allows bridges to other Muster clusters and to Kubernetes. */
   REGIONS(9),
   /** Allows the records of processes, of their applications' reads and of rejected items. */
-  PROCESSES(10);
+  PROCESSES(10),
+  /**
+   * Allows rollouts that select their clients from the records of processes, metric checks, bake
+   * times and a namespace's default rollout.
+   */
+  CANARY_EVIDENCE(12);
 
   private final int number;
 

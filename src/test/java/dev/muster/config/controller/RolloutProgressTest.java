@@ -55,6 +55,7 @@ class RolloutProgressTest {
   private static final long MINUTE = TimeUnit.MINUTES.toMillis(1);
 
   private long clockMillis = 1_000_000;
+  private long termMillis;
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final ItemWriter configs = new ItemWriter(store);
   private final RolloutWriter rollouts = new RolloutWriter(store);
@@ -131,8 +132,9 @@ class RolloutProgressTest {
 
   private void advanceTime(long millis) {
     clockMillis += millis;
-    progress.tick(0);
-    progress.tick(0);
+    termMillis += millis;
+    progress.tick(termMillis);
+    progress.tick(termMillis);
   }
 
   private Rollout rollout() {
@@ -160,7 +162,12 @@ class RolloutProgressTest {
     // This node is not the leader, and the leader never ticks.
     var follower =
         new DeliveryRecorder(
-            store, "there", () -> clockMillis, frozen, () -> {}, progress()::haltIfFailed);
+            store,
+            "there",
+            () -> clockMillis,
+            frozen,
+            () -> {},
+            new RolloutUpdates(store, this::recordEvent)::haltIfFailed);
     startRollout("5:10m,100", 1);
     long canary = rollout().revision();
     assertTrue(follower.recordReport("n", "x", "a", canary, "tolerated").isDone());
@@ -177,9 +184,9 @@ class RolloutProgressTest {
   @Test
   void advancesOnScheduleAndPromotes() {
     startRollout("5:10m,25:1h,100", 0);
-    advanceTime(10 * MINUTE - 1);
+    advanceTime(10 * MINUTE - 1_000);
     assertEquals(5, percent());
-    advanceTime(1);
+    advanceTime(1_000);
     assertEquals(25, percent());
     advanceTime(59 * MINUTE);
     assertEquals(25, percent());
@@ -325,9 +332,9 @@ class RolloutProgressTest {
     becomeLeader(successor);
     advanceTime(10 * MINUTE);
     assertEquals(5, percent());
-    successor.tick(0);
-    successor.tick(0);
-    progress.tick(0);
+    successor.tick(termMillis);
+    successor.tick(termMillis);
+    progress.tick(termMillis);
     assertEquals(25, percent(), "the step is applied once");
   }
 
@@ -348,7 +355,7 @@ class RolloutProgressTest {
     startRollout("5:10m,25:1h,100", 0);
     store.stall();
     clockMillis += 10 * MINUTE;
-    progress.tick(0); // The step's command is stalled.
+    progress.tick(10 * MINUTE); // The step's command is stalled.
     store.submitFromOtherNode(
         new Command.Transact(
             List.of(),

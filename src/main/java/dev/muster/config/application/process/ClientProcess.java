@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param application the one that the client names, or else its instance's service
  * @param records its own record, followed by that of its reads that name no application, if any
  * @param instances several only if processes on one host share the client's name
+ * @param createdRevision the revision that first recorded it
  */
 public record ClientProcess(
     @Nullable String application,
     List<ProcessRecord> records,
     List<RegisteredInstance> instances,
-    boolean isEnded) {
+    boolean isEnded,
+    long createdRevision) {
 
   public Identity identity() {
     return records.get(0).identity();
@@ -26,7 +28,7 @@ public record ClientProcess(
     return identity().client();
   }
 
-  Stream<Reading> readings() {
+  public Stream<Reading> readings() {
     return records.stream().flatMap(record -> record.readings().values().stream());
   }
 

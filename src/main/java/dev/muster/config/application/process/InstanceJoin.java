@@ -140,7 +140,8 @@ final class InstanceJoin {
                   : process.application(),
               process.records(),
               instances,
-              process.isEnded()));
+              process.isEnded(),
+              process.createdRevision()));
     }
     return joined;
   }

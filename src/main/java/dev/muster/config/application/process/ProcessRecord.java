@@ -57,9 +57,18 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
    *
    * @param application empty if the request names none
    * @param address that of its first request; a client may reach the nodes through several proxies
+   * @param labels what it reports about itself, for the selection of canaries
    */
   public record Identity(
-      String client, String application, String address, String protocol, Kind kind) {
+      String client,
+      String application,
+      String address,
+      String protocol,
+      Kind kind,
+      Map<String, String> labels) {
+    public Identity(String client, String application, String address, String protocol, Kind kind) {
+      this(client, application, address, protocol, kind, Map.of());
+    }
 
     String nodeName() {
       return client + SEPARATOR + Segments.encode(application);
@@ -124,6 +133,19 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
         : new ProcessRecord(identity, all, isPartial);
   }
 
+  /** Returns a copy with the labels that a client has sent as it restarted under its name. */
+  ProcessRecord withLabelsOf(Identity other) {
+    var relabelled =
+        new Identity(
+            identity.client,
+            identity.application,
+            identity.address,
+            identity.protocol,
+            identity.kind,
+            other.labels);
+    return new ProcessRecord(relabelled, readings, isPartial);
+  }
+
   /** Encodes as many readings as fit. */
   Bytes encode() {
     StringBuilder lines = new StringBuilder();
@@ -140,16 +162,17 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
         lines.append(line);
       }
     }
-    return Bytes.utf8(
-        line(
-                List.of(
-                    identity.client,
-                    identity.application,
-                    identity.address,
-                    identity.protocol,
-                    identity.kind.name(),
-                    Boolean.toString(isCut)))
-            + lines);
+    List<String> head =
+        new ArrayList<>(
+            List.of(
+                identity.client,
+                identity.application,
+                identity.address,
+                identity.protocol,
+                identity.kind.name(),
+                Boolean.toString(isCut)));
+    new TreeMap<>(identity.labels).forEach((name, value) -> head.addAll(List.of(name, value)));
+    return Bytes.utf8(line(head) + lines);
   }
 
   private static ProcessRecord decode(Node node) {
@@ -170,8 +193,18 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
       readings.put(reading.key(), reading);
     }
     List<String> head = lines.get(0);
+    Map<String, String> ownLabels = new TreeMap<>();
+    for (int i = 6; i < head.size(); i += 2) {
+      ownLabels.put(head.get(i), head.get(i + 1));
+    }
     return new ProcessRecord(
-        new Identity(head.get(0), head.get(1), head.get(2), head.get(3), Kind.valueOf(head.get(4))),
+        new Identity(
+            head.get(0),
+            head.get(1),
+            head.get(2),
+            head.get(3),
+            Kind.valueOf(head.get(4)),
+            ownLabels),
         readings,
         Boolean.parseBoolean(head.get(5)));
   }

@@ -93,7 +93,10 @@ public final class ProcessRecorder implements AutoCloseable {
     }
     markHeard(identity);
     Node node = state.tree().find(ProcessRecord.path(namespace, identity));
-    if (node == null || ProcessRecord.isEnded(node) || !ProcessRecord.of(node).covers(reading)) {
+    if (node == null
+        || ProcessRecord.isEnded(node)
+        || !ProcessRecord.of(node).covers(reading)
+        || (isStart && !ProcessRecord.of(node).identity().labels().equals(identity.labels()))) {
       enqueue(List.of(new Sighting(namespace, identity, reading, isStart)));
     }
   }
@@ -266,7 +269,9 @@ public final class ProcessRecorder implements AutoCloseable {
             ? new ProcessRecord(first.identity, Map.of(), false)
             : ProcessRecord.of(node);
     for (Sighting each : sightings) {
-      record = record.with(each.reading, each.isStart);
+      record =
+          (each.isStart ? record.withLabelsOf(each.identity) : record)
+              .with(each.reading, each.isStart);
     }
     return record;
   }

@@ -115,7 +115,8 @@ public final class Processes {
                 application.isEmpty() ? null : application,
                 isShared ? List.of(record, first) : List.of(record),
                 List.of(),
-                ProcessRecord.isEnded(node)));
+                ProcessRecord.isEnded(node),
+                node.stat().createdRevision()));
       }
     }
     return processes;
@@ -155,7 +156,7 @@ public final class Processes {
   }
 
   /** Returns the instances of a service that no process is joined with. */
-  List<RegisteredInstance> unjoined(String service) {
+  public List<RegisteredInstance> unjoined(String service) {
     return instances(service).stream()
         .filter(each -> !joined.contains(each))
         .filter(each -> each.client() == null || ofClient(each.client()).isEmpty())

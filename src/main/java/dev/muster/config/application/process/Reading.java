@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One item or effective configuration that a process reads.
@@ -30,11 +31,18 @@ public record Reading(
         new ObservedRead.Effective(client).encode().utf8(), client.labels(), revisions);
   }
 
+  /** Returns the request for an effective configuration, or null if this is a single item. */
+  public @Nullable ClientSpec spec(String namespace) {
+    return read(namespace) instanceof ObservedRead.Effective effective
+        ? effective.client().withLabels(labels)
+        : null;
+  }
+
   ObservedRead read(String namespace) {
     return ObservedRead.decode(namespace, request);
   }
 
-  boolean isEffective() {
+  public boolean isEffective() {
     return !request.startsWith("item\n");
   }
 

@@ -10,15 +10,19 @@ import org.jspecify.annotations.Nullable;
  * @param registeredFrom the address that its registration came from, if known
  * @param client the name of the client that registered it, if known
  * @param criticalSinceMillis null unless its health is critical
+ * @param isDrained whether it was taken out of traffic on purpose, as before an orderly shutdown
  */
 public record RegisteredInstance(
     String service,
     String id,
     String address,
+    int port,
     @Nullable String registeredFrom,
     @Nullable String client,
     String health,
     @Nullable Long criticalSinceMillis,
+    boolean isLeaseExpired,
+    boolean isDrained,
     long createdRevision) {
 
   /** Decodes instances, whose format belongs to the discovery package. */

@@ -464,7 +464,9 @@ public class ChangeRequests {
     List<Change> more = new ArrayList<>(request.dropContents(namespace));
     if (canary != null && !plan.changedSteps().isEmpty()) {
       attributes = request.withOutcome(ChangeRequest.Outcome.ROLLING_OUT);
-      more.add(Rollouts.putPlan(namespace, request.number(), canary, PlanReaders.of(plan)));
+      more.add(
+          Rollouts.putPlan(
+              namespace, request.number(), canary.startingIn(state), PlanReaders.of(plan)));
     }
     return planUpdate(namespace, request, attributes, null, ReviewEvent.published(request))
         .with(List.of(), more)

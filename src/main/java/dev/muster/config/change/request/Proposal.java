@@ -53,6 +53,10 @@ public record Proposal(
     this(item, content, metadata, base, plan, null);
   }
 
+  public Proposal withPlan(@Nullable RolloutPlan other) {
+    return new Proposal(item, content, metadata, base, other, property);
+  }
+
   static ChangeSet changeSet(String namespace, List<Proposal> proposals, Publication publication) {
     Set<String> readable =
         proposals.stream()

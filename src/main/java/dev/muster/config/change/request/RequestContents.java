@@ -119,6 +119,9 @@ final class RequestContents {
       ItemVersion after = step.after();
       long base = bases.getOrDefault(name, before == null ? 0 : before.stat().modifiedRevision());
       RolloutPlan canary = step.change().canary();
+      if (canary != null) {
+        canary.requireSupported(state);
+      }
       long undone = step.change().edit().undoneCreation();
       Item item = new Item(name, true, null, ItemMetadata.NONE, base, undone, canary);
       if (after != null) {

@@ -8,6 +8,7 @@ import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.service.config.rollout.PlannedRollout;
 import dev.muster.service.namespace.Namespace.Freeze;
 import dev.muster.store.core.Limits;
 import java.time.DateTimeException;
@@ -26,7 +27,8 @@ public record NamespaceBody(
     @Schema(minimum = "0", maximum = "" + Limits.DATA_BUDGET_BYTES_MAX) @Nullable Long bytesMax,
     @Schema(minimum = "0", maximum = "" + ConfigLimits.APPROVALS_MAX) @Nullable Integer approvals,
     @Schema(maxItems = ConfigLimits.FREEZES_MAX) @Nullable List<@Nullable Freeze> freezes,
-    @Nullable Boolean appNamedLayers) {
+    @Nullable Boolean appNamedLayers,
+    @Nullable PlannedRollout rollout) {
 
   /** Retention settings. {@code days} is a JSON node to distinguish null from omitted. */
   public record HistoryBody(
@@ -53,7 +55,8 @@ public record NamespaceBody(
         new ChangeRule.Update(
             approvals,
             freezes == null ? null : freezes.stream().map(NamespaceBody::freeze).toList()),
-        appNamedLayers);
+        appNamedLayers,
+        rollout == null ? null : rollout.toDefault("rollout"));
   }
 
   private static @Nullable Integer days(@Nullable JsonNode days) {

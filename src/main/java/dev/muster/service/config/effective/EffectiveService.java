@@ -38,7 +38,9 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the items that apply to an application. */
@@ -79,14 +81,22 @@ public class EffectiveService {
     var poll =
         new EffectivePoll<>(
             configs, tracker, call, query, withCanaries, options.known(), tracking, renderer);
+    Supplier<Uni<Versioned<Resolved<R>>>> read =
+        () ->
+            queries
+                .poll(call, options, WatchPoint.subtree(NamespaceNodes.configs(namespace)), poll)
+                .onTermination()
+                .invoke((result, failure, cancelled) -> poll.end(result));
+    boolean isStart = withCanaries && tracking.delivers() && options.known().isEmpty();
     return call.perform(Action.BROWSE, Addresses.configs(namespace))
-        .run(
-            () ->
-                queries
-                    .poll(
-                        call, options, WatchPoint.subtree(NamespaceNodes.configs(namespace)), poll)
-                    .onTermination()
-                    .invoke((result, failure, cancelled) -> poll.end(result)));
+        .run(() -> isStart ? after(tracker.starting(call, query.client()), read) : read.get());
+  }
+
+  /** Stays on the calling thread if there is nothing to wait for, which is the usual case. */
+  private static <T> Uni<T> after(CompletableFuture<?> first, Supplier<Uni<T>> next) {
+    return first.isDone()
+        ? next.get()
+        : Workers.resumeOnEventLoop(Uni.createFrom().completionStage(first)).chain(next::get);
   }
 
   /** Fills the placeholders in a Spring client's file from its layers. Records no deliveries. */

@@ -6,6 +6,7 @@ import dev.muster.config.promotion.Promotion;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.transfer.ChangeOptions;
 import dev.muster.service.config.transfer.ChangeService;
 import dev.muster.service.config.transfer.Transfer;
 import dev.muster.service.config.transfer.TransferOptions;
@@ -37,10 +38,10 @@ public class PromotionService {
         state -> {
           Promotion promotion = Promotion.of(state, from, to, picks);
           var source = new Transfer.Source("namespace " + from, List.of(), promotion.warnings());
+          ChangeOptions change = options.change().withDefaultRollout(state, to);
           Submission submission =
-              changes.prepare(
-                  call, state, to, promotion.changes(), source.origin(), options.change());
-          return changes.submit(call, submission, source, options.change());
+              changes.prepare(call, state, to, promotion.changes(), source.origin(), change);
+          return changes.submit(call, submission, source, change);
         });
   }
 }

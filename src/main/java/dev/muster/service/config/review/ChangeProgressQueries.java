@@ -9,6 +9,8 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutNotes;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -28,6 +30,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ClusterClock;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -53,10 +56,12 @@ public class ChangeProgressQueries {
       long number,
       String state,
       boolean untried,
+      List<String> untriedApplications,
       @Nullable RolloutSummary rollout,
       List<CanaryApplication> applications,
       List<CanaryFailure> failures,
       @Nullable Long publishedRevision,
+      @Nullable String bakeEnds,
       boolean rolledBack,
       long revision) {}
 
@@ -80,8 +85,8 @@ public class ChangeProgressQueries {
           application.count(Result.NEEDS_RESTART),
           application.count(Result.FAILED),
           application.instances(),
-          application.health().healthy(),
-          application.health().failed().size());
+          application.healthy(),
+          application.unhealthy());
     }
   }
 
@@ -91,7 +96,10 @@ public class ChangeProgressQueries {
     Path path = ChangeRequest.path(NamespaceChecks.requireName(namespace), number);
     List<Path> canary =
         List.of(
-            Rollouts.path(namespace), Deliveries.of(namespace), NamespaceNodes.services(namespace));
+            Rollouts.path(namespace),
+            Deliveries.of(namespace),
+            NamespaceNodes.services(namespace),
+            NamespaceNodes.processes(namespace));
     var query =
         new StateQuery<ChangeProgress>() {
           @Override
@@ -147,27 +155,39 @@ public class ChangeProgressQueries {
           request.number(),
           wasAborted(state, namespace, request) ? "aborted" : request.state(),
           request.outcome() == Outcome.UNTRIED,
+          RolloutNotes.untried(state, namespace, published),
           null,
           List.of(),
           List.of(),
           published == 0 ? null : published,
+          bakeEnd(state, namespace, request),
           request.rollbackRevision(state, namespace) != 0,
           version);
     }
     var rollout = new ChangeRollout(namespace, parts);
+    var progress = CanaryProgress.of(state, rollout, new RegisteredInstances(), clock);
     return new ChangeProgress(
         namespace,
         request.number(),
         rollout.plan().status().text(),
-        !CanaryProgress.wasTried(state, rollout, new RegisteredInstances()),
+        !progress.wasTried(),
+        List.copyOf(progress.untried()),
         RolloutSummary.of(state, rollout.first()),
-        CanaryProgress.of(state, rollout, new RegisteredInstances(), clock).applications().stream()
-            .map(CanaryApplication::of)
-            .toList(),
+        progress.applications().stream().map(CanaryApplication::of).toList(),
         CanaryProgress.failures(state, rollout).stream().limit(FAILURES_MAX).toList(),
+        null,
         null,
         false,
         version);
+  }
+
+  /** Returns the end of the time in which a published request is rolled back if it fails. */
+  private static @Nullable String bakeEnd(State state, String namespace, ChangeRequest request) {
+    RolloutPlan plan = RolloutNotes.bakePlan(state, namespace, request.publishedRevision());
+    return plan == null || request.items().stream().anyMatch(item -> item.origin() != 0)
+        ? null
+        : Instant.ofEpochMilli(request.node().stat().modifiedMillis() + plan.checks().bakeMillis())
+            .toString();
   }
 
   /** Items with rollouts of their own leave no outcome, only releases. */

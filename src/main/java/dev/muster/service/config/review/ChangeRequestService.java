@@ -12,6 +12,8 @@ import dev.muster.config.change.request.ChangeReviews;
 import dev.muster.config.change.request.Proposal;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.DefaultRollout;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -24,6 +26,7 @@ import dev.muster.service.config.transfer.ChangeOptions;
 import dev.muster.service.config.transfer.ChangeService;
 import dev.muster.service.config.transfer.Transfer;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -40,11 +43,17 @@ import java.util.function.Supplier;
 public class ChangeRequestService {
   private static final Duration SCHEDULE_AHEAD_MAX = Duration.ofDays(366);
 
+  private final ReplicatedStore store;
   private final ChangeRequests requests;
   private final ChangeReviews reviews;
   private final ChangeService previews;
 
-  ChangeRequestService(ChangeRequests requests, ChangeReviews reviews, ChangeService previews) {
+  ChangeRequestService(
+      ReplicatedStore store,
+      ChangeRequests requests,
+      ChangeReviews reviews,
+      ChangeService previews) {
+    this.store = store;
     this.requests = requests;
     this.reviews = reviews;
     this.previews = previews;
@@ -246,8 +255,17 @@ public class ChangeRequestService {
         call.publishAuthorizer(ref.namespace));
   }
 
-  private static List<Proposal> authorize(Call call, String namespace, List<Proposal> changes) {
-    return changes.stream().map(change -> authorize(call, namespace, change)).toList();
+  private List<Proposal> authorize(Call call, String namespace, List<Proposal> changes) {
+    // An item without a plan joins the rollout of the others, or else the namespace's default.
+    boolean namesPlan = changes.stream().anyMatch(change -> change.plan() != null);
+    RolloutPlan fallback = namesPlan ? null : DefaultRollout.of(store.local(), namespace);
+    return changes.stream()
+        .map(change -> authorize(call, namespace, change))
+        .map(
+            change ->
+                change.withPlan(
+                    change.plan() != null && change.plan().hasSteps() ? change.plan() : fallback))
+        .toList();
   }
 
   /** Checks the permissions for a change, and decides whether its edit may decrypt the item. */

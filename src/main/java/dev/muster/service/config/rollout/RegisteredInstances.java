@@ -55,10 +55,13 @@ public final class RegisteredInstances implements RegisteredInstance.Decoder {
         service,
         id,
         StoredInstance.scanAddress(node),
+        StoredInstance.scanPort(node),
         registrant == null ? null : registrant.address(),
         declared == null && registrant != null ? registrant.client() : declared,
         health.text(),
         since,
+        since != null && InstanceStatus.of(node).isLeaseExpired(),
+        InstanceStatus.isDrained(node),
         node.stat().createdRevision());
   }
 

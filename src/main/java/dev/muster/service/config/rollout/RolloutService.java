@@ -8,6 +8,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
@@ -37,6 +38,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
 import dev.muster.subscription.ClusterSubscriptions;
 import dev.muster.subscription.ListenerStatus;
@@ -58,6 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public class RolloutService {
+  private final ReplicatedStore store;
   private final RolloutWriter rollouts;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
@@ -66,12 +69,14 @@ public class RolloutService {
   private final PublishWarnings warnings;
 
   RolloutService(
+      ReplicatedStore store,
       RolloutWriter rollouts,
       BlockingQueries queries,
       NamespaceQueries lists,
       ClusterSubscriptions listeners,
       SecretAccess secrets,
       PublishWarnings warnings) {
+    this.store = store;
     this.rollouts = rollouts;
     this.queries = queries;
     this.lists = lists;
@@ -183,9 +188,6 @@ public class RolloutService {
       RolloutSpec spec,
       long base,
       Precondition precondition) {
-    if (!spec.hasTargets()) {
-      throw noTargets();
-    }
     return write(
         call,
         Action.ROLLOUT_PUT,
@@ -193,7 +195,11 @@ public class RolloutService {
         spec.count() != null,
         watchers -> {
           Publication publication = call.publication();
-          RolloutPlan plan = spec.initialPlan(watchers, publication.message());
+          RolloutPlan fallback = DefaultRollout.of(store.local(), key.namespace());
+          if (fallback == null && !spec.hasTargets()) {
+            throw noTargets();
+          }
+          RolloutPlan plan = spec.initialPlan(fallback, watchers, publication.message());
           return writer(call, key)
               .put(key.namespace(), key.name(), content, plan, base, publication, precondition);
         });

@@ -3,6 +3,8 @@ package dev.muster.service.config.rollout;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.MetricCheck;
+import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
@@ -32,7 +34,30 @@ public record RolloutSpec(
     @Nullable RolloutSteps steps,
     @Nullable Integer failuresMax,
     @Nullable String service,
+    ChecksUpdate checks,
     @Nullable RolloutStatus status) {
+
+  /**
+   * Changes to a plan's checks. Null keeps the current value.
+   *
+   * @param setsMetric whether {@code metric} replaces the check, or removes it if null
+   */
+  public record ChecksUpdate(
+      @Nullable Boolean publishesUntried,
+      boolean setsMetric,
+      @Nullable MetricCheck metric,
+      @Nullable Long bakeMillis) {
+    public boolean isEmpty() {
+      return publishesUntried == null && !setsMetric && bakeMillis == null;
+    }
+
+    public RolloutChecks applyTo(RolloutChecks before) {
+      return new RolloutChecks(
+          requireNonNullElse(publishesUntried, before.publishesUntried()),
+          setsMetric ? metric : before.metric(),
+          requireNonNullElse(bakeMillis, before.bakeMillis()));
+    }
+  }
 
   public RolloutSpec {
     if (count != null && where != null) {
@@ -46,15 +71,26 @@ public record RolloutSpec(
   }
 
   public boolean isEmpty() {
-    return !hasTargets() && failuresMax == null && service == null && status == null;
+    return !hasTargets()
+        && failuresMax == null
+        && service == null
+        && checks.isEmpty()
+        && status == null;
   }
 
   boolean hasTargets() {
     return Stream.of(percent, where, clients, count, addresses, steps).anyMatch(Objects::nonNull);
   }
 
-  /** Returns the plan of a new rollout. A selector alone targets all clients that match it. */
-  RolloutPlan initialPlan(List<String> watchers, String message) {
+  /**
+   * Returns the plan of a new rollout. A selector alone targets all clients that match it.
+   *
+   * @param fallback the namespace's default, which applies if this selects no clients
+   */
+  RolloutPlan initialPlan(@Nullable RolloutPlan fallback, List<String> watchers, String message) {
+    if (fallback != null && !hasTargets()) {
+      return applyTo(fallback, watchers, message);
+    }
     Integer firstStep = steps == null ? null : steps.nextPercentAfter(0);
     int defaultPercent = firstStep != null ? firstStep : where == null ? 0 : 100;
     var audience = new Audience(defaultPercent, Selector.all(), new TreeSet<>(), List.of());
@@ -64,7 +100,7 @@ public record RolloutSpec(
   RolloutPlan applyTo(RolloutPlan before, List<String> watchers, String message) {
     Audience audience = before.audience();
     var plan =
-        new RolloutPlan(
+        before.withSettings(
             new Audience(
                 requireNonNullElse(percent, audience.percent()),
                 requireNonNullElse(where, audience.where()),
@@ -73,9 +109,7 @@ public record RolloutSpec(
             requireNonNullElse(steps, before.steps()),
             requireNonNullElse(failuresMax, before.failuresMax()),
             requireNonNullElse(service, before.service()),
-            before.status(),
-            before.reason(),
-            before.approvals());
+            checks.applyTo(before.checks()));
     return status == null
         ? plan
         : plan.withStatus(status, status == RolloutStatus.RUNNING ? "" : message);

@@ -18,6 +18,7 @@ public record RolloutSummary(
     long revision,
     String state,
     @Nullable String why,
+    @Nullable Boolean waiting,
     int percent,
     String where,
     List<String> clients,
@@ -27,6 +28,9 @@ public record RolloutSummary(
     @Nullable String nextAt,
     int failures,
     @Nullable String service,
+    @Nullable String untried,
+    PlannedRollout.@Nullable PlannedMetric metric,
+    @Nullable String bake,
     String author,
     String message,
     String contentType,
@@ -37,7 +41,7 @@ public record RolloutSummary(
   public static RolloutSummary of(State state, Rollout rollout) {
     RolloutPlan plan = rollout.plan();
     Audience audience = plan.audience();
-    Integer next = rollout.nextPercent();
+    Integer next = plan.nextPercent();
     long dueMillis = state.timeMillis() + rollout.remainingMillis(state::ageMillis);
     return new RolloutSummary(
         rollout.item(),
@@ -46,15 +50,19 @@ public record RolloutSummary(
         rollout.revision(),
         plan.status().text(),
         plan.reason().isEmpty() ? null : plan.reason(),
+        plan.isWaiting() ? true : null,
         audience.percent(),
         audience.where().toString(),
         List.copyOf(audience.clients()),
         audience.addresses().stream().map(AddressRange::toString).toList(),
         plan.steps().steps().isEmpty() ? null : plan.steps().toString(),
         next,
-        next == null ? null : Instant.ofEpochMilli(dueMillis).toString(),
+        next == null || plan.isWaiting() ? null : Instant.ofEpochMilli(dueMillis).toString(),
         plan.failuresMax(),
         plan.service().isEmpty() ? null : plan.service(),
+        plan.checks().untried(),
+        PlannedRollout.PlannedMetric.of(plan.checks().metric()),
+        plan.checks().bake(),
         rollout.publication().author(),
         rollout.publication().message(),
         Configs.contentType(rollout.content()),

@@ -1,7 +1,9 @@
 package dev.muster.service.config.transfer;
 
 import dev.muster.config.change.request.ChangePipeline.ReviewMode;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,12 +11,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param diff whether the result includes content diffs
  * @param canary the rollout for changed contents; null to publish to all clients at once
+ * @param allowsDefault whether the namespace's default rollout applies if there is no canary
  */
 public record ChangeOptions(
-    boolean dryRun, boolean diff, ReviewMode review, @Nullable RolloutPlan canary) {
+    boolean dryRun,
+    boolean diff,
+    ReviewMode review,
+    @Nullable RolloutPlan canary,
+    boolean allowsDefault) {
+  public ChangeOptions(
+      boolean dryRun, boolean diff, ReviewMode review, @Nullable RolloutPlan canary) {
+    this(dryRun, diff, review, canary, false);
+  }
+
   /** Publishes directly. */
   public static final ChangeOptions DEFAULT =
       new ChangeOptions(false, false, ReviewMode.NEVER, null);
+
+  /**
+   * Returns these options with the namespace's default rollout. A rollback or a restore gets none.
+   */
+  public ChangeOptions withDefaultRollout(State state, String namespace) {
+    return allowsDefault && canary == null
+        ? new ChangeOptions(dryRun, diff, review, DefaultRollout.of(state, namespace))
+        : this;
+  }
 
   /** Returns whether the caller asked for neither a review nor a canary. */
   public boolean isDirect() {

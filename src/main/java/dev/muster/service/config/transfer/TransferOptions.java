@@ -1,6 +1,7 @@
 package dev.muster.service.config.transfer;
 
 import dev.muster.config.transfer.BundleChanges;
+import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,12 @@ public record TransferOptions(
     @Nullable Long expectedVersion,
     boolean keepInvalid,
     ChangeOptions change) {
+
+  /** Returns these options with the namespace's default rollout. */
+  public TransferOptions withDefaultRollout(State state, String namespace) {
+    return new TransferOptions(
+        mode, expectedVersion, keepInvalid, change.withDefaultRollout(state, namespace));
+  }
 
   public boolean dryRun() {
     return change.dryRun();

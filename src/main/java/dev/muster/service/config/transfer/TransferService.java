@@ -85,7 +85,7 @@ public class TransferService {
                             namespace,
                             prefix,
                             bundle.inFolder(folder),
-                            options,
+                            options.withDefaultRollout(state, namespace),
                             () -> {})));
     return operation(call, Action.CONFIG_IMPORT, namespace, options)
         .run(() -> limit.run(() -> work));
@@ -107,7 +107,8 @@ public class TransferService {
                 bundle.withWarning(
                     "No item in namespace '%s' has the prefix '%s'.".formatted(from, prefix));
           }
-          return apply(call, state, to, prefix, bundle, options, () -> {});
+          return apply(
+              call, state, to, prefix, bundle, options.withDefaultRollout(state, to), () -> {});
         });
   }
 

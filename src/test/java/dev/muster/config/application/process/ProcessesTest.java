@@ -17,6 +17,7 @@ import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
@@ -29,7 +30,9 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -195,7 +198,7 @@ class ProcessesTest extends ProcessFixture {
     long canary = startCanaryInAnotherNamespace();
     register(instance, AT_FIRST_HOST, Health.PASSING, "host-7-5f");
     for (int i = 0; i < 3_100; i++) {
-      deliveries.recordReport("n", ITEM, "cart@pod-" + i, revision, null).join();
+      deliveries.recordReport("n", ITEM, "cart@pod-" + i, revision, "no pool").join();
     }
     assertTrue(Deliveries.recipients(store.local(), "n", ITEM).size() < 3_100, "the quota is full");
 
@@ -217,12 +220,14 @@ class ProcessesTest extends ProcessFixture {
   }
 
   @Test
-  void aRolloutPausesIfItsCanariesCannotBeRecorded() {
+  void aRolloutWaitsIfItsCanariesCannotBeRecorded() {
     limitCapacity();
-    startCanaryInAnotherNamespace();
-    startPodsUntil(
-        () -> DeliveryQuota.dropsCanaries(store.local(), store.capacityBytes()), "no pool");
-    assertEquals(RolloutStatus.PAUSED, planAfter(60_000).status());
+    long canary = startCanaryInAnotherNamespace();
+    for (int i = 0; !DeliveryQuota.dropsCanaries(store.local(), store.capacityBytes()); i++) {
+      assertTrue(i < 10_000, "the quota fills up");
+      deliveries.recordReport("other", "till.yml", "till@pod-" + i, canary, null).join();
+    }
+    assertTrue(planAfter(60_000).reason().startsWith("The storage quota for delivery records"));
   }
 
   private void limitCapacity() {
@@ -238,10 +243,17 @@ class ProcessesTest extends ProcessFixture {
 
   private long startCanaryInAnotherNamespace() {
     new Namespaces(store).put("other", "", NONE).join();
-    publish("other", "till.yml", "pool: 1");
+    long published = publish("other", "till.yml", "pool: 1");
+    recorder.record(
+        "other",
+        new Identity("host-7-5f", "", "", "rest", Kind.OWN),
+        Reading.ofItem("till.yml", published),
+        true);
+    recorder.flush().join();
     var plan =
         RolloutPlan.of(RolloutSteps.parse("50:1m,75:1h,100"), Selector.all(), 0)
-            .withHealthGate("till");
+            .withAudience(
+                new Audience(50, Selector.all(), new TreeSet<>(Set.of("host-7-5f")), List.of()));
     var content = new Content("application/yaml", Bytes.utf8("pool: 0"));
     new RolloutWriter(store)
         .put("other", "till.yml", content, plan, 0, Publication.ANONYMOUS, NONE)
@@ -253,7 +265,7 @@ class ProcessesTest extends ProcessFixture {
     now += millis;
     var progress = new RolloutProgress(store, DECODER, () -> now, event -> {});
     progress.begin(term);
-    progress.tick(0);
+    progress.tick(millis);
     var rollout = Rollouts.find(store.local(), "other", "till.yml");
     assertNotNull(rollout, "the canary was not published");
     return rollout.plan();

@@ -53,6 +53,7 @@ class RequestedRolloutsTest {
   private static final long MINUTE = TimeUnit.MINUTES.toMillis(1);
 
   private long clockMillis = 1_000_000;
+  private long termMillis;
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final ItemWriter configs = new ItemWriter(store);
   private final RolloutWriter rollouts = new RolloutWriter(store);
@@ -112,8 +113,9 @@ class RequestedRolloutsTest {
 
   private void advanceTime(long millis) {
     clockMillis += millis;
-    progress.tick(0);
-    progress.tick(0);
+    termMillis += millis;
+    progress.tick(termMillis);
+    progress.tick(termMillis);
   }
 
   private RolloutPlan plan() {
@@ -179,11 +181,11 @@ class RequestedRolloutsTest {
   }
 
   @Test
-  void pausesWhenRequiredApprovalsAreRaised() {
+  void waitsWhenRequiredApprovalsAreRaised() {
     startApprovedRollout();
     requireApprovals(2);
     advanceTime(10 * MINUTE);
-    assertEquals(RolloutStatus.PAUSED, plan().status());
+    assertEquals(5, plan().audience().percent());
     assertTrue(plan().reason().contains("need 2 approvals"), plan()::reason);
     assertRejected(ErrorCode.REVIEW_NEEDED, setStatus(RolloutStatus.RUNNING));
   }
@@ -226,7 +228,7 @@ class RequestedRolloutsTest {
         .join();
     requireApprovals(1);
     advanceTime(10 * MINUTE);
-    assertEquals(RolloutStatus.PAUSED, plan().status());
+    assertTrue(plan().isWaiting());
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.muster.store.core.LimitExceededException;
 import dev.muster.subscription.ClientIdentity;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.BeanParam;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
@@ -48,9 +49,10 @@ public record RolloutParams(
         @Min(0)
         @Max(ConfigLimits.ROLLOUT_FAILURES_MAX)
         @Nullable Integer failures,
-    @Parameter(description = "Halts the rollout if canary instances of this service turn unhealthy")
+    @Parameter(description = "The service of the clients that do not reveal their application")
         @RestQuery
         @Nullable String service,
+    @BeanParam CheckParams checks,
     @Parameter(
             description =
                 "`paused` holds the current step; `halted` returns all clients to the published content")
@@ -68,6 +70,7 @@ public record RolloutParams(
         parse("steps", steps, RolloutSteps::parse),
         failures,
         parse("service", service, RolloutSpec::checkService),
+        checks.toUpdate(),
         parseStatus(state));
   }
 

@@ -2,15 +2,19 @@ package dev.muster.protocol.rest.config.transfer;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.change.request.ChangePipeline.ReviewMode;
+import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.error.MusterException;
 import dev.muster.format.selector.Selector;
+import dev.muster.protocol.rest.config.rollout.CheckParams;
 import dev.muster.protocol.rest.config.rollout.RolloutParams;
+import dev.muster.service.config.rollout.PlannedRollout;
 import dev.muster.service.config.rollout.RolloutSpec;
 import dev.muster.service.config.transfer.ChangeOptions;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.BeanParam;
 import java.util.Locale;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -34,7 +38,7 @@ public record ChangeParams(
     @Parameter(
             description =
                 "Opens a change request whose changes start as one canary, with steps such"
-                    + " as `5:10m,25:1h,100`")
+                    + " as `5:10m,25:1h,100`. `none` declines the namespace's default rollout")
         @RestQuery
         @Nullable String steps,
     @Parameter(description = "Limits the canary to clients with these labels, such as `zone = a`")
@@ -45,18 +49,26 @@ public record ChangeParams(
         @Min(0)
         @Max(ConfigLimits.ROLLOUT_FAILURES_MAX)
         @Nullable Integer failures,
-    @Parameter(description = "Halts the canary if its instances of this service turn unhealthy")
+    @Parameter(description = "The service of the clients that do not reveal their application")
         @RestQuery
-        @Nullable String service) {
+        @Nullable String service,
+    @BeanParam CheckParams checks) {
 
   public ChangeOptions options() {
     ReviewMode mode =
         review == null ? ReviewMode.NEVER : ReviewMode.valueOf(review.toUpperCase(Locale.ROOT));
-    return new ChangeOptions(dryRun, diff, mode, canary());
+    RolloutPlan canary = canary();
+    boolean allowsDefault = steps == null && !"never".equals(review);
+    return new ChangeOptions(dryRun, diff, mode, canary, allowsDefault);
   }
 
   private @Nullable RolloutPlan canary() {
-    if (steps == null && where == null && failures == null && service == null) {
+    RolloutSpec.ChecksUpdate update = checks.toUpdate();
+    if ((steps == null || steps.equals(PlannedRollout.NO_STEPS))
+        && where == null
+        && failures == null
+        && service == null
+        && update.isEmpty()) {
       return null;
     }
     RolloutSteps parsed = RolloutParams.parse("steps", steps, RolloutSteps::parse);
@@ -72,6 +84,7 @@ public record ChangeParams(
     Selector clients = RolloutParams.parse("where", where, Selector::parse);
     return RolloutPlan.of(
             parsed, clients == null ? Selector.all() : clients, failures == null ? 0 : failures)
-        .withHealthGate(service == null ? "" : RolloutSpec.checkService(service));
+        .withHealthGate(service == null ? "" : RolloutSpec.checkService(service))
+        .withChecks(update.applyTo(RolloutChecks.NONE));
   }
 }

@@ -125,7 +125,7 @@ class WholeChangeTest {
     }
     String cart = "applications.find { it.name == 'cart' }";
     progress()
-        .body("untried", equalTo(false))
+        .body("untriedApplications", contains("cart"))
         .body(cart + ".items", contains("application.yml", "cart-prod.yml", "cart.yml"))
         .body(cart + ".applied", equalTo(0))
         .body(cart + ".needsRestart", equalTo(1));

@@ -1,0 +1,174 @@
+package dev.muster.canary;
+
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/**
+ * Muster, Prometheus and a Git server on the loopback interface, and the test's other processes.
+ */
+final class Servers implements AutoCloseable {
+  static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Stays below the ephemeral range, where another socket could take a port before its use. */
+  private static final AtomicInteger NEXT_PORT = new AtomicInteger(15_000);
+
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  final Path directory;
+  final String muster = "http://127.0.0.1:" + freePort();
+  final String prometheus = "http://127.0.0.1:" + freePort();
+  final int gitPort = freePort();
+
+  private final Queue<Process> processes = new ConcurrentLinkedQueue<>();
+
+  /** The status is 0 if there was no response. */
+  record Response(int status, String body) {
+    JsonNode json() {
+      try {
+        return JSON.readTree(body);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  Servers() throws IOException {
+    this.directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "run-");
+  }
+
+  /**
+   * Starts the servers. Prometheus scrapes the given ports, at Spring Boot's and Quarkus's paths.
+   */
+  void start(List<Integer> springPorts, List<Integer> quarkusPorts) throws IOException {
+    java(
+        "muster",
+        System.getProperty("muster.jar", "../../../target/quarkus-app/quarkus-run.jar"),
+        List.of(
+            "quarkus.http.host=127.0.0.1",
+            "quarkus.http.port=" + URI.create(muster).getPort(),
+            "muster.data.dir=" + directory.resolve("data"),
+            "muster.zookeeper.enabled=false",
+            "muster.nacos.enabled=false"));
+    launch(
+        "git",
+        List.of(
+            "git",
+            "daemon",
+            "--export-all",
+            "--listen=127.0.0.1",
+            "--port=" + gitPort,
+            "--base-path=" + directory));
+    Path config =
+        Files.writeString(
+            directory.resolve("prometheus.yml"),
+            """
+            global: {scrape_interval: 2s}
+            scrape_configs:
+              - {job_name: spring, metrics_path: /actuator/prometheus, static_configs: [{targets: [%s]}]}
+              - {job_name: quarkus, metrics_path: /q/metrics, static_configs: [{targets: [%s]}]}
+            """
+                .formatted(targets(springPorts), targets(quarkusPorts)));
+    launch(
+        "prometheus",
+        List.of(
+            Objects.requireNonNullElse(System.getenv("PROMETHEUS"), "prometheus"),
+            "--config.file=" + config,
+            "--storage.tsdb.path=" + directory.resolve("series"),
+            "--web.listen-address=" + URI.create(prometheus).getAuthority()));
+    until("Muster is ready", () -> get(muster + "/q/health/ready").status == 200);
+    until("Prometheus is ready", () -> get(prometheus + "/-/ready").status == 200);
+  }
+
+  private static String targets(List<Integer> ports) {
+    return ports.stream().map(port -> "'127.0.0.1:" + port + "'").collect(Collectors.joining(", "));
+  }
+
+  static int freePort() {
+    while (NEXT_PORT.get() < 18_000) {
+      try (var socket =
+          new ServerSocket(NEXT_PORT.getAndIncrement(), 1, InetAddress.getLoopbackAddress())) {
+        return socket.getLocalPort();
+      } catch (IOException taken) {
+        // Try the next port.
+      }
+    }
+    throw new IllegalStateException("No port is free");
+  }
+
+  Process java(String name, String jar, List<String> properties) {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    List<String> command =
+        new ArrayList<>(List.of(java, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    properties.forEach(property -> command.add("-D" + property));
+    command.addAll(List.of("-jar", jar));
+    return launch(name, command);
+  }
+
+  /** Starts a process that ends with the test, and whose output goes to a file of that name. */
+  Process launch(String name, List<String> command) {
+    try {
+      var log = ProcessBuilder.Redirect.appendTo(directory.resolve(name + ".log").toFile());
+      Process process =
+          new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log).start();
+      processes.add(process);
+      return process;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static Response get(String url) {
+    return send("GET", url, "");
+  }
+
+  static Response send(String method, String url, String json) {
+    var request =
+        HttpRequest.newBuilder(URI.create(url))
+            .timeout(Duration.ofSeconds(30))
+            .header("Content-Type", "application/json")
+            .method(method, HttpRequest.BodyPublishers.ofString(json))
+            .build();
+    return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+        .thenApply(response -> new Response(response.statusCode(), response.body()))
+        .exceptionally(failure -> new Response(0, ""))
+        .join();
+  }
+
+  static void until(String what, Callable<Boolean> condition) {
+    await(what)
+        .dontCatchUncaughtExceptions()
+        .pollInterval(Duration.ofMillis(250))
+        .atMost(Duration.ofMinutes(3))
+        .until(condition);
+  }
+
+  @Override
+  public void close() {
+    for (Process process : processes) {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly().onExit().join();
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package dev.muster.cli;
+
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say what a rollout asks of its canaries. */
+final class CheckOptions {
+  @Option(names = "--failures", description = "Tolerate this many failed canaries.")
+  @Nullable Integer failures;
+
+  @Option(names = "--service", description = "The service of clients that name no application.")
+  @Nullable String service;
+
+  @Option(
+      names = "--untried",
+      paramLabel = "wait|publish",
+      description = "Whether to wait for applications that need a restart to try the canary.")
+  @Nullable String untried;
+
+  @Option(names = "--metric-url", description = "The Prometheus server of a metric check.")
+  @Nullable String metricUrl;
+
+  @Option(names = "--metric-query", description = "The query of the metric check.")
+  @Nullable String metricQuery;
+
+  @Option(names = "--metric-max", description = "Halt if the query's result is higher.")
+  @Nullable String metricMax;
+
+  @Option(
+      names = "--bake",
+      description = "Roll back if the published change fails within this time, as in 10m.")
+  @Nullable String bake;
+
+  boolean isAnySet() {
+    return Stream.of(failures, service, untried, metricUrl, metricQuery, metricMax, bake)
+        .anyMatch(Objects::nonNull);
+  }
+
+  ApiRequest applyTo(ApiRequest request) {
+    return request
+        .param("failures", failures)
+        .param("service", service)
+        .param("untried", untried)
+        .param("metricUrl", metricUrl)
+        .param("metricQuery", metricQuery)
+        .param("metricMax", metricMax)
+        .param("bake", bake);
+  }
+}

@@ -1,0 +1,82 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.Roster;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.ReplicatedStore;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Gives the free seats of a {@link Roster} to processes as they start. A seat is taken through the
+ * log before the process gets its configuration, so that of many that start at once, on any nodes,
+ * only as many as there are seats get the canary.
+ */
+@Singleton
+public class CanarySeats {
+  private static final int ATTEMPTS_MAX = 4;
+
+  /** Without a quorum, a process starts on the published configuration after this delay. */
+  private static final long TIMEOUT_MILLIS = 1_000;
+
+  private final ReplicatedStore store;
+
+  public CanarySeats(ReplicatedStore store) {
+    this.store = store;
+  }
+
+  /**
+   * Makes a starting process a canary of each rollout that waits for one. The result never fails,
+   * and is already complete if there is no such rollout.
+   *
+   * @param mayRead tests an item. A caller that cannot be served the canary must not hold it up
+   */
+  public CompletableFuture<?> offer(
+      Identity process, ClientSpec request, Predicate<String> mayRead) {
+    return attempt(process, request, mayRead, ATTEMPTS_MAX);
+  }
+
+  private CompletableFuture<?> attempt(
+      Identity process, ClientSpec request, Predicate<String> mayRead, int attemptsLeft) {
+    List<Guard> guards = new ArrayList<>();
+    List<Change> changes = new ArrayList<>();
+    for (ChangeRollout rollout : ChangeRollout.list(store.local(), request.namespace())) {
+      Roster roster = rollout.first().roster();
+      if (roster.seats().isEmpty()
+          || rollout.first().isHalted()
+          || !rollout.plan().audience().admits(process.labels())) {
+        continue;
+      }
+      Cohort cohort =
+          Cohort.ofProfiles(request.app(), request.profiles(), process.kind() == Kind.READS_ONCE);
+      Roster taken = roster.withStart(process.client(), cohort, store.clock().millis());
+      if (taken != null && rollout.itemNames().stream().anyMatch(mayRead)) {
+        guards.add(rollout.unchanged());
+        changes.addAll(rollout.setRoster(taken));
+      }
+    }
+    if (changes.isEmpty() || attemptsLeft == 0) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return store
+        .submit(new Command.Transact(guards, changes))
+        .thenCompose(
+            reply ->
+                reply instanceof Reply.Done
+                    ? CompletableFuture.completedFuture(true)
+                    : attempt(process, request, mayRead, attemptsLeft - 1).thenApply(done -> true))
+        .exceptionally(failure -> false)
+        .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+  }
+}

@@ -1,0 +1,146 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.controller.Findings.CohortFindings;
+import dev.muster.config.controller.Findings.Observed;
+import dev.muster.config.controller.Findings.Standing;
+import dev.muster.config.controller.Member.Condition;
+import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Roster;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Selects the canaries of a step: its share of each cohort's running processes, at least one, and
+ * below 100 percent never all of several. A pure function, which keeps earlier choices.
+ */
+final class CanarySelection {
+  private final RolloutPlan plan;
+  private final Roster before;
+  private final long nowMillis;
+  private final Comparator<Observed> bestFirst;
+  private final SortedMap<String, Roster.Entry> canaries = new TreeMap<>();
+  private final SortedMap<Cohort, Integer> seats = new TreeMap<>();
+
+  private CanarySelection(RolloutPlan plan, Roster before, long seed, long nowMillis) {
+    this.plan = plan;
+    this.before = before;
+    this.nowMillis = nowMillis;
+    // A new process comes first, because a deployment is about to replace the old ones.
+    this.bestFirst =
+        Comparator.comparing(Observed::isUnreachable)
+            .thenComparing(each -> each.member().condition().compareTo(Condition.HEALTHY) > 0)
+            .thenComparing(each -> !each.isNew())
+            .thenComparingInt(each -> Audience.bucket(each.member().client(), seed))
+            .thenComparing(each -> each.member().client());
+  }
+
+  /** Returns the roster that replaces {@code before}. */
+  static Roster next(
+      RolloutPlan plan, Roster before, Findings findings, long seed, long nowMillis) {
+    if (!plan.hasSteps() || plan.audience().percent() == 0) {
+      return Roster.EMPTY;
+    }
+    var selection = new CanarySelection(plan, before, seed, nowMillis);
+    // A rollout that selects by a hash keeps its clients, unless its promotion lacks a canary.
+    boolean isStuck = plan.promotesNext() && findings.stepMillis() >= plan.stepMillis();
+    if (plan.isCounted() || isStuck || !before.equals(Roster.EMPTY)) {
+      findings.cohorts().forEach(selection::select);
+    }
+    return new Roster(selection.canaries, selection.seats);
+  }
+
+  private void select(CohortFindings cohort) {
+    List<Observed> pool = new ArrayList<>();
+    for (Observed process : cohort.processes()) {
+      if (process.standing() == Standing.LEAVING || process.standing() == Standing.FAILED) {
+        keepIfListed(
+            process); // Its configuration should not change again, but it needs a successor.
+      } else if (process.member().isEligible() || process.member().isCanary()) {
+        pool.add(process);
+      }
+    }
+    if (pool.isEmpty() && !cohort.processes().isEmpty() && !plan.audience().admitsAll()) {
+      return;
+    }
+    int quota = share(pool.size(), RoundingMode.FLOOR);
+    List<Observed> chosen =
+        new ArrayList<>(
+            pool.stream().filter(each -> each.member().isCanary() && !isListed(each)).toList());
+    List<Observed> candidates =
+        pool.stream()
+            .filter(each -> !each.member().isCanary() && !each.member().readsOnce())
+            .sorted(bestFirst)
+            .toList();
+    boolean hasSubstitute = !candidates.isEmpty() && !candidates.get(0).isUnreachable();
+    for (Observed process :
+        pool.stream()
+            .filter(this::isListed)
+            .sorted(Comparator.comparing(Observed::standing))
+            .toList()) {
+      if (stays(process, chosen.size(), pool.size(), hasSubstitute)) {
+        keepIfListed(process);
+        chosen.add(process);
+      }
+    }
+    if (cohort.isLosingCanaries()) {
+      return;
+    }
+    int freeSeats =
+        quota - (int) chosen.stream().filter(each -> each.standing().isActive()).count();
+    if (cohort.needsStart() && freeSeats > 0 && hasRoom(chosen.size())) {
+      seats.put(cohort.cohort(), freeSeats);
+    }
+    for (Observed candidate : candidates) {
+      if (chosen.size() < quota && hasRoom(chosen.size())) {
+        canaries.put(candidate.member().client(), new Roster.Entry(nowMillis, null));
+        chosen.add(candidate);
+      }
+    }
+  }
+
+  /** Returns whether a canary is kept, given how many better ones its cohort has. */
+  private boolean stays(Observed process, int better, int running, boolean hasSubstitute) {
+    return switch (process.standing()) {
+      case SETTLING, STARTING -> true; // Dropping it would hide its failure.
+      // Rounding up keeps a canary while a deployment changes the number of processes.
+      case TRYING -> process.member().readsOnce() || better < share(running, RoundingMode.CEILING);
+      case SILENT ->
+          !(process.isUnreachable() && hasSubstitute)
+              && better < share(running, RoundingMode.FLOOR);
+      default -> better < share(running, RoundingMode.FLOOR);
+    };
+  }
+
+  private int share(int running, RoundingMode rounding) {
+    int percent = plan.audience().percent();
+    int share = (running * percent + (rounding == RoundingMode.CEILING ? 99 : 0)) / 100;
+    return plan.isCounted()
+        ? Math.max(1, Math.min(share, percent < 100 ? running - 1 : running))
+        : 1;
+  }
+
+  /** Every cohort gets its first canary, however many the others have. */
+  private boolean hasRoom(int chosen) {
+    return chosen == 0
+        || Math.max(canaries.size(), before.canaries().size()) < ConfigLimits.ROLLOUT_CANARIES_MAX;
+  }
+
+  private boolean isListed(Observed process) {
+    return before.canaries().containsKey(process.member().client());
+  }
+
+  private void keepIfListed(Observed process) {
+    String client = process.member().client();
+    Roster.Entry entry = before.canaries().get(client);
+    if (entry != null) {
+      canaries.put(client, entry);
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Cohort;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What the replicated state shows about a {@link Trial}.
+ *
+ * @param members including those that have recently ended
+ * @param rejections the failures that clients have reported, by item and client
+ * @param applications the changed items of each application that is known to read any
+ */
+record Evidence(
+    List<Member> members,
+    List<Failure> rejections,
+    SortedMap<String, SortedSet<String>> applications) {
+
+  /** Returns the failures that clients have reported. Reads only their records. */
+  static List<Failure> rejections(State state, ChangeRollout rollout) {
+    SortedMap<String, Long> revisions = new TreeMap<>();
+    rollout.items().forEach(part -> revisions.put(part.item(), part.revision()));
+    return rejections(state, rollout.namespace(), revisions);
+  }
+
+  static List<Failure> rejections(
+      State state, String namespace, SortedMap<String, Long> revisions) {
+    List<Failure> failures = new ArrayList<>();
+    revisions.forEach(
+        (item, revision) ->
+            Deliveries.failures(state, namespace, item, revision)
+                .forEach(each -> failures.add(Failure.rejection(each, item))));
+    return failures;
+  }
+
+  /** Returns the applications none of whose processes, or not all of whose cohorts, are tried. */
+  SortedSet<String> untried(Set<Cohort> tried) {
+    SortedSet<String> names = new TreeSet<>(applications.keySet());
+    tried.forEach(cohort -> names.remove(cohort.application()));
+    members.stream()
+        .filter(member -> !member.isEnded() && !tried.contains(member.cohort()))
+        .forEach(member -> names.add(member.cohort().application()));
+    return names;
+  }
+}

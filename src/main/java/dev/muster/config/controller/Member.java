@@ -1,0 +1,78 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.rollout.Cohort;
+import java.util.List;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the replicated state shows about one process that a change affects.
+ *
+ * @param client its name or, for an instance without a known client, the instance's id
+ * @param items the changed items that it reads
+ * @param isCanary whether it is served the change, or runs it
+ * @param isEligible whether the plan's selector lets a step select it
+ * @param readsOnce whether it loads its configuration only when it starts
+ * @param startMillis when it started with the change, or null if it ran before it got it
+ * @param result the worst that is recorded for its items, or null
+ */
+record Member(
+    String client,
+    Cohort cohort,
+    SortedSet<String> items,
+    boolean isCanary,
+    boolean isEligible,
+    boolean readsOnce,
+    @Nullable Long startMillis,
+    @Nullable Result result,
+    Use use,
+    Condition condition,
+    boolean isEnded,
+    String address,
+    List<RegisteredInstance> instances) {
+
+  /** What it has made of the change. */
+  enum Use {
+    NONE,
+    /** It has received the change, and its report is outstanding. */
+    UNCONFIRMED,
+    NEEDS_RESTART,
+    /** It has applied the change or, if it cannot report, received it. */
+    RECEIVED,
+    APPLIED,
+    REJECTED;
+
+    boolean isInUse() {
+      return this == RECEIVED || this == APPLIED;
+    }
+  }
+
+  /** The state of its instances, from best to worst. */
+  enum Condition {
+    UNREGISTERED,
+    HEALTHY,
+    /** It was critical before it got the change, which may be the cure. */
+    ALREADY_CRITICAL,
+    /** It is being shut down in an orderly way. */
+    DRAINED,
+    /** It has been critical for so short a time that it may recover. */
+    SETTLING,
+    CRITICAL
+  }
+
+  boolean isRegistered() {
+    return condition != Condition.UNREGISTERED;
+  }
+
+  /** Returns whether an instance has stopped sending heartbeats without deregistering. */
+  boolean isLeaseExpired() {
+    return instances.stream().anyMatch(each -> each.isLeaseExpired() && !each.isDrained());
+  }
+
+  /** Returns the name by which operators know it. */
+  String name() {
+    return instances.size() == 1 ? instances.get(0).id() : client;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Roster;
+import dev.muster.store.core.State;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change that processes are trying: a canary, or a published change during its bake time.
+ *
+ * @param revisions the revision that delivers each item
+ * @param sinceMillis when those revisions were written
+ * @param additions the items that processes do not have until they get the change
+ * @param rollout null if the change is published
+ */
+record Trial(
+    String namespace,
+    RolloutPlan plan,
+    SortedMap<String, Long> revisions,
+    long sinceMillis,
+    Set<String> additions,
+    Set<String> deletions,
+    @Nullable ChangeRollout rollout) {
+
+  static Trial of(State state, ChangeRollout rollout) {
+    SortedMap<String, Long> revisions = new TreeMap<>();
+    Set<String> additions = new HashSet<>();
+    Set<String> deletions = new HashSet<>();
+    for (Rollout part : rollout.items()) {
+      revisions.put(part.item(), part.revision());
+      if (part.isDeletion()) {
+        deletions.add(part.item());
+      } else if (Configs.find(state, rollout.namespace(), part.item()) == null) {
+        additions.add(part.item());
+      }
+    }
+    long sinceMillis = rollout.first().content().stat().modifiedMillis();
+    return new Trial(
+        rollout.namespace(), rollout.plan(), revisions, sinceMillis, additions, deletions, rollout);
+  }
+
+  /** Returns the trial of the releases that one revision has created, by item. */
+  static Trial of(String namespace, RolloutPlan plan, Map<String, Release> releases) {
+    SortedMap<String, Long> revisions = new TreeMap<>();
+    Set<String> deletions = new HashSet<>();
+    releases.forEach(
+        (item, release) -> {
+          revisions.put(item, release.revision());
+          if (release.action() == Releases.Action.DELETED) {
+            deletions.add(item);
+          }
+        });
+    long sinceMillis = releases.values().iterator().next().millis();
+    return new Trial(namespace, plan, revisions, sinceMillis, Set.of(), deletions, null);
+  }
+
+  SortedSet<String> items() {
+    return new TreeSet<>(revisions.keySet());
+  }
+
+  long revision() {
+    return revisions.values().iterator().next();
+  }
+
+  Roster roster() {
+    return rollout == null ? Roster.EMPTY : rollout.first().roster();
+  }
+
+  /** Returns whether a client is served the change. */
+  boolean targets(Recipient recipient) {
+    return rollout == null || rollout.first().evaluate(recipient).isTargeted();
+  }
+
+  /** Returns the applications that read each item. May parse items. */
+  Map<String, Set<String>> readers(State state) {
+    Map<String, Set<String>> stored = rollout == null ? Map.of() : rollout.applications().readers();
+    if (!stored.isEmpty()) {
+      return stored;
+    }
+    ApplicationIndex index = ApplicationIndex.of(state, namespace);
+    return revisions.keySet().stream().collect(Collectors.toMap(item -> item, index::readers));
+  }
+}

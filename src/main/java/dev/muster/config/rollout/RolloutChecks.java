@@ -1,0 +1,75 @@
+package dev.muster.config.rollout;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.store.core.Limits;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+
+/**
+ * What a rollout asks of its canaries, apart from their reports and their health. Immutable.
+ *
+ * @param publishesUntried whether to go on without the applications that do not use the canary yet
+ * @param bakeMillis how long after its publication a change is rolled back if it fails; 0 for never
+ */
+public record RolloutChecks(
+    boolean publishesUntried, @Nullable MetricCheck metric, long bakeMillis) {
+  public static final RolloutChecks NONE = new RolloutChecks(false, null, 0);
+
+  private static final String UNTRIED = "untried";
+  private static final String METRIC_URL = "metric-url";
+  private static final String METRIC_QUERY = "metric-query";
+  private static final String METRIC_MAX = "metric-max";
+  private static final String BAKE = "bake";
+
+  public RolloutChecks {
+    Limits.requireBetween(
+        "rollout.bake", bakeMillis, 0, ConfigLimits.ROLLOUT_BAKE_MILLIS_MAX, "ms");
+  }
+
+  /**
+   * Parses the setting {@code untried}, and returns whether it is {@code publish}.
+   *
+   * @throws IllegalArgumentException if it is invalid
+   */
+  public static boolean parseUntried(String text) {
+    if (!text.equals("publish") && !text.equals("wait")) {
+      throw new IllegalArgumentException("Use 'wait' or 'publish'.");
+    }
+    return text.equals("publish");
+  }
+
+  /** Returns the setting {@code untried}, or null for its default. */
+  public @Nullable String untried() {
+    return publishesUntried ? "publish" : null;
+  }
+
+  /** Returns the bake time as users write it, or null if there is none. */
+  public @Nullable String bake() {
+    return bakeMillis == 0 ? null : RolloutSteps.formatDuration(bakeMillis);
+  }
+
+  static RolloutChecks of(PSortedMap<String, String> attributes) {
+    String url = attributes.get(METRIC_URL);
+    return new RolloutChecks(
+        attributes.containsKey(UNTRIED),
+        url == null
+            ? null
+            : new MetricCheck(
+                url,
+                attributes.getOrDefault(METRIC_QUERY, ""),
+                Double.parseDouble(attributes.getOrDefault(METRIC_MAX, "0"))),
+        Long.parseLong(attributes.getOrDefault(BAKE, "0")));
+  }
+
+  PSortedMap<String, String> addTo(PSortedMap<String, String> attributes) {
+    PSortedMap<String, String> all =
+        publishesUntried ? attributes.plus(UNTRIED, "publish") : attributes;
+    if (metric != null) {
+      all =
+          all.plus(METRIC_URL, metric.url())
+              .plus(METRIC_QUERY, metric.query())
+              .plus(METRIC_MAX, Double.toString(metric.max()));
+    }
+    return bakeMillis == 0 ? all : all.plus(BAKE, Long.toString(bakeMillis));
+  }
+}

@@ -1,0 +1,88 @@
+package dev.muster.config.rollout;
+
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * What outlasts a rollout: its plan, if that has a bake time, and the applications that did not try
+ * it. The transaction that ends the rollout creates these notes, so they have the same revision as
+ * its releases. They are at {@code /muster/rollout-notes/{namespace}}, and expire.
+ */
+public final class RolloutNotes {
+  private static final Path ALL = Path.of("/muster/rollout-notes");
+  private static final long RETENTION_MILLIS = TimeUnit.DAYS.toMillis(7);
+  private static final int APPLICATIONS_MAX = 100;
+
+  private RolloutNotes() {}
+
+  static List<Change> ofPlan(String namespace, RolloutPlan plan) {
+    return create(namespace, "", plan.addTo(TreePMap.empty()));
+  }
+
+  /** Returns the changes that note the applications that a promotion has passed over. */
+  public static List<Change> ofUntried(String namespace, Collection<String> applications) {
+    String lines = applications.stream().limit(APPLICATIONS_MAX).collect(Collectors.joining("\n"));
+    return applications.isEmpty() ? List.of() : create(namespace, lines, TreePMap.empty());
+  }
+
+  private static List<Change> create(
+      String namespace, String data, PSortedMap<String, String> attributes) {
+    Path folder = ALL.child(namespace);
+    var lifetime = new NodeLifetime.Ttl(RETENTION_MILLIS);
+    return List.of(
+        new Change.Ensure(folder, NodeLifetime.container()),
+        new Change.Create(folder.child("n"), Bytes.utf8(data), attributes, lifetime, true));
+  }
+
+  /** Returns the applications that had not tried the rollout that a revision promoted. */
+  public static List<String> untried(State state, String namespace, long revision) {
+    return notes(state, namespace, revision).flatMap(note -> note.data().utf8().lines()).toList();
+  }
+
+  /**
+   * Returns the plan whose bake time applies to the releases of a revision, or null. It is that of
+   * their rollout, or else the namespace's default if that was set before them.
+   */
+  public static @Nullable RolloutPlan bakePlan(State state, String namespace, long revision) {
+    Node settings = NamespaceNodes.find(state, namespace);
+    RolloutPlan fallback =
+        settings != null && settings.stat().modifiedRevision() < revision
+            ? DefaultRollout.setting(settings)
+            : null;
+    return Stream.concat(
+            notes(state, namespace, revision).map(note -> RolloutPlan.find(note.attributes())),
+            Stream.of(fallback))
+        .filter(plan -> plan != null && plan.checks().bakeMillis() > 0)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns false if no release of a namespace has a {@link #bakePlan}. */
+  public static boolean mayBake(State state, String namespace) {
+    RolloutPlan setting = DefaultRollout.setting(NamespaceNodes.find(state, namespace));
+    return (setting != null && setting.checks().bakeMillis() > 0)
+        || notes(state, namespace).anyMatch(note -> !note.attributes().isEmpty());
+  }
+
+  private static Stream<Node> notes(State state, String namespace, long revision) {
+    return notes(state, namespace).filter(note -> note.stat().createdRevision() == revision);
+  }
+
+  private static Stream<Node> notes(State state, String namespace) {
+    Node folder = state.tree().find(ALL.child(namespace));
+    return folder == null ? Stream.empty() : folder.children().values().stream();
+  }
+}

@@ -1,0 +1,48 @@
+package dev.muster.config.application.process;
+
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** A node's recorder of processes and the leader's reaper, which run only when a test says so. */
+public final class ManualProcesses {
+  private final ProcessRecorder recorder;
+  private final ProcessReaper reaper;
+  private Collection<String> watching = List.of();
+
+  public ManualProcesses(ReplicatedStore store) {
+    this.recorder = new ProcessRecorder(store);
+    this.reaper = new ProcessReaper(store, new RegisteredInstances(), this::presence);
+  }
+
+  public void begin(LeaderTerm term) {
+    reaper.begin(term);
+  }
+
+  public void record(String namespace, Identity identity, Reading reading) {
+    recorder.record(namespace, identity, reading, true);
+  }
+
+  public void flush() {
+    recorder.flush().join();
+  }
+
+  /** Runs a round of the reaper, in which the given clients have a waiting request. */
+  public void reap(long termMillis, Collection<String> connected) {
+    watching = connected;
+    reaper.runRound(termMillis).join();
+  }
+
+  private CompletableFuture<Presence> presence() {
+    Set<Integer> hashes = new HashSet<>();
+    recorder.takeHeard().forEach(name -> hashes.add(name.hashCode()));
+    watching.forEach(name -> hashes.add(name.hashCode()));
+    return CompletableFuture.completedFuture(new Presence(hashes, true));
+  }
+}

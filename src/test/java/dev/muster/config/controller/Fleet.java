@@ -1,0 +1,419 @@
+package dev.muster.config.controller;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.muster.config.WriteResult;
+import dev.muster.config.application.process.ManualProcesses;
+import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.application.process.Reading;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.change.RolloutWriter;
+import dev.muster.config.change.request.ChangeRequests;
+import dev.muster.config.change.request.ChangeRequests.Actor;
+import dev.muster.config.change.request.Proposal;
+import dev.muster.config.controller.Pod.Effect;
+import dev.muster.config.controller.Pod.Style;
+import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.history.Retention;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.item.Publication;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
+import dev.muster.discovery.Registrant;
+import dev.muster.discovery.instance.Health;
+import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.StatusWording;
+import dev.muster.discovery.registration.Registration;
+import dev.muster.format.selector.Selector;
+import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.write.Precondition;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * Simulated {@link Pod}s around the real store, recorders and leader tasks, with an injected clock.
+ */
+final class Fleet implements AutoCloseable {
+  static final String NS = "shop";
+  static final Precondition NONE = new Precondition.None();
+
+  /** The time between two rounds of the leader. */
+  private final long tickMillis;
+
+  private long now = 1_000_000;
+  private long termMillis;
+  private int podNumber;
+  private int version;
+
+  final LocalStore store = new LocalStore(() -> now, Runnable::run);
+  final List<Pod> pods = new ArrayList<>();
+
+  /** The pods that have run a canary, or have tried to start with one. */
+  final Set<Pod> exposed = new LinkedHashSet<>();
+
+  final List<String> queries = new ArrayList<>();
+  final AutomaticRollback rollbacks = new AutomaticRollback(store, new Secrets(MasterKeys.NONE));
+
+  /** By default, the error rate is 1 if the query selects a pod that has errors. */
+  MetricSource prometheus =
+      (url, query) ->
+          CompletableFuture.completedFuture(
+              OptionalDouble.of(
+                  pods.stream()
+                          .anyMatch(
+                              pod ->
+                                  pod.effects.contains(Effect.ERRORS)
+                                      && query.replace("\\", "").contains(pod.address + ":80"))
+                      ? 1
+                      : 0));
+
+  private final ManualProcesses processes = new ManualProcesses(store);
+  private final CanarySeats seats = new CanarySeats(store);
+  private final DeliveryRecorder deliveries =
+      new DeliveryRecorder(
+          store,
+          "here",
+          () -> now,
+          (task, delay) -> task.run(),
+          () -> {},
+          DeliveryRecorder.FailureHandler.NONE);
+  private final RolloutProgress rollouts =
+      new RolloutProgress(
+          store, new RegisteredInstances(), () -> now, event -> {}, this::query, Runnable::run);
+  private final BakeMonitor bakes =
+      new BakeMonitor(store, new RegisteredInstances(), this::query, rollbacks, Runnable::run);
+  private final List<LeaderTask> tasks = List.of(rollouts, bakes);
+
+  /** Creates a cluster that has all features but the given ones. */
+  Fleet(long tickMillis, Feature... missing) {
+    this.tickMillis = tickMillis;
+    Stream.of(Feature.values())
+        .filter(each -> !List.of(missing).contains(each))
+        .forEach(this::enable);
+    new Namespaces(store).put(NS, "", NONE).join();
+    electLeader();
+    publish("application.yml", Effect.GOOD);
+  }
+
+  void enable(Feature feature) {
+    store.submitFromOtherNode(new Command.EnableFeature(feature));
+  }
+
+  private CompletableFuture<OptionalDouble> query(String url, String query) {
+    queries.add(query);
+    return prometheus.query(url, query);
+  }
+
+  void electLeader() {
+    var term = new LeaderTerm(put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty()));
+    termMillis = 0;
+    processes.begin(term);
+    tasks.forEach(task -> task.begin(term));
+  }
+
+  static RolloutPlan plan(String steps) {
+    return RolloutPlan.of(RolloutSteps.parse(steps), Selector.all(), 0);
+  }
+
+  private Content content(Effect effect) {
+    return new Content(
+        "application/yaml", Bytes.utf8("effect: " + effect + "\nversion: " + ++version));
+  }
+
+  /** Publishes an item directly, and returns the revision. */
+  long publish(String item, Effect effect) {
+    now++;
+    Content content = content(effect);
+    WriteResult result =
+        new ItemWriter(store)
+            .put(NS, item, content.type(), content.data(), Publication.ANONYMOUS, NONE)
+            .join();
+    return assertInstanceOf(WriteResult.Written.class, result).revision();
+  }
+
+  /**
+   * Starts the rollout of a change request that gives items an effect, or deletes them for null.
+   */
+  long commit(RolloutPlan plan, @Nullable Effect effect, String... items) {
+    now++;
+    var requests = new ChangeRequests(store, new Secrets(MasterKeys.NONE));
+    List<Proposal> proposals =
+        Stream.of(items)
+            .map(
+                item ->
+                    new Proposal(
+                        item,
+                        effect == null ? null : content(effect),
+                        MetadataChange.NONE,
+                        null,
+                        plan))
+            .toList();
+    WriteResult created = requests.create(NS, proposals, "ann", Publication.ANONYMOUS).join();
+    long number =
+        assertInstanceOf(WriteResult.RequestUpdated.class, created, created::toString).number();
+    WriteResult published = requests.publish(NS, number, new Actor("ann", any -> {}), null).join();
+    assertInstanceOf(WriteResult.RequestUpdated.class, published, published::toString);
+    exposed.clear();
+    return number;
+  }
+
+  /** Returns the only rollout, or null if it has ended. */
+  @Nullable ChangeRollout rollout() {
+    return ChangeRollout.list(store.local(), NS).stream().findFirst().orElse(null);
+  }
+
+  /** Returns {@code published}, or the rollout's status and its reason or else its percentage. */
+  String outcome() {
+    ChangeRollout rollout = rollout();
+    if (rollout == null) {
+      return "published";
+    }
+    RolloutPlan plan = rollout.plan();
+    return plan.status().text()
+        + ": "
+        + (plan.reason().isEmpty() ? plan.audience().percent() + "%" : plan.reason());
+  }
+
+  void update(UnaryOperator<RolloutPlan> change) {
+    WriteResult result =
+        new RolloutWriter(store).updatePlan(NS, rollout().first().item(), change, NONE).join();
+    assertInstanceOf(WriteResult.Written.class, result, result::toString);
+  }
+
+  void abort() {
+    new RolloutWriter(store)
+        .abort(NS, rollout().first().item(), Publication.ANONYMOUS, NONE)
+        .join();
+  }
+
+  void configure(ChangeRule.Update rule, @Nullable RolloutPlan rollout) {
+    var update =
+        new Namespaces.NamespaceUpdate(
+            null, Retention.Update.NONE, null, NamespaceQuota.Update.NONE, rule, null, rollout);
+    assertInstanceOf(WriteResult.Written.class, new Namespaces(store).put(NS, update, NONE).join());
+  }
+
+  /** Starts an application's processes in the profile {@code prod}. */
+  List<Pod> deploy(String application, Style style, int count) {
+    if (Configs.find(store.local(), NS, application + ".yml") == null) {
+      publish(application + ".yml", Effect.GOOD);
+    }
+    return Stream.generate(() -> start(application, "prod", style, Map.of())).limit(count).toList();
+  }
+
+  Pod start(String application, String profile, Style style, Map<String, String> labels) {
+    return start(new Pod(application, profile, style, podNumber++, labels));
+  }
+
+  /** Starts a process, which may have run before under the same name. */
+  Pod start(Pod pod) {
+    seats.offer(pod.identity, pod.spec(), item -> true).join();
+    pod.isUp = false;
+    pod.revisions = new TreeMap<>();
+    pods.add(pod);
+    load(pod);
+    return pod;
+  }
+
+  /** Replaces a process with one that has a new name, as a deployment does. */
+  Pod redeploy(Pod pod) {
+    stop(pod);
+    return start(pod.application, pod.profile, pod.style, pod.identity.labels());
+  }
+
+  void stop(Pod pod) {
+    pods.remove(pod);
+    if (store.local().tree().find(pod.instance().path()) != null) {
+      submit(new Change.Delete(pod.instance().path()));
+    }
+  }
+
+  /** Ends a process without a deregistration. Its lease expires at once. */
+  void kill(Pod pod) {
+    pods.remove(pod);
+    register(pod, InstanceStatus.LEASE, Health.CRITICAL);
+  }
+
+  void setHealth(Pod pod, Health health) {
+    register(pod, InstanceStatus.HEARTBEAT, health);
+  }
+
+  private void register(Pod pod, String component, Health health) {
+    Node before = store.local().tree().find(pod.instance().path());
+    if (pod.style != Style.JOB && (before == null || InstanceStatus.health(before) != health)) {
+      var status =
+          InstanceStatus.none()
+              .withComponentHealth(
+                  component,
+                  health,
+                  component.equals(InstanceStatus.LEASE) ? StatusWording.LEASE_EXPIRED : "",
+                  now);
+      var registrant =
+          new Registrant("rest", null, null, pod.style == Style.OWN ? pod.client() : null);
+      put(
+          pod.instance().path(),
+          Registration.of(pod.address, 80).encode(),
+          registrant.writeTo(status.attributes(), store.local()));
+    }
+  }
+
+  List<Pod> canaries() {
+    return pods.stream().filter(pod -> pod.hasCanary).toList();
+  }
+
+  /** Lets time pass, in which processes watch and the leader works. */
+  void run(long millis) {
+    for (long left = millis; left > 0; left -= tickMillis) {
+      now += tickMillis;
+      termMillis += tickMillis;
+      processes.flush();
+      processes.reap(
+          termMillis,
+          pods.stream().filter(pod -> pod.style != Style.READS_ONCE).map(Pod::client).toList());
+      tasks.forEach(task -> task.tick(termMillis));
+      awaitWorkers();
+      for (Pod pod : List.copyOf(pods)) {
+        if (pod.style != Style.READS_ONCE) {
+          load(pod);
+        }
+      }
+    }
+  }
+
+  /** Lets time pass in which the leader's requests get no response. */
+  void runWithoutQuorum(long millis) {
+    store.stall();
+    for (long left = millis; left > 0; left -= tickMillis) {
+      now += tickMillis;
+      termMillis += tickMillis;
+      tasks.forEach(task -> task.tick(termMillis));
+    }
+    store.resume();
+  }
+
+  /** Promotions and rollbacks are planned on workers. Simulated time must not pass meanwhile. */
+  private void awaitWorkers() {
+    rollouts.round().join();
+    bakes.round().join();
+  }
+
+  /** Gives a process what it is served now, if that has changed, and lets it react. */
+  private void load(Pod pod) {
+    State state = store.local();
+    var recipient = new Recipient(pod.client(), pod.address, pod.identity.labels());
+    SortedMap<String, Long> revisions = new TreeMap<>();
+    Set<Effect> effects = EnumSet.noneOf(Effect.class);
+    boolean hasCanary = false;
+    for (String item : pod.items()) {
+      Node published = Configs.find(state, NS, item);
+      Node served = Rollouts.select(state, NS, item, published, recipient);
+      hasCanary |= served != published;
+      if (served != null) {
+        revisions.put(item, served.stat().modifiedRevision());
+        if (!pod.isUp || !revisions.get(item).equals(pod.revisions.get(item))) {
+          effects.add(Effect.valueOf(served.data().utf8().split("\\s")[1]));
+        }
+      }
+    }
+    if (revisions.equals(pod.revisions)) {
+      return;
+    }
+    Map<String, Long> news = new TreeMap<>(revisions);
+    news.entrySet().removeAll(pod.revisions.entrySet());
+    pod.revisions = revisions;
+    pod.hasCanary = hasCanary;
+    pod.effects = effects;
+    processes.record(NS, pod.identity, Reading.ofEffective(pod.spec(), revisions));
+    news.forEach((item, revision) -> deliveries.recordSent(NS, item, pod.client(), 0, revision));
+    react(pod, news);
+  }
+
+  private void react(Pod pod, Map<String, Long> news) {
+    boolean reports = pod.style.kind == Kind.OWN;
+    boolean isPutOff =
+        pod.isUp
+            && (pod.effects.contains(Effect.RESTART)
+                || pod.effects.contains(Effect.CRASH_AT_START));
+    if (pod.hasCanary && !isPutOff) {
+      exposed.add(pod);
+    }
+    if (!pod.isUp
+        && (pod.effects.contains(Effect.CRASH_AT_START)
+            || (!reports && pod.effects.contains(Effect.WRONG_TYPE)))) {
+      pods.remove(pod); // It leaves no report, like a Quarkus or Spring Cloud Config application.
+      return;
+    }
+    pod.isUp = true;
+    if (reports) {
+      String failure = pod.effects.contains(Effect.WRONG_TYPE) ? "not a number" : null;
+      news.forEach(
+          (item, revision) ->
+              (isPutOff
+                      ? deliveries.recordNeedsRestart(NS, item, pod.client(), revision)
+                      : deliveries.recordReport(NS, item, pod.client(), revision, failure))
+                  .join());
+    }
+    setHealth(pod, pod.effects.contains(Effect.WRONG_PASSWORD) ? Health.CRITICAL : Health.PASSING);
+    if (pod.effects.contains(Effect.KILLS)) {
+      kill(pod);
+    }
+  }
+
+  /** Stops the processes whose configuration makes them exit, and returns them. */
+  List<Pod> stopExiting() {
+    List<Pod> exiting = pods.stream().filter(pod -> pod.effects.contains(Effect.EXITS)).toList();
+    exiting.forEach(this::stop);
+    return exiting;
+  }
+
+  long put(Path path, Bytes data, PSortedMap<String, String> attributes) {
+    return submit(
+        new Change.Ensure(path.parent(), NodeLifetime.persistent()),
+        new Change.Put(path, data, attributes));
+  }
+
+  private long submit(Change... changes) {
+    Reply reply = store.submit(new Command.Transact(List.of(), List.of(changes))).join();
+    return assertInstanceOf(Reply.Done.class, reply).revision();
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

@@ -1,0 +1,85 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.discovery.instance.InstanceKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A simulated process, which reads {@code application.yml} and its application's own file. */
+final class Pod {
+  /** How a process reads and reports. */
+  enum Style {
+    /** Like the starter and the extension: it watches, reports and registers. */
+    OWN(Kind.OWN),
+    /** Like a Nacos client: it watches and registers, but cannot report. */
+    WATCHER(Kind.FOREIGN),
+    /** Like a Spring Cloud Config client: it reads when it starts, and then registers. */
+    READS_ONCE(Kind.READS_ONCE),
+    /** One of Muster's own clients that does not register. */
+    JOB(Kind.OWN);
+
+    final Kind kind;
+
+    Style(Kind kind) {
+      this.kind = kind;
+    }
+  }
+
+  /** What a configuration does to a process. A file names it in its key {@code effect}. */
+  enum Effect {
+    GOOD,
+    /** Good, but used only after a restart. */
+    RESTART,
+    WRONG_TYPE,
+    WRONG_PASSWORD,
+    CRASH_AT_START,
+    /** The process dies without deregistering. */
+    KILLS,
+    /** The process exits in an orderly way. */
+    EXITS,
+    ERRORS
+  }
+
+  final String application;
+  final String profile;
+  final Style style;
+  final String address;
+  final Identity identity;
+
+  /** The revisions that it last received, by item. */
+  SortedMap<String, Long> revisions = new TreeMap<>();
+
+  Set<Effect> effects = Set.of();
+  boolean hasCanary;
+  boolean isUp;
+
+  Pod(String application, String profile, Style style, int number, Map<String, String> labels) {
+    this.application = application;
+    this.profile = profile;
+    this.style = style;
+    this.address = "10.0." + number / 250 + "." + (number % 250 + 1);
+    String client = style.kind == Kind.OWN ? "host-" + number + "-5f" : application + "@" + address;
+    this.identity = new Identity(client, application, address, "rest", style.kind, labels);
+  }
+
+  String client() {
+    return identity.client();
+  }
+
+  ClientSpec spec() {
+    return ClientSpec.of(Fleet.NS, application, List.of(profile));
+  }
+
+  List<String> items() {
+    return List.of("application.yml", application + ".yml", application + "-" + profile + ".yml");
+  }
+
+  InstanceKey instance() {
+    return new InstanceKey(Fleet.NS, application, "pod-" + address);
+  }
+}
