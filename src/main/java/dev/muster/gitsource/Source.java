@@ -10,6 +10,8 @@ import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.change.source.PendingChange.Stage;
 import dev.muster.config.history.Origin;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.DefaultRollout;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -112,6 +114,12 @@ public record Source(String namespace, Node node) {
 
   public SourceSettings settings() {
     return definition().settings();
+  }
+
+  /** Returns the rollout of the source's commits, or null if all clients get them at once. */
+  @Nullable RolloutPlan canary(State state) {
+    SourceSettings.Canary own = settings().canary();
+    return DefaultRollout.resolve(state, namespace, own == null ? null : own.toPlan());
   }
 
   /** Returns the revision that last changed the definition. */

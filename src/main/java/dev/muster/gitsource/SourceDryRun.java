@@ -9,6 +9,7 @@ import dev.muster.config.change.request.Submission;
 import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.change.source.PendingChange.Stage;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.TransferException.FileError;
 import dev.muster.error.ErrorCode;
@@ -73,11 +74,11 @@ public class SourceDryRun {
           commitPlan.addTo(SourceProgress.of(state, source), planner, fetch::stepsTo, files);
       Plan plan = commitPlan.plan(planner, PendingChange.merge(backlog.at(Stage.NEW)).items());
       commitPlan.check(plan);
-      SourceSettings.Canary canary = settings.canary();
+      RolloutPlan canary = source.canary(state);
       var route =
           new ChangePipeline.Route(
               ChangePipeline.ReviewMode.AUTO,
-              canary == null || plan.asRollback() != null ? null : canary.toPlan(),
+              canary == null || plan.asRollback() != null ? null : canary,
               CommitPlan.EDITOR,
               0);
       return describe(

@@ -260,8 +260,7 @@ final class SourceSync {
 
     @Override
     public @Nullable RolloutPlan canary(State state) {
-      SourceSettings.Canary canary = atStart.settings().canary();
-      return canary == null ? null : canary.toPlan();
+      return atStart.canary(state);
     }
 
     @Override

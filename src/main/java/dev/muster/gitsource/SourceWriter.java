@@ -6,6 +6,7 @@ import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
 import dev.muster.config.DisplayText;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.label.SharedLabel;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -140,6 +141,9 @@ public class SourceWriter {
           "'exclude', 'pin', 'labels' and 'repositories' need all members of the cluster to be upgraded.");
     }
     SharedLabel.requireNone(state, namespace);
+    if (settings.canary() != null) {
+      DefaultRollout.requireOverrideSupported(state, settings.canary().toPlan());
+    }
     Path path = NamespaceNodes.source(namespace);
     Source before = Source.find(state, namespace);
     List<Guard> guards = new ArrayList<>();

@@ -128,7 +128,9 @@ final class ChangeRulesChecker {
     Set<String> files = differences(published, after);
     for (String file : files) {
       boolean undoesEdit = isRollback && editedByHand.contains(file);
-      if (!isRollback || undoesEdit) {
+      boolean isInNoCommit =
+          commits.stream().noneMatch(commit -> Objects.equals(commit.get(file), after.get(file)));
+      if (isInNoCommit || undoesEdit) {
         editedByHand.add(file);
       }
     }

@@ -22,6 +22,7 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
@@ -306,7 +307,7 @@ final class RegionSync {
 
     @Override
     public @Nullable RolloutPlan canary(State at) {
-      return target.canary();
+      return DefaultRollout.resolve(at, namespace, target.canary());
     }
 
     /** Without a review or canary nothing waits, and one change keeps the order of all writes. */

@@ -83,7 +83,9 @@ public final class RolloutEnd {
   /** Returns the record that a rollout leaves if it ends now. */
   static ChangeRecord describe(State state, ChangeRollout rollout, End end) {
     Rollout first = rollout.first();
-    var canary = new ChangeRecord.Canary(end, first.revision(), rollout.plan().reason(), List.of());
+    var canary =
+        new ChangeRecord.Canary(
+            end, first.revision(), rollout.plan().reason(), List.copyOf(rollout.suspects()));
     return new ChangeRecord(
         origin(state, rollout), first.publication(), first.request(), rollout.itemNames(), canary);
   }

@@ -42,6 +42,12 @@ public enum Feature {
   /** Allows the records of changes, and several changes of one source in progress at once. */
   CHANGE_RECORDS(11),
 
+  /**
+   * Allows rollouts that select their clients from the records of processes, metric checks, bake
+   * times and a namespace's default rollout.
+   */
+  CANARY_EVIDENCE(12),
+
   /** Allows Spring labels that share their files instead of having items of their own. */
   SHARED_LABELS(13),
 

@@ -370,14 +370,6 @@ public class ChangeRequests {
         actor,
         ChangeRequest::canBeRetried,
         (state, request) -> {
-          if (auditEvent != null
-              && request.items().stream().anyMatch(item -> item.plan() != null)) {
-            throw new Rejected(
-                    ErrorCode.INAPPLICABLE_CHANGE,
-                    "A rollout cannot be force-published: the freeze would pause it at its next step."
-                        + " Remove 'rollout' from the change request.")
-                .toException();
-          }
           List<Change> audit =
               auditEvent == null ? List.of() : AuditEvents.record(state, auditEvent);
           return planPublication(
@@ -525,7 +517,13 @@ public class ChangeRequests {
     List<Change> more = new ArrayList<>(request.dropContents(namespace));
     if (canary != null && !plan.changedSteps().isEmpty()) {
       attributes = request.withOutcome(Outcome.ROLLING_OUT);
-      more.add(Rollouts.putPlan(namespace, request.number(), canary, PlanReaders.of(plan)));
+      more.add(
+          Rollouts.putPlan(
+              namespace,
+              request.number(),
+              (reviewStatus == ReviewStatus.FORCED ? canary.withForced() : canary)
+                  .startingIn(state),
+              PlanReaders.of(plan)));
     }
     return planUpdate(namespace, request, attributes, null, ReviewEvent.published(request))
         .with(List.of(), more)

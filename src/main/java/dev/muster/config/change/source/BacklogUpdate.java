@@ -10,6 +10,7 @@ import dev.muster.config.history.Releases.Release;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Resolution;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
@@ -127,7 +128,7 @@ public record BacklogUpdate(
     ChangeRecord.Canary canary = request.endedCanary(state, namespace);
     List<String> suspects = canary == null ? List.of() : canary.suspects();
     return change.withStage(
-        Stage.ABORTED, number, suspects.isEmpty() ? change.suspects() : suspects);
+        Stage.ABORTED, number, change.suspects().isEmpty() ? suspects : change.suspects());
   }
 
   /**
@@ -156,12 +157,16 @@ public record BacklogUpdate(
             change, PendingChange.of(edited, List.of()).withStage(Stage.OVERRIDDEN, 0, List.of()));
   }
 
+  /** Older versions store no suspects with a halt, but the reports name them. */
   private List<String> suspects(List<Rollout> parts) {
-    return parts.stream()
-        .filter(
-            part -> !Deliveries.failures(state, namespace, part.item(), part.revision()).isEmpty())
-        .map(Rollout::item)
-        .toList();
+    List<String> reported =
+        parts.stream()
+            .filter(
+                part ->
+                    !Deliveries.failures(state, namespace, part.item(), part.revision()).isEmpty())
+            .map(Rollout::item)
+            .toList();
+    return reported.isEmpty() ? new ChangeRollout(namespace, parts).suspects() : reported;
   }
 
   private List<Rollout> rollouts(ChangeRequest request) {

@@ -10,6 +10,8 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutNotes;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -29,6 +31,7 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ClusterClock;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -54,11 +57,13 @@ public class ChangeProgressQueries {
       long number,
       String state,
       boolean untried,
+      List<String> untriedApplications,
       @Nullable RolloutSummary rollout,
       List<CanaryApplication> applications,
       List<CanaryFailure> failures,
       @Nullable String why,
       @Nullable Long publishedRevision,
+      @Nullable String bakeEnds,
       boolean rolledBack,
       long revision) {}
 
@@ -82,8 +87,8 @@ public class ChangeProgressQueries {
           application.count(Result.NEEDS_RESTART),
           application.count(Result.FAILED),
           application.instances(),
-          application.health().healthy(),
-          application.health().failed().size());
+          application.healthy(),
+          application.unhealthy());
     }
   }
 
@@ -93,7 +98,10 @@ public class ChangeProgressQueries {
     Path path = ChangeRequest.path(NamespaceChecks.requireName(namespace), number);
     List<Path> canary =
         List.of(
-            Rollouts.path(namespace), Deliveries.of(namespace), NamespaceNodes.services(namespace));
+            Rollouts.path(namespace),
+            Deliveries.of(namespace),
+            NamespaceNodes.services(namespace),
+            NamespaceNodes.processes(namespace));
     var query =
         new StateQuery<ChangeProgress>() {
           @Override
@@ -150,25 +158,28 @@ public class ChangeProgressQueries {
           request.number(),
           wasAborted(state, namespace, request) ? "aborted" : request.state(),
           request.outcome() == Outcome.UNTRIED,
+          RolloutNotes.untried(state, namespace, published),
           null,
           List.of(),
           aborted == null ? List.of() : failures(state, namespace, request, aborted.revision()),
           aborted == null || aborted.reason().isEmpty() ? null : aborted.reason(),
           published == 0 ? null : published,
+          bakeEnd(state, namespace, request),
           request.rollbackRevision(state, namespace) != 0,
           version);
     }
     var rollout = new ChangeRollout(namespace, parts);
+    var progress = CanaryProgress.of(state, rollout, new RegisteredInstances(), clock);
     return new ChangeProgress(
         namespace,
         request.number(),
         rollout.plan().status().text(),
-        !CanaryProgress.wasTried(state, rollout, new RegisteredInstances()),
+        !progress.wasTried(),
+        List.copyOf(progress.untried()),
         RolloutSummary.of(state, rollout.first()),
-        CanaryProgress.of(state, rollout, new RegisteredInstances(), clock).applications().stream()
-            .map(CanaryApplication::of)
-            .toList(),
+        progress.applications().stream().map(CanaryApplication::of).toList(),
         CanaryProgress.failures(state, rollout).stream().limit(FAILURES_MAX).toList(),
+        null,
         null,
         null,
         false,
@@ -186,6 +197,15 @@ public class ChangeProgressQueries {
                     .map(each -> new CanaryFailure(each.client(), item, each.failure())))
         .limit(FAILURES_MAX)
         .toList();
+  }
+
+  /** Returns the end of the time in which a published request is rolled back if it fails. */
+  private static @Nullable String bakeEnd(State state, String namespace, ChangeRequest request) {
+    RolloutPlan plan = RolloutNotes.bakePlan(state, namespace, request.publishedRevision());
+    return plan == null || request.items().stream().anyMatch(item -> item.origin() != 0)
+        ? null
+        : Instant.ofEpochMilli(request.node().stat().modifiedMillis() + plan.checks().bakeMillis())
+            .toString();
   }
 
   /** Items with rollouts of their own leave no outcome, only releases. */

@@ -87,7 +87,7 @@ public class TransferService {
                             namespace,
                             prefix,
                             bundle.inFolder(folder),
-                            options,
+                            options.withDefaultRollout(state, namespace),
                             () -> {})));
     return operation(call, Action.CONFIG_IMPORT, namespace, options)
         .run(() -> limit.run(() -> work));
@@ -109,7 +109,8 @@ public class TransferService {
                 bundle.withWarning(
                     "No item in namespace '%s' has the prefix '%s'.".formatted(from, prefix));
           }
-          return apply(call, state, to, prefix, bundle, options, () -> {});
+          return apply(
+              call, state, to, prefix, bundle, options.withDefaultRollout(state, to), () -> {});
         });
   }
 

@@ -7,7 +7,7 @@ import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceRepository;
 import dev.muster.gitsource.SourceSettings;
 import dev.muster.gitsource.SourceWriter;
-import dev.muster.service.config.review.RequestedItem.PlannedRollout;
+import dev.muster.service.config.rollout.PlannedRollout;
 import dev.muster.service.config.rollout.RolloutSpec;
 import java.util.HashMap;
 import java.util.List;
@@ -96,7 +96,8 @@ public record SourceBody(
                 orEmpty(rollout.steps()),
                 orEmpty(rollout.where()),
                 requireNonNullElse(rollout.failures(), 0),
-                RolloutSpec.checkService(orEmpty(rollout.service()))),
+                RolloutSpec.checkService(orEmpty(rollout.service())),
+                rollout.toChecks("rollout")),
         orEmpty(pin),
         orEmpty(exclude),
         orEmpty(repositories).stream().map(RepositoryBody::toRepository).toList(),
