@@ -374,7 +374,8 @@ public final class FollowPlan {
    * Reports an item of a change that waits for one with a problem. Returns whether there is one.
    */
   boolean reportIfInseparable(PendingChange change) {
-    String other = change.items().stream().filter(problems::containsKey).findFirst().orElse(null);
+    String other =
+        change.items().stream().filter(problemItems()::contains).findFirst().orElse(null);
     Step step =
         other == null
             ? null

@@ -192,7 +192,7 @@ class WholeChangeTest {
                 .statusCode(200)
                 .body(outcome, equalTo("rolled-back")));
     assertEquals(Map.of("pool", "1", "old", "1"), values(read(effective(), "other")));
-    post(rollback).statusCode(409).body("code", equalTo("base-moved"));
+    post(rollback).statusCode(200).body("steps.size()", equalTo(0));
     post("/rollback?revision=1").statusCode(404).body("code", equalTo("unknown-release"));
   }
 
