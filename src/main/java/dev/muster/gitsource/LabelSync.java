@@ -104,18 +104,24 @@ final class LabelSync {
     if (label == null) {
       throw new ObsoleteSyncException();
     }
-    Map<String, String> links = checkout.linkTargets();
-    if (!links.isEmpty()) {
-      LabelContents served = LabelContents.of(state, label);
-      Set<String> secret = new HashSet<>(served.files().keySet());
-      secret.removeIf(item -> !served.files().get(item).metadata().isSecret());
-      links
-          .entrySet()
-          .removeIf(at -> !secret.contains(at.getValue()) || secret.contains(at.getKey()));
-      if (links.keySet().stream().anyMatch(served.files()::containsKey)) {
-        writer.rewrite(state, served.withSecrets(links.keySet()), List.of());
-      }
+    LabelContents served = LabelContents.of(state, label);
+    Set<String> secretItems = secretsAmong(served.files());
+    List<String> readable =
+        checkout.linkTargets().entrySet().stream()
+            .filter(link -> secretItems.contains(link.getValue()))
+            .map(Map.Entry::getKey)
+            .filter(link -> served.files().containsKey(link) && !secretItems.contains(link))
+            .toList();
+    if (!readable.isEmpty()) {
+      writer.rewrite(state, served.withSecrets(readable), List.of());
     }
+  }
+
+  private static Set<String> secretsAmong(Map<String, LabelContents.File> files) {
+    return files.entrySet().stream()
+        .filter(file -> file.getValue().metadata().isSecret())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** Validates the commit, applies it to the label's files, and returns whether any changed. */
@@ -126,8 +132,7 @@ final class LabelSync {
         items.bundle().problems().stream()
             .map(at -> CommitProblem.of(at.file(), at.message()))
             .toList());
-    Set<String> secretItems = new HashSet<>(files.keySet());
-    secretItems.removeIf(item -> !files.get(item).metadata().isSecret());
+    Set<String> secretItems = secretsAmong(files);
     items.bundle().items().values().stream()
         .filter(item -> item.metadata().isSecret())
         .forEach(item -> secretItems.add(item.name()));
