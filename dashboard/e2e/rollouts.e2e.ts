@@ -139,20 +139,22 @@ function production(method: string, path: string, body?: unknown, client?: strin
   return env.muster.call(method, `namespaces/production${path}`, body, headers);
 }
 
-/**
- * Registers instances of an application, each of which loads its configuration, until some of them
- * are canaries. The server chooses canaries by a hash that differs in each run.
- */
+/** Starts four instances of an application for each canary that 25% selects, and returns those. */
 async function startInstances(application: string, canaryCount: number): Promise<string[]> {
-  const canaries: string[] = [];
-  for (let count = 1; canaries.length < canaryCount && count < 200; count++) {
-    const id = `${application}-${count}`;
-    const instance = { address: `10.0.${application.length}.${count}`, port: 80, ttlSeconds: 600 };
+  const ids = Array.from({ length: 4 * canaryCount }, (_, index) => `${application}-${index + 1}`);
+  for (const [index, id] of ids.entries()) {
+    const address = `10.0.${application.length}.${index + 1}`;
+    const instance = { address, port: 80, ttlSeconds: 600 };
     await production("PUT", `/services/${application}/instances/${id}`, instance);
     await production("GET", `/effective/${application}`, undefined, id);
-    if ((await production("GET", `/rollouts/cart.yaml?client=${id}`)).given) canaries.push(id);
   }
-  return canaries;
+  const canaries = async () => {
+    const targets = ids.map((id) => production("GET", `/rollouts/cart.yaml?client=${id}`));
+    const given = await Promise.all(targets);
+    return ids.filter((_, index) => given[index]?.given === true);
+  };
+  await expect.poll(canaries).toHaveLength(canaryCount);
+  return canaries();
 }
 
 async function reportCanary(client: string, item: string, result = ""): Promise<void> {
@@ -211,6 +213,7 @@ test("a commit halts, is retried, published and rolled back on one page", async 
   const [broken = ""] = await startInstances("cart", 2);
   await application("payment").getByText("3 applied").waitFor();
   await application("search").getByText("2 waiting for a restart").waitFor();
+  await page.getByText("Restart one instance of search").waitFor();
   await browser.checkAccessibility("change-running");
   await expect.poll(() => pipeline.output).toContain("payment: 3 applied");
 
@@ -285,6 +288,29 @@ test("the canary of a new item is aborted, and another is published untried", as
     .click();
   await confirmDialog(page, "Roll back");
   await expect(published(name)).rejects.toThrow("404");
+  browser.expectNoErrors();
+});
+
+test("the namespace's default rollout is preselected, and can be declined", async () => {
+  const name = "default.yaml";
+  const guarded = (method: string, path: string, body?: unknown) => env.muster.call(method, `namespaces/guarded${path}`, body);
+  await guarded("PUT", "", { rollout: { steps: "20:1h,100", bake: "10m" } });
+  await guarded("PUT", `/configs/${name}`, "pool: 1\n");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const edit = async (text: string) => {
+    await browser.go(`/ns/guarded/configs/${name}`);
+    await write(page, name, text);
+    await page.keyboard.press("Control+s");
+  };
+  await edit("pool: 2\n");
+  await page.getByRole("dialog").getByLabel("Roll out as a canary").uncheck();
+  await confirmDialog(page, "Publish");
+  expect(await guarded("GET", `/configs/${name}`)).toContain("pool: 2");
+
+  await edit("pool: 3\n");
+  await confirmDialog(page, START);
+  expect((await guarded("GET", `/rollouts/${name}`)).rollout).toMatchObject({ steps: "20:1h,100", bake: "10m" });
   browser.expectNoErrors();
 });
 

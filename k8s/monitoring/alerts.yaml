@@ -87,6 +87,17 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "A canary rollout has halted. GET /api/v1/rollouts?state=halted shows which, and why."
+        - alert: MusterRolloutWaiting
+          expr: max by (namespace, job) (muster_rollouts_waiting) > 0
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: "A canary rollout waits, for example for a restart. GET /api/v1/rollouts?state=running shows which, and for what."
+        - alert: MusterRollbackFailed
+          expr: sum by (namespace, job) (increase(muster_rollouts_rollbacks_total{result="refused"}[1h])) > 0
+          labels: {severity: critical}
+          annotations:
+            summary: "A change failed during its bake time and is still published. The audit event rollout.rollback says why."
         - alert: MusterConfigRejected
           expr: max by (namespace, job) (muster_config_rejected) > 0
           for: 1m

@@ -31,9 +31,9 @@ test("a pushed commit is announced, approved and rolled out, although the leader
     url: repository.url,
     ref: "main",
     intervalSeconds: 1,
-    rollout: { steps: "99:10s,100", where: "zone=a" },
+    rollout: { steps: "10:10s,100", where: "zone=a" },
   });
-  let canary = startGreeter("a-1", "a", servers);
+  const canary = startGreeter("a-1", "a", servers);
   const stable = startGreeter("b-1", "b", servers);
   await expect.poll(() => [canary, stable]).toEqual([["Hello"], ["Hello"]]);
   const browser = await env.openWindow();
@@ -57,12 +57,6 @@ test("a pushed commit is announced, approved and rolled out, although the leader
   // Holds the canary at its first step, however slow the machine is.
   await expect.poll(() => muster.call("POST", `${ROLLOUT}?state=paused`)).toBeDefined();
 
-  // The 99% are chosen by a hash that differs in each run. Adds instances until one is among them.
-  const isChosen = async (name: string) =>
-    (await muster.call("GET", `${ROLLOUT}?client=${name}&labels=zone=a`)).given === true;
-  for (let count = 1; count < 5 && !(await isChosen(`a-${count}`)); count++) {
-    canary = startGreeter(`a-${count + 1}`, "a", servers);
-  }
   await expect.poll(() => canary).toEqual(["Hello", "Welcome (canary)"]);
 
   await leader.kill();

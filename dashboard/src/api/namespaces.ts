@@ -33,3 +33,9 @@ export function useIsUnknownNamespace(): (name: string) => boolean {
 export function useApprovals(namespace: string): number {
   return useNamespaces().data?.find(({ name }) => name === namespace)?.approvals ?? 0;
 }
+
+/** Returns the canary that a namespace's changes get by default, if it has one. */
+export function useDefaultRollout(namespace: string) {
+  const rollout = useNamespaces().data?.find(({ name }) => name === namespace)?.rollout;
+  return rollout?.steps === "none" ? undefined : rollout;
+}

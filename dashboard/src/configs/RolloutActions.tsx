@@ -8,13 +8,12 @@ import { notify } from "../ui/notices";
 import type { RolloutSummary } from "./api";
 import { useRolloutWrites } from "./item/rollout";
 
-/** The last step of a canary that no client has tried. The rollout pauses there. */
-const LAST_PERCENT = 99;
+
 
 /** The buttons that control a rollout. They act on all items of its change. */
 export function RolloutActions({
   namespace,
-  rollout: { name, request, state, percent },
+  rollout: { name, request, state, waiting, next },
 }: {
   namespace: string;
   rollout: RolloutSummary;
@@ -38,7 +37,7 @@ export function RolloutActions({
   const isHalted = state === "halted";
   // Approvals cover the planned steps, so a reviewed rollout cannot be promoted before the last.
   const canPromote =
-    useApprovals(namespace) === 0 || (state === "paused" && percent >= LAST_PERCENT);
+    useApprovals(namespace) === 0 || (waiting === true && next === 100);
   const button = (text: string, work: () => Promise<void>) => (
     <Button variant="secondary" isDisabled={update.isPending} onClick={() => update.mutate(work)}>
       {text}

@@ -25,11 +25,11 @@ export function RolloutState({
       </Label>
     );
   }
-  const isPaused = state === "paused";
+  const hold = rollout.waiting ? "waiting" : state === "paused" ? state : undefined;
   return (
-    <Label color={isPaused ? "orange" : "blue"} isCompact={isCompact}>
+    <Label color={hold ? "orange" : "blue"} isCompact={isCompact}>
       {prefix}
-      {isPaused ? `paused (${audience})` : audience}
+      {hold ? `${hold} (${audience})` : audience}
     </Label>
   );
 }

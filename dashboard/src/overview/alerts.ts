@@ -81,7 +81,7 @@ export function configAlerts(
     ...truncate(halted, "more halted rollout"),
     ...truncate(sources.map(sourceAlert), "more failed Git source"),
     ...truncate(requests.map(requestAlert), "more overdue change request"),
-    ...truncate(paused, "more paused rollout"),
+    ...truncate(paused, "more paused or waiting rollout"),
   ];
 }
 
@@ -284,12 +284,13 @@ function rolloutLink({ namespace, rollout: { name, request } }: StalledRollout) 
   };
 }
 
-/** A rollout is paused by a user, or because its next step was blocked or no client tried it. */
+/** A rollout is paused by a user, or because it could not be published. A waiting one needs no resume. */
 function pausedAlert(stalled: StalledRollout): Alert {
+  const { waiting, why = "" } = stalled.rollout;
   return {
     severity: "info",
-    title: `${subjectOf(stalled)}: rollout paused`,
-    advice: withReason("Resume or abort it.", stalled.rollout.why),
+    title: `${subjectOf(stalled)}: rollout ${waiting ? "waiting" : "paused"}`,
+    advice: waiting ? why : withReason("Resume or abort it.", stalled.rollout.why),
     link: rolloutLink(stalled),
   };
 }

@@ -86,17 +86,16 @@ export function useHosts() {
   });
 }
 
-/** Lists the halted and then the paused rollouts of all namespaces. */
+/** Lists the halted, paused and waiting rollouts of all namespaces. */
 export function useStalledRollouts() {
   return useQuery({
     queryKey: ["overview", "rollouts"],
     queryFn: async ({ signal }) => {
-      const pages = (["halted", "paused"] as const).map((state) =>
+      const pages = (["halted", "paused", "running"] as const).map((state) =>
         getAll("rollouts", "rollouts", { signal, query: { state }, max: ROLLOUT_ITEMS_MAX }),
       );
-      return (await Promise.all(pages)).flatMap(({ entries }) => entries);
-    },
-    meta: { watches: ["/muster/rollouts"] },
+      return (await Promise.all(pages)).flatMap(({ entries }) => entries).filter(({ rollout }) => rollout.state !== "running" || rollout.waiting);
+ }, meta: { watches: ["/muster/rollouts"] },
     refetchInterval: pollEvery(POLL_MILLIS),
   });
 }

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { CodeDiff } from "../../ui/code/Code";
 import type { Language } from "../../ui/code/language";
 import { notify } from "../../ui/notices";
-import { fieldErrorOf, planOf, type CanaryTarget, type FieldError } from "../../ui/plan/canary";
+import { fieldErrorOf, planOf, useCanary, type CanaryTarget, type FieldError } from "../../ui/plan/canary";
 import { CanaryFields } from "../../ui/plan/CanaryFields";
 import { useUrlState } from "../../ui/useUrlState";
 import { keyOf, problemsOf, useDraftPreview, useItemWrites } from "./api";
@@ -44,7 +44,7 @@ export function PublishDialog({
   /** The change request to add the change to. */
   const [selected, setSelected] = useState<number>();
   /** The canary's target, or undefined to publish to all clients. */
-  const [canary, setCanary] = useState<CanaryTarget>();
+  const { canary, setCanary, declined } = useCanary(id.namespace);
   const [fieldError, setFieldError] = useState<FieldError>();
   const [isSecret, setSecret] = useState(false);
   const [, setTab] = useUrlState("tab", "content");
@@ -62,7 +62,7 @@ export function PublishDialog({
         contentType: draft.contentType,
         content: encode(draft.text, draft.base.lineBreak),
         secret: isSecret || undefined,
-        rollout: canary && planOf(canary),
+        rollout: canary ? planOf(canary) : declined,
       },
       draft.message,
       into,

@@ -58,7 +58,7 @@ export function RolloutTab({
           title={
             isHalted
               ? "Rollout halted. All clients receive the published release."
-              : "Rollout paused"
+              : rollout.waiting ? "Rollout waiting. It goes on by itself." : "Rollout paused"
           }
         >
           {rollout.why}
@@ -67,7 +67,7 @@ export function RolloutTab({
       <RolloutTargets rollout={rollout} />
       {rollout.service && (
         <p>
-          Health gate: <b>{rollout.service}</b>
+          Service: <b>{rollout.service}</b>
         </p>
       )}
       <p>

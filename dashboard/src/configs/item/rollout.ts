@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { ApiProblem, call, get, type Query, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
-import type { CanaryTarget } from "../../ui/plan/canary";
+import { checksQueryOf, type CanaryTarget } from "../../ui/plan/canary";
 import { showWarnings } from "../../ui/warnings";
 import { itemPath, segmentOf, type ItemId } from "../../api/items";
 import { rolloutsKey } from "../api";
@@ -95,18 +95,16 @@ export function useRolloutWrites(id: ItemId) {
   };
   return {
     /** Starts a canary rollout of the draft. */
-    begin: (draft: Draft, { by, value, where, service }: CanaryTarget) =>
+    begin: (draft: Draft, target: CanaryTarget) =>
       write(
         call("PUT", ROLLOUT, {
           path,
           query: {
             base: draft.base.revision,
-            where,
-            service,
-            author: AUTHOR.get(),
+            where: target.where, service: target.service, ...checksQueryOf(target), author: AUTHOR.get(),
             message: draft.message,
           },
-          userQuery: { [by]: value },
+          userQuery: { [target.by]: target.value },
           body: encode(draft.text, draft.base.lineBreak),
           headers: { "Content-Type": draft.contentType },
         }),

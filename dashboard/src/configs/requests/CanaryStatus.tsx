@@ -4,9 +4,9 @@ import { Link } from "react-router";
 import { itemAddress } from "../../ui/addresses";
 import type { Progress } from "./api";
 
-/** Says why a canary stopped or how it ended, and lists the clients that failed to apply it. */
+/** Says why a canary waits or stopped, or how it ended, and lists the clients that failed to apply it. */
 export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFromGit: boolean }) {
-  const { state, rollout, untried, failures } = progress;
+  const { state, rollout, untried, untriedApplications, failures } = progress;
   const failed = failures.length > 0 && <Failures progress={progress} />;
   const alert = (variant: "danger" | "warning" | "info", title: string, text?: string) => (
     <Alert isInline component="p" variant={variant} title={title} className="request-status">
@@ -31,9 +31,10 @@ export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFr
         isFromGit ? "These files are held back until a commit changes them again." : undefined,
       );
     case "running":
+      if (rollout?.waiting) return alert("warning", "Waiting. The rollout goes on by itself.", why);
       return failed && alert("warning", "Some clients failed to apply the change.");
     default:
-      return untried && alert("warning", "Published before every application had tried it.");
+      return untried && alert("warning", "Published before every application had tried it.", untriedApplications.length > 0 ? `Untried: ${untriedApplications.join(", ")}` : undefined);
   }
 }
 

@@ -107,9 +107,9 @@ export function CanaryFields({
             />
           )}
           <TargetField
-            label="Health gate"
+            label="Service"
             example="cart"
-            hint="Optional service. Halts the rollout if its canary instances turn unhealthy."
+            hint="Optional. The service of clients that do not reveal their application."
             value={target.service ?? ""}
             error={errorOf("service")}
             onChange={(service) => onChange({ ...target, service })}

@@ -24,7 +24,7 @@ import { formatCount } from "../numbers";
 import { useDebounced } from "../useDebounced";
 import { showWarnings } from "../warnings";
 import { apply, countChanges, usePreview, withQuery, type PlanRequest, type Transfer } from "./api";
-import { fieldErrorOf, planOf, type CanaryTarget } from "./canary";
+import { checksQueryOf, fieldErrorOf, planOf, useCanary } from "./canary";
 import { CanaryFields } from "./CanaryFields";
 import { TransferView } from "./TransferView";
 
@@ -56,7 +56,8 @@ export function PlanDialog({
   const navigate = useNavigate();
   const [message, setMessage] = useState("");
   const [wantsReview, setWantsReview] = useState(false);
-  const [canary, setCanary] = useState<CanaryTarget>();
+  const isRollback = request?.route.includes("/rollback") ?? false;
+  const { canary, setCanary, declined } = useCanary(request?.path.namespace ?? "", !isRollback);
   const settledCanary = useDebounced(canary, DEBOUNCE_MILLIS);
   const requiresReview = useApprovals(request?.path.namespace ?? "") > 0;
   const isChangeRequest = wantsReview || requiresReview || canary !== undefined;
@@ -64,7 +65,7 @@ export function PlanDialog({
     request &&
       withQuery(request, {
         review: isChangeRequest ? "always" : "auto",
-        ...(settledCanary && planOf(settledCanary)),
+        ...(settledCanary ? { ...planOf({ ...settledCanary, checks: {} }), ...checksQueryOf(settledCanary) } : declined),
       }),
   );
   const mutation = useMutation<Transfer, ApiProblem, Parameters<typeof apply>[0]>({

@@ -1,4 +1,6 @@
-import { ApiProblem } from "../../api/http";
+import { useMemo, useState } from "react";
+import { ApiProblem, type Schemas } from "../../api/http";
+import { useDefaultRollout } from "../../api/namespaces";
 
 /** Selects the clients that receive a canary. `by` is the name of the API parameter. */
 export interface CanaryTarget {
@@ -6,8 +8,30 @@ export interface CanaryTarget {
   readonly value: string;
   /** A label selector that restricts the steps to matching clients; "" for all clients. */
   readonly where: string;
-  /** The service whose canary instances must stay healthy. */
+  /** The service of the clients that do not reveal their application. */
   readonly service?: string;
+  /** The rest of the namespace's default, which the form does not edit. */
+  readonly checks?: Pick<Schemas["PlannedRollout"], "failures" | "untried" | "metric" | "bake">;
+}
+
+/** Holds a form's canary, which is the namespace's default until the user changes it. */
+export function useCanary(namespace: string, usesDefault = true) {
+  const setting = useDefaultRollout(namespace);
+  const fallback = useMemo((): CanaryTarget | undefined => {
+    if (!usesDefault || setting === undefined) return undefined;
+    const { steps = "", where = "", service, ...checks } = setting;
+    return { by: "steps", value: steps, where, service, checks };
+  }, [setting, usesDefault]);
+  const [chosen, choose] = useState<{ target: CanaryTarget | undefined }>();
+  const canary = chosen ? chosen.target : fallback;
+  return {
+    canary,
+    /** Checking the box again restores the default. */
+    setCanary: (target: CanaryTarget | undefined) =>
+      choose(canary === undefined && fallback !== undefined ? undefined : { target }),
+    /** What a write without a canary must send, so that the server does not add the default. */
+    declined: fallback && { steps: "none" },
+  };
 }
 
 /** A validation error for one field of a canary target. */
@@ -32,6 +56,14 @@ export function fieldErrorOf(problem: unknown, { by }: CanaryTarget): FieldError
 }
 
 /** Converts a stepwise canary target to the rollout plan of a change request. */
-export function planOf({ value, where, service }: CanaryTarget) {
-  return { steps: value, ...(where.trim() !== "" && { where }), ...(service && { service }) };
+export function planOf({ value, where, service, checks }: CanaryTarget) {
+  return { ...checks, steps: value, ...(where.trim() !== "" && { where }), ...(service && { service }) };
+}
+
+/** Returns the query parameters for a target's checks. */
+export function checksQueryOf({ checks: { metric, ...others } = {} }: CanaryTarget) {
+  return {
+    ...others,
+    ...(metric && { metricUrl: metric.url, metricQuery: metric.query, metricMax: String(metric.max) }),
+  };
 }

@@ -29,6 +29,10 @@ tests:
         values: 0x10 1x60
       - series: 'muster_rollouts_halted{job="muster"}'
         values: 0x10 1x60
+      - series: 'muster_rollouts_waiting{job="muster"}'
+        values: 0x10 1x60
+      - series: 'muster_rollouts_rollbacks_total{job="muster", result="refused"}'
+        values: 0x10 1x60
       - series: 'muster_config_rejected{job="muster"}'
         values: 0x10 1x60
       - series: 'muster_sources_failed{job="muster"}'
@@ -79,6 +83,8 @@ tests:
           - {labels: '{alertname="MusterClientsRejected"}', value: 1}
           - {labels: '{alertname="MusterMassFailure"}', value: 1}
           - {labels: '{alertname="MusterRolloutHalted"}', value: 1}
+          - {labels: '{alertname="MusterRolloutWaiting"}', value: 1}
+          - {labels: '{alertname="MusterRollbackFailed"}', value: 1}
           - {labels: '{alertname="MusterConfigRejected"}', value: 1}
           - {labels: '{alertname="MusterSourceFailing"}', value: 1}
           - {labels: '{alertname="MusterWebhookFailing"}', value: 1}

@@ -78,11 +78,15 @@ final class ApplyCommand implements Callable<Integer> {
             .param("invalid", invalid)
             .header("Content-Type", "application/zip")
             .body(BodyPublishers.fromPublisher(upload, bytes.length));
-    if (hasMetadata && !plan.mayOpenRequest()) {
+    if (hasMetadata && !plan.mayOpenRequest() && !hasDefaultRollout()) {
       // An older server would ignore the file's secret flags. It rejects this parameter.
       request.param("review", "never");
     }
     return plan.run(connection, terminal, request);
+  }
+
+  private boolean hasDefaultRollout() throws IOException {
+    return connection.open().json(connection.request("GET")).hasNonNull("rollout");
   }
 
   /** Adds the files in a folder, of the hidden ones only metadata, and counts the items. */

@@ -43,6 +43,7 @@ class RolloutIT {
   @BeforeEach
   void start() throws IOException {
     cluster = new MusterCluster(3, data, Path.of("target", "cluster-logs", "RolloutIT")).start();
+    Features.awaitAll(cluster);
     client.put(anyNode(), SHOP, "").expect(201);
   }
 
@@ -67,7 +68,7 @@ class RolloutIT {
     clients.forEach(each -> each.thread.start());
     try {
       awaitDelivered(clients, "good");
-      startRollout(clients);
+      startRollout();
       Await.until(
           TIMEOUT,
           () -> "a client receives the bad content",
@@ -104,26 +105,9 @@ class RolloutIT {
   }
 
   /** Starts a rollout of the bad content to a percentage of the clients that report results. */
-  private void startRollout(List<RolloutClient> clients) throws IOException {
+  private void startRollout() throws IOException {
     String rolloutPath = ROLLOUT + "?steps=5:1h,100&where=" + RolloutClient.REPORTING_LABEL;
     client.put(anyNode(), rolloutPath, "bad").expect(201);
-    while (selectsNoClient(clients)) { // Happens about once in a hundred runs.
-      client.delete(anyNode(), ROLLOUT).expect(200);
-      client.put(anyNode(), rolloutPath, "bad").expect(201);
-    }
-  }
-
-  /** Checks whether the rollout is running and its first step selects none of the clients. */
-  private boolean selectsNoClient(List<RolloutClient> clients) throws IOException {
-    for (RolloutClient each : clients) {
-      String query = ROLLOUT + "?client=" + each.name + "&labels=" + each.labels();
-      JsonNode json = client.get(anyNode(), query).expect(200).json();
-      boolean isHalted = json.path("rollout").path("state").asText().equals("halted");
-      if (isHalted || json.path("given").asBoolean()) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Waits until the clients have the content and the delivery status counts all of them. */

@@ -63,7 +63,7 @@ class RolloutStepsIT {
 
   @BeforeEach
   void start() throws IOException {
-    cluster.start();
+    Features.awaitAll(cluster.start());
     client.put(anyNode(), SHOP, "").expect(200, 201);
   }
 
@@ -73,11 +73,13 @@ class RolloutStepsIT {
     for (String item : items) {
       startRollout(item, "steps=20:1h,100");
     }
+
     Set<String> selectedClients = Set.of();
     int steps = KILLED_AFTER_MILLIS.size();
     int percent = 20;
     for (int step = 1; step <= steps; step++) {
-      Set<String> more = selectedClients(items.get(0));
+
+      Set<String> more = agreedClients(items.get(0), CLIENTS * percent / 100);
       assertTrue(more.containsAll(selectedClients), selectedClients + " and then " + more);
       selectedClients = more;
       int next = 20 + 80 * step / steps;
@@ -152,21 +154,34 @@ class RolloutStepsIT {
     Thread.sleep(Math.max(0, Duration.between(Instant.now(), time).toMillis()));
   }
 
-  /** Returns the clients selected for the new content, and checks that all nodes agree on them. */
-  private Set<String> selectedClients(String item) throws IOException {
+  /**
+   * Waits until all nodes serve the new content to the same number of clients, and returns them.
+   */
+  private Set<String> agreedClients(String item, int count) {
     Set<Set<String>> byNode = new HashSet<>();
-    for (URI node : cluster.uris()) {
-      Set<String> selectedClients = new TreeSet<>();
-      for (int i = 0; i < CLIENTS; i++) {
-        String query = rollout(item) + "?consistency=linearizable&client=c-" + i;
-        if (client.get(node, query).expect(200).json().path("given").asBoolean()) {
-          selectedClients.add("c-" + i);
-        }
-      }
-      byNode.add(selectedClients);
-    }
-    assertEquals(1, byNode.size(), byNode::toString);
+    Await.until(
+        TIMEOUT,
+        () -> count + " canaries on all nodes: " + byNode,
+        () -> {
+          byNode.clear();
+          for (URI node : cluster.uris()) {
+            byNode.add(canaries(node, item));
+          }
+          return byNode.size() == 1 && byNode.iterator().next().size() == count;
+        });
     return byNode.iterator().next();
+  }
+
+  /** Reads the item as each client, which also keeps their processes running. */
+  private Set<String> canaries(URI node, String item) throws IOException {
+    Set<String> canaries = new TreeSet<>();
+    for (int i = 0; i < CLIENTS; i++) {
+      String path = SHOP + "/configs/" + item + "?consistency=linearizable";
+      if (client.get(node, path, "Muster-Client", "c-" + i).expect(200).text().equals("new")) {
+        canaries.add("c-" + i);
+      }
+    }
+    return canaries;
   }
 
   private static URI anyNode() {

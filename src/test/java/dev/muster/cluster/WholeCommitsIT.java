@@ -197,7 +197,7 @@ class WholeCommitsIT {
           }
           case AUTOMATIC_STEP -> {
             send("PUT", report, null).expect(200);
-            send("POST", rollout + "?steps=50:1s,100", null).expect(200, 404);
+            send("POST", rollout + "?steps=50:1s,100&untried=publish", null).expect(200, 404);
             yield "published";
           }
           case HALT -> {

@@ -64,6 +64,16 @@ class ConfigLimitsPageTest {
             ConfigLimits.ROLLOUT_WAIT_MILLIS_MIN / 1_000,
             ConfigLimits.ROLLOUT_WAIT_MILLIS_MAX / 86_400_000),
         row(
+            "Canaries that the steps of one rollout select",
+            "%,d",
+            ConfigLimits.ROLLOUT_CANARIES_MAX),
+        row("Bake time", "%,d h", ConfigLimits.ROLLOUT_BAKE_MILLIS_MAX / 3_600_000),
+        row(
+            "URL and query of a metric check",
+            "%,d characters, %,d KiB",
+            ConfigLimits.ROLLOUT_METRIC_URL_CHARS_MAX,
+            ConfigLimits.ROLLOUT_METRIC_QUERY_BYTES_MAX >> 10),
+        row(
             "Client list and address list of a rollout",
             "%,d KiB each",
             ConfigLimits.ROLLOUT_NAMES_BYTES_MAX >> 10),

@@ -14,7 +14,6 @@ import dev.muster.format.selector.Selector;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -32,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,19 +99,30 @@ public final class BakeMonitor implements LeaderTask {
 
     void tick(long termMillis) {
       State state = store.local();
-      boolean hasNews = state.tree().subtreeRevision(Releases.ALL) > scannedRevision;
-      if (state.settings().has(Feature.CANARY_EVIDENCE) && (hasNews || !bakes.isEmpty())) {
+      if (!rounds.latest().isDone() || !bakes.isEmpty() || !withNews(state).isEmpty()) {
         var unused = rounds.tick(termMillis, false, this::round);
       } else {
         rounds.skip(termMillis);
+        scannedRevision = state.revision();
       }
     }
 
-    private CompletableFuture<?> round(State state, long elapsedMillis) {
+    /**
+     * Returns the histories of each namespace that has new releases, which may have a bake time.
+     */
+    private Map<String, Node> withNews(State state) {
       Node all = state.tree().find(Releases.ALL);
-      if (all != null) {
-        all.children().forEach((namespace, histories) -> discover(state, namespace, histories));
+      if (all == null || all.stat().subtreeRevision() <= scannedRevision) {
+        return Map.of();
       }
+      return all.children().entrySet().stream()
+          .filter(histories -> histories.getValue().stat().subtreeRevision() > scannedRevision)
+          .filter(histories -> RolloutNotes.mayBake(state, histories.getKey()))
+          .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private CompletableFuture<?> round(State state, long elapsedMillis) {
+      withNews(state).forEach((namespace, histories) -> discover(state, namespace, histories));
       scannedRevision = state.revision();
       List<CompletableFuture<?>> writes = new ArrayList<>();
       for (Bake bake : bakes) {
@@ -128,10 +139,7 @@ public final class BakeMonitor implements LeaderTask {
 
     /** Starts to watch a namespace's changes that were published since the last round. */
     private void discover(State state, String namespace, Node histories) {
-      if (histories.stat().subtreeRevision() <= scannedRevision
-          || !RolloutNotes.mayBake(state, namespace)) {
-        return;
-      }
+
       SortedMap<Long, Map<String, Release>> byRevision = new TreeMap<>();
       for (Map.Entry<String, Node> history : histories.children().entrySet()) {
         if (history.getValue().stat().subtreeRevision() > scannedRevision) {

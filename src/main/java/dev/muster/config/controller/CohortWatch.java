@@ -277,9 +277,7 @@ final class CohortWatch {
             && unreplaced
                 >= (exits.stream().anyMatch(each -> each.replacesExit) ? EXITS_MAX - 1 : EXITS_MAX);
     boolean isLooping =
-        onlyCanariesLeave
-            && exits.stream().filter(each -> each.isNew && each.last.isRegistered()).count()
-                >= EXITS_MAX;
+        onlyCanariesLeave && exits.stream().filter(each -> each.isNew).count() >= EXITS_MAX;
     step.losingMillis = isLosing ? step.losingMillis + elapsedMillis : 0;
     if (isLooping
         || (isLosing && step.losingMillis >= Math.max(START_MILLIS_MIN, startMillisMax))) {

@@ -102,14 +102,17 @@ sealed interface Decision {
     } else if (cohort.isExcused() || !canBeTried(plan, cohort)) {
       return null;
     } else if (cohort.has(Standing.TRYING)
-        || (!cohort.needsStart() && cohort.idleMillis() < CohortWatch.CONFIRM_MILLIS)) {
+        || (!cohort.needsStart()
+            && cohort.idleMillis() < Math.min(plan.stepMillis(), CohortWatch.CONFIRM_MILLIS))) {
       return time;
     } else if (plan.checks().publishesUntried()) {
       return null;
     } else if (cohort.needsStart()) {
       return new Wait("Restart one instance of %s to try the change.".formatted(name));
     }
-    return isDue ? new Wait("No process of %s has confirmed the change.".formatted(name)) : time;
+    return isDue && cohort.idleMillis() >= CohortWatch.CONFIRM_MILLIS
+        ? new Wait("No process of %s has confirmed the change.".formatted(name))
+        : time;
   }
 
   /**

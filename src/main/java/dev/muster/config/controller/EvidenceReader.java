@@ -1,50 +1,33 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.application.Application;
-import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessLimits;
-import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.Processes;
-import dev.muster.config.application.process.Reading;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.controller.Member.Condition;
 import dev.muster.config.controller.Member.Use;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
-import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.config.effective.layer.Layers;
-import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Cohort;
-import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Roster;
-import dev.muster.config.secret.MasterKeys;
-import dev.muster.config.secret.Secrets;
-import dev.muster.error.MusterException;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,30 +38,14 @@ final class EvidenceReader {
   /** How long an instance may be critical without counting as failed. */
   static final long SETTLE_MILLIS = 10_000;
 
-  /** A client that reports several items has the last of their results in this list. */
-  private static final List<Result> BEST_FIRST =
-      List.of(Result.APPLIED, Result.RECEIVED, Result.NEEDS_RESTART, Result.FAILED);
-
-  private static final EffectiveConfigs CONFIGS =
-      new EffectiveConfigs(new Secrets(MasterKeys.NONE));
-
   private final State state;
   private final String namespace;
   private final Trial trial;
   private final Roster roster;
   private final Processes processes;
   private final LongUnaryOperator ageMillis;
-  private final Map<String, Set<String>> readers;
-
-  /** The changed items of each application that reads any. */
-  private final Map<String, SortedSet<String>> itemsByApplication = new HashMap<>();
-
-  /** Each client's delivery records of the changed items, by item. */
-  private final Map<String, SortedMap<String, List<DeliveryRecord>>> deliveries = new TreeMap<>();
-
-  /** The added and deleted items among the layers of each effective configuration. */
-  private final Map<ClientSpec, Set<String>> changedLayers = new HashMap<>();
-
+  private final TrialReaders readers;
+  private final TrialDeliveries deliveries;
   private final List<Failure> rejections;
 
   EvidenceReader(
@@ -89,100 +56,29 @@ final class EvidenceReader {
     this.roster = trial.roster();
     this.processes = Processes.of(state, namespace, registry);
     this.ageMillis = ageMillis;
-    this.readers = trial.readers(state);
+    this.readers = new TrialReaders(state, trial);
+    this.deliveries = new TrialDeliveries(state, trial);
     this.rejections = Evidence.rejections(state, namespace, trial.revisions());
-    for (String item : trial.items()) {
-      for (String name : readers.getOrDefault(item, Set.of())) {
-        itemsByApplication.computeIfAbsent(name, first -> new TreeSet<>()).add(item);
-      }
-      for (Deliveries.Recipient each : Deliveries.recipients(state, namespace, item)) {
-        deliveries
-            .computeIfAbsent(each.client(), first -> new TreeMap<>())
-            .put(item, each.records());
-      }
-    }
   }
 
   Evidence read() {
     List<Member> members = new ArrayList<>();
     for (ClientProcess process : processes.all()) {
-      SortedSet<String> items = changedItems(process);
+      SortedSet<String> items = readers.changedItems(process, deliveries.items(process.client()));
       if (!items.isEmpty()) {
         members.add(member(process, items));
       }
     }
     addUnrecorded(members);
     addUnidentified(members);
-    // A registration alone does not show that a service reads a shared item from Muster.
-    SortedMap<String, SortedSet<String>> applications = new TreeMap<>();
-    for (Application application : ApplicationIndex.of(state, namespace).applications()) {
-      SortedSet<String> items = itemsByApplication.get(application.name());
-      if (items != null && !application.name().equals(Cohort.UNKNOWN_APPLICATION)) {
-        applications.put(application.name(), items);
-      }
-    }
-    return new Evidence(members, rejections, applications);
-  }
-
-  /** Returns the changed items that a process reads, or would read if it got the change. */
-  private SortedSet<String> changedItems(ClientProcess process) {
-    SortedSet<String> items = new TreeSet<>();
-    process.items().filter(trial.revisions()::containsKey).forEach(items::add);
-    Set<String> ofApplication =
-        itemsByApplication.getOrDefault(process.application(), new TreeSet<>());
-    if (process.records().stream().anyMatch(ProcessRecord::isPartial)) {
-      items.addAll(deliveriesTo(process.client()).keySet());
-    }
-    if (!Collections.disjoint(ofApplication, trial.additions())
-        || !Collections.disjoint(ofApplication, trial.deletions())) {
-      specs(process)
-          .forEach(spec -> items.addAll(changedLayers.computeIfAbsent(spec, this::searchLayers)));
-    }
-    return items;
-  }
-
-  private Stream<ClientSpec> specs(ClientProcess process) {
-    return process
-        .readings()
-        .filter(Reading::isEffective)
-        .map(each -> Objects.requireNonNull(each.spec(namespace)));
-  }
-
-  private Set<String> searchLayers(ClientSpec spec) {
-    Set<String> found = new HashSet<>();
-    try {
-      for (boolean withChange : List.of(true, false)) {
-        Layers layers = CONFIGS.layers(state, spec, new TrialViewer(trial, withChange));
-        found.addAll(layers.revisions().keySet());
-        found.addAll(layers.withheld());
-      }
-      if (trial.rollout() == null) {
-        found.addAll(trial.deletions()); // They are no layers any more.
-      }
-    } catch (MusterException unusable) {
-      found.addAll(trial.items()); // The change may be the cause.
-    }
-    found.retainAll(itemsByApplication.getOrDefault(spec.app(), new TreeSet<>()));
-    return found;
-  }
-
-  private record TrialViewer(Trial trial, boolean withChange) implements Viewer {
-    @Override
-    public boolean mayReveal(String item) {
-      return false;
-    }
-
-    @Override
-    public boolean receives(Rollout rollout) {
-      return withChange && trial.revisions().containsKey(rollout.item());
-    }
+    return new Evidence(members, rejections, readers.applications());
   }
 
   private Member member(ClientProcess process, SortedSet<String> items) {
     Identity identity = process.identity();
     String client = identity.client();
     boolean readsOnce = identity.kind() == Kind.READS_ONCE;
-    ClientSpec spec = specs(process).findFirst().orElse(null);
+    ClientSpec spec = readers.specs(process).findFirst().orElse(null);
     String application =
         Objects.requireNonNullElseGet(process.application(), () -> application(client, items));
     Cohort cohort =
@@ -192,11 +88,14 @@ final class EvidenceReader {
     boolean isTargeted =
         trial.targets(new Recipient(client, identity.address(), identity.labels()));
 
-    Result result = result(client, items);
+    Result result = deliveries.result(client, items);
     if (readsOnce && result != Result.FAILED) {
       result = holdsChange(process) ? Result.RECEIVED : null; // It may have restarted without it.
     }
-    Use use = use(result, identity.kind() == Kind.OWN && (spec != null || hasReported(client)));
+    Use use =
+        use(
+            result,
+            identity.kind() == Kind.OWN && (spec != null || deliveries.hasReported(client)));
     if (result == null && isTargeted && trial.deletions().containsAll(items)) {
       use = useOfDeletions(process, items, spec != null);
     }
@@ -280,29 +179,28 @@ final class EvidenceReader {
               Cohort cohort = entry.startedIn();
               if (cohort != null && recorded.add(client)) {
                 members.add(
-                    unrecorded(client, cohort, itemsOf(cohort.application()), entry.sinceMillis()));
+                    unrecorded(
+                        client,
+                        cohort,
+                        readers.itemsOf(cohort.application()),
+                        entry.sinceMillis()));
               }
             });
-    deliveries.forEach(
-        (client, byItem) -> {
-          SortedSet<String> items = new TreeSet<>(byItem.keySet());
-          boolean isRecent =
-              byItem.values().stream()
-                  .anyMatch(
-                      records ->
-                          ageMillis.applyAsLong(records.get(0).millis())
-                              < ProcessLimits.OWN_SILENCE_MILLIS);
-          if (!recorded.contains(client)
-              && (!hasRecords || (isRecent && result(client, items) != null))) {
-            members.add(
-                unrecorded(client, Cohort.ofItems(application(client, items), items), items, null));
-          }
-        });
+    for (String client : deliveries.clients()) {
+      SortedSet<String> items = deliveries.items(client);
+      boolean isNewCanary =
+          deliveries.result(client, items) != null
+              && deliveries.ageMillis(client, ageMillis) < ProcessLimits.OWN_SILENCE_MILLIS;
+      if (!recorded.contains(client) && (!hasRecords || isNewCanary)) {
+        members.add(
+            unrecorded(client, Cohort.ofItems(application(client, items), items), items, null));
+      }
+    }
   }
 
   private Member unrecorded(
       String client, Cohort cohort, SortedSet<String> items, @Nullable Long startMillis) {
-    Result result = result(client, items);
+    Result result = deliveries.result(client, items);
     List<RegisteredInstance> instances = processes.instancesOf(client, cohort.application());
     return new Member(
         client,
@@ -313,7 +211,7 @@ final class EvidenceReader {
         false,
         startMillis,
         result,
-        use(result, startMillis != null || hasReported(client)),
+        use(result, startMillis != null || deliveries.hasReported(client)),
         condition(client, instances),
         false,
         "",
@@ -332,17 +230,20 @@ final class EvidenceReader {
       joined.addAll(member.instances());
     }
     Set<String> owners = new TreeSet<>(Set.of(trial.plan().service()));
-    readers.values().stream().filter(names -> names.size() == 1).forEach(owners::addAll);
+    trial.items().stream()
+        .map(readers::of)
+        .filter(names -> names.size() == 1)
+        .forEach(owners::addAll);
     Set<String> candidates = new TreeSet<>(owners);
     if (!trial.plan().audience().addresses().isEmpty()) {
-      candidates.addAll(itemsByApplication.keySet());
+      candidates.addAll(readers.names());
     }
     for (String application : candidates) {
       boolean isUnknown =
           owners.contains(application)
               && !known.contains(application)
               && processes.ofApplication(application).isEmpty()
-              && (itemsByApplication.containsKey(application) || itemsByApplication.isEmpty());
+              && (readers.names().contains(application) || readers.names().isEmpty());
       for (RegisteredInstance instance : processes.unjoined(application)) {
         boolean isTargeted = trial.plan().audience().includesAddress(instance.address());
         if ((isUnknown || isTargeted) && joined.add(instance)) {
@@ -350,7 +251,7 @@ final class EvidenceReader {
               new Member(
                   instance.id(),
                   Cohort.unidentified(application),
-                  itemsOf(application),
+                  readers.itemsOf(application),
                   isTargeted,
                   isUnknown,
                   true,
@@ -366,14 +267,10 @@ final class EvidenceReader {
     }
   }
 
-  private SortedSet<String> itemsOf(String application) {
-    return Objects.requireNonNullElseGet(itemsByApplication.get(application), trial::items);
-  }
-
   /** Finds the application of a client that names none and has no instance. */
   private String application(String client, Set<String> items) {
     Set<String> candidates = new TreeSet<>();
-    items.forEach(item -> candidates.addAll(readers.getOrDefault(item, Set.of())));
+    items.forEach(item -> candidates.addAll(readers.of(item)));
     candidates.remove(Cohort.UNKNOWN_APPLICATION);
     if (candidates.isEmpty() && !trial.plan().service().isEmpty()) {
       return trial.plan().service();
@@ -386,30 +283,6 @@ final class EvidenceReader {
                     || !processes.instancesOf(client, name).isEmpty())
         .findFirst()
         .orElse(Cohort.UNKNOWN_APPLICATION);
-  }
-
-  private Map<String, List<DeliveryRecord>> deliveriesTo(String client) {
-    return deliveries.getOrDefault(client, Collections.emptySortedMap());
-  }
-
-  private @Nullable Result result(String client, Set<String> items) {
-    return deliveriesTo(client).entrySet().stream()
-        .filter(item -> items.contains(item.getKey()))
-        .flatMap(
-            item ->
-                item.getValue().stream()
-                    .filter(
-                        each ->
-                            Objects.equals(each.revision(), trial.revisions().get(item.getKey()))))
-        .map(DeliveryRecord::result)
-        .max(Comparator.comparingInt(BEST_FIRST::indexOf))
-        .orElse(null);
-  }
-
-  private boolean hasReported(String client) {
-    return deliveriesTo(client).values().stream()
-        .flatMap(List::stream)
-        .anyMatch(each -> each.result() != Result.RECEIVED);
   }
 
   private static Use use(@Nullable Result result, boolean reports) {

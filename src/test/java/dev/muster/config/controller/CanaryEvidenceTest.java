@@ -279,6 +279,17 @@ class CanaryEvidenceTest {
   }
 
   @Test
+  void unregisteredCanariesThatKeepDyingHalt() {
+    fleet.deploy("cart", Style.JOB, 3);
+    fleet.commit(Fleet.plan("10:5m,100"), Effect.EXITS, "cart.yml");
+    for (int i = 0; i < 40; i++) {
+      fleet.run(6 * SECOND);
+      fleet.deploy("cart", Style.JOB, fleet.stopExiting().size());
+    }
+    assertHalted("exited");
+  }
+
+  @Test
   void redeployingTheCanariesIsNoFailure() {
     fleet.deploy("cart", Style.OWN, 4);
     fleet.commit(Fleet.plan("50:2m,100"), Effect.GOOD, "cart.yml");

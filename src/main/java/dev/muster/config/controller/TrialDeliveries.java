@@ -1,0 +1,83 @@
+package dev.muster.config.controller;
+
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.delivery.Deliveries.DeliveryRecord;
+import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.store.core.State;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The delivery records of a trial's items, by client. */
+final class TrialDeliveries {
+  /** A client that reports several items has the last of their results in this list. */
+  private static final List<Result> BEST_FIRST =
+      List.of(Result.APPLIED, Result.RECEIVED, Result.NEEDS_RESTART, Result.FAILED);
+
+  private final Trial trial;
+
+  /** Each client's records by item, newest first. */
+  private final Map<String, SortedMap<String, List<DeliveryRecord>>> deliveries = new TreeMap<>();
+
+  TrialDeliveries(State state, Trial trial) {
+    this.trial = trial;
+    for (String item : trial.items()) {
+      for (Deliveries.Recipient each : Deliveries.recipients(state, trial.namespace(), item)) {
+        deliveries
+            .computeIfAbsent(each.client(), first -> new TreeMap<>())
+            .put(item, each.records());
+      }
+    }
+  }
+
+  Set<String> clients() {
+    return deliveries.keySet();
+  }
+
+  /** Returns the items of which a client has received any revision. */
+  SortedSet<String> items(String client) {
+    return new TreeSet<>(deliveriesTo(client).keySet());
+  }
+
+  /** Returns the age of a client's latest record. */
+  long ageMillis(String client, LongUnaryOperator ageOf) {
+    return deliveriesTo(client).values().stream()
+        .mapToLong(records -> ageOf.applyAsLong(records.get(0).millis()))
+        .reduce(Long.MAX_VALUE, Math::min);
+  }
+
+  private Map<String, List<DeliveryRecord>> deliveriesTo(String client) {
+    return deliveries.getOrDefault(client, Collections.emptySortedMap());
+  }
+
+  /** Returns the worst result of a client for the change, or null if it has not received it. */
+  @Nullable Result result(String client, Set<String> items) {
+    return deliveriesTo(client).entrySet().stream()
+        .filter(item -> items.contains(item.getKey()))
+        .flatMap(
+            item ->
+                item.getValue().stream()
+                    .filter(
+                        each ->
+                            Objects.equals(each.revision(), trial.revisions().get(item.getKey()))))
+        .map(DeliveryRecord::result)
+        .max(Comparator.comparingInt(BEST_FIRST::indexOf))
+        .orElse(null);
+  }
+
+  /** Returns whether a client has shown that it reports results. */
+  boolean hasReported(String client) {
+    return deliveriesTo(client).values().stream()
+        .flatMap(List::stream)
+        .anyMatch(each -> each.result() != Result.RECEIVED);
+  }
+}

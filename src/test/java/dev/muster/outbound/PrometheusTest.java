@@ -1,0 +1,81 @@
+package dev.muster.outbound;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PrometheusTest {
+  private final OutboundHttp http = OutboundHttp.pooled(OutboundPolicy.of("127.0.0.1/32"));
+  private final List<String> forms = new CopyOnWriteArrayList<>();
+  private HttpServer server;
+  private volatile int status = 200;
+  private volatile String data = "{}";
+
+  @BeforeEach
+  void start() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/prefix/api/v1/query",
+        exchange -> {
+          forms.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+          byte[] body = ("{'data':" + data + "}").replace('\'', '"').getBytes(UTF_8);
+          exchange.sendResponseHeaders(status, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    server.start();
+  }
+
+  @AfterEach
+  void stop() {
+    http.close();
+    server.stop(0);
+  }
+
+  private OptionalDouble query(OutboundHttp client) {
+    return new Prometheus(client)
+        .highest("http://127.0.0.1:" + server.getAddress().getPort() + "/prefix/", "a&b");
+  }
+
+  private OptionalDouble result(String type, String result) {
+    data = "{'resultType':'" + type + "','result':" + result + "}";
+    return query(http);
+  }
+
+  @Test
+  void returnsTheHighestNumber() {
+    assertEquals(
+        OptionalDouble.of(0.5),
+        result("vector", "[{'value':[1,'0.1']},{'value':[1,'NaN']},{'value':[1,'5e-1']}]"));
+    assertEquals(List.of("query=a%26b"), forms);
+    assertEquals(OptionalDouble.of(Double.POSITIVE_INFINITY), result("scalar", "[1,'+Inf']"));
+    assertEquals(OptionalDouble.empty(), result("vector", "[]"));
+    assertEquals(OptionalDouble.empty(), result("scalar", "[1,'NaN']"));
+  }
+
+  @Test
+  void failsForARangeAndForAnError() {
+    assertThrows(RemoteException.class, () -> result("matrix", "[]"));
+    status = 400;
+    assertThrows(RemoteException.class, () -> result("scalar", "[1,'0']"));
+  }
+
+  @Test
+  void obeysTheOutboundPolicy() {
+    try (var closed = OutboundHttp.pooled(OutboundPolicy.of())) {
+      assertThrows(RemoteException.class, () -> query(closed));
+    }
+    assertEquals(List.of(), forms);
+  }
+}

@@ -1,0 +1,167 @@
+package dev.muster.protocol.rest.config.rollout;
+
+import static io.restassured.RestAssured.given;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.cluster.Await;
+import dev.muster.config.transfer.Zips;
+import dev.muster.protocol.rest.Http;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.ValidatableResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The namespace setting {@code rollout}, and a rollout that waits for a restart. */
+@QuarkusTest
+class DefaultRolloutTest {
+  private static final String STEPS = "10:1h,100";
+  private static final Map<String, Object> METRIC =
+      Map.of("url", "http://127.0.0.1:1", "query", "up", "max", 1);
+
+  private String namespace;
+  private String url;
+
+  @BeforeEach
+  void setDefault() {
+    namespace = Http.createNamespace();
+    url = Http.API + "/namespaces/" + namespace;
+    Http.put(namespace, "cart.yml", "pool: 1");
+    configure(Map.of("steps", STEPS, "bake", "10m", "metric", METRIC)).statusCode(200);
+  }
+
+  private ValidatableResponse configure(Map<String, Object> rollout) {
+    return given().contentType("application/json").body(Map.of("rollout", rollout)).put(url).then();
+  }
+
+  private ValidatableResponse send(String method, String path, byte[] body) {
+    return given()
+        .config(Http.EXACT_CONTENT_TYPE)
+        .contentType(path.contains("import") ? "application/zip" : "application/yaml")
+        .body(body)
+        .request(method, url + path)
+        .then();
+  }
+
+  private ValidatableResponse request(Map<String, Object> change) {
+    int number =
+        given()
+            .contentType("application/json")
+            .body(Map.of("changes", List.of(change)))
+            .post(url + "/change-requests")
+            .then()
+            .statusCode(201)
+            .extract()
+            .path("number");
+    return given().get(url + "/change-requests/" + number).then();
+  }
+
+  @Test
+  void staysUntilItIsRemoved() {
+    given()
+        .contentType("application/json")
+        .body(Map.of("description", "shop"))
+        .put(url)
+        .then()
+        .statusCode(200);
+    given()
+        .get(url)
+        .then()
+        .body("rollout.steps", equalTo(STEPS))
+        .body("rollout.bake", equalTo("10m"))
+        .body("rollout.metric.query", equalTo("up"));
+    configure(Map.of("bake", "1m")).statusCode(200);
+    send("POST", "/import", Zips.of("cart.yml", "pool: 2")).statusCode(200);
+    configure(Map.of()).statusCode(200);
+    given().get(url).then().body("rollout", nullValue());
+  }
+
+  @Test
+  void rejectsInvalidSettings() {
+    Map.<String, Map<String, Object>>of(
+            "rollout", Map.of("untried", "publish"),
+            "rollout.steps", Map.of("steps", "10:1h,50"),
+            "rollout.bake", Map.of("bake", "soon"),
+            "rollout.untried", Map.of("steps", STEPS, "untried", "skip"),
+            "rollout.metric", Map.of("steps", STEPS, "metric", Map.of("query", "up")))
+        .forEach(
+            (field, rollout) -> configure(rollout).statusCode(400).body("field", equalTo(field)));
+  }
+
+  @Test
+  void appliesToRequestsAndImportsUnlessTheyDecline() {
+    request(Map.of("item", "cart.yml", "content", "pool: 2"))
+        .body("changes[0].rollout.bake", equalTo("10m"));
+    request(Map.of("item", "cart.yml", "content", "pool: 2", "rollout", Map.of("steps", "none")))
+        .body("changes[0].rollout", nullValue());
+    send("POST", "/import", Zips.of("cart.yml", "pool: 2"))
+        .statusCode(202)
+        .body("request", equalTo(3));
+    given().get(url + "/change-requests/3").then().body("changes[0].rollout.steps", equalTo(STEPS));
+    send("POST", "/import?steps=5:1m,100&untried=publish&bake=1m", Zips.of("cart.yml", "pool: 2"))
+        .statusCode(202);
+    given()
+        .get(url + "/change-requests/4")
+        .then()
+        .body("changes[0].rollout.untried", equalTo("publish"))
+        .body("changes[0].rollout.metric", nullValue());
+    send("POST", "/import?steps=none", Zips.of("cart.yml", "pool: 3")).statusCode(200);
+  }
+
+  @Test
+  void aDirectWriteAndARollbackArePublishedAtOnce() {
+    Http.put(namespace, "cart.yml", "pool: 2");
+    given().post(url + "/rollback/cart.yml?release=1").then().statusCode(200);
+    assertEquals("pool: 1", given().get(url + "/configs/cart.yml").asString());
+  }
+
+  @Test
+  void aRolloutWithoutTargetsGetsItAndItsChecksCanBeChanged() {
+    send("PUT", "/rollouts/cart.yml?untried=publish", "pool: 2".getBytes(UTF_8)).statusCode(201);
+    given().post(url + "/rollouts/cart.yml?metricUrl=&bake=5m").then().statusCode(200);
+    given()
+        .get(url + "/rollouts/cart.yml")
+        .then()
+        .body("rollout.steps", equalTo(STEPS))
+        .body("rollout.untried", equalTo("publish"))
+        .body("rollout.bake", equalTo("5m"))
+        .body("rollout.metric", nullValue());
+    given()
+        .post(url + "/rollouts/cart.yml?metricQuery=up")
+        .then()
+        .statusCode(400)
+        .body("code", equalTo("invalid-parameter"));
+  }
+
+  @Test
+  void ofManySpringClientsThatStartAtOnceOneIsTheCanary() {
+    String config = "/ns/" + namespace + "/spring/cart/prod";
+    assertEquals(200, Http.getAsync(config, "Muster-Client", "cart@old").join().statusCode());
+    send("PUT", "/rollouts/cart.yml", "pool: 2".getBytes(UTF_8)).statusCode(201);
+    Await.until(
+        "the rollout waits",
+        () ->
+            "Restart one instance of cart (prod) to try the change."
+                .equals(given().get(url + "/rollouts/cart.yml").path("rollout.why")));
+    given()
+        .get(url + "/rollouts/cart.yml")
+        .then()
+        .body("rollout.state", equalTo("running"))
+        .body("rollout.waiting", equalTo(true));
+
+    var starts =
+        IntStream.range(0, 10)
+            .mapToObj(i -> Http.getAsync(config, "Muster-Client", "cart@new-" + i))
+            .toList();
+    assertEquals(
+        1, starts.stream().filter(start -> start.join().body().contains("\"pool\":2")).count());
+    Await.until(
+        "the wait ends",
+        () -> given().get(url + "/rollouts/cart.yml").path("rollout.waiting") == null);
+  }
+}
