@@ -11,13 +11,18 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -148,6 +153,34 @@ class RolloutStepsIT {
       assertEquals(halted.getValue() == 20 ? 1 : 2, countPlanChanges(item), item);
     }
     assertEquals(1, cluster.digests().size());
+  }
+
+  @Test
+  void ofManySpringClientsThatStartAtOnceOnAllNodesOneIsTheCanary() throws Exception {
+    String config = "/ns/shop/spring/cart/prod";
+    client.put(anyNode(), SHOP + "/configs/cart.yml", "pool: old").expect(201);
+    client.get(anyNode(), config, "Muster-Client", "cart@running").expect(200);
+    client.put(anyNode(), rollout("cart.yml") + "?steps=10:1h,100", "pool: new").expect(201);
+    for (URI node : cluster.uris()) {
+      Await.until(
+          TIMEOUT,
+          () -> "the rollout waits for a restart",
+          () -> client.get(node, rollout("cart.yml")).json().at("/rollout/waiting").asBoolean());
+    }
+
+    List<Callable<String>> starts = new ArrayList<>();
+    for (int i = 0; i < 9; i++) {
+      URI node = cluster.uris().get(i % 3);
+      String name = "cart@starting-" + i;
+      starts.add(() -> client.get(node, config, "Muster-Client", name).expect(200).text());
+    }
+    ExecutorService threads = Executors.newFixedThreadPool(starts.size());
+    int canaries = 0;
+    for (Future<String> response : threads.invokeAll(starts)) {
+      canaries += response.get().contains("\"new\"") ? 1 : 0;
+    }
+    threads.shutdown();
+    assertEquals(1, canaries);
   }
 
   private static void sleepUntil(Instant time) throws InterruptedException {

@@ -32,10 +32,12 @@ final class CanarySelection {
     this.plan = plan;
     this.before = before;
     this.nowMillis = nowMillis;
-    // A new process comes first, because a deployment is about to replace the old ones.
+    // One that awaits a restart for an earlier change would report the same for this one.
+    // A new process comes before old ones, which a deployment is about to replace.
     this.bestFirst =
         Comparator.comparing(Observed::isUnreachable)
             .thenComparing(each -> each.member().condition().compareTo(Condition.HEALTHY) > 0)
+            .thenComparing(each -> each.member().awaitsRestart())
             .thenComparing(each -> !each.isNew())
             .thenComparingInt(each -> Audience.bucket(each.member().client(), seed))
             .thenComparing(each -> each.member().client());

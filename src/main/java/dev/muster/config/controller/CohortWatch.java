@@ -241,7 +241,10 @@ final class CohortWatch {
     } else if (member.use().isInUse()) {
       track.tryingMillis += track.standing == Standing.TRYING ? elapsedMillis : 0;
       return Standing.TRYING;
-    } else if (member.use() == Use.NEEDS_RESTART || member.readsOnce()) {
+    } else if (member.use() == Use.NEEDS_RESTART) {
+      track.tryingMillis += track.standing == Standing.NEEDS_RESTART ? elapsedMillis : 0;
+      return Standing.NEEDS_RESTART;
+    } else if (member.readsOnce()) {
       return Standing.NEEDS_RESTART;
     }
     track.waitedMillis += elapsedMillis;

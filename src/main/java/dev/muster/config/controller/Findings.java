@@ -39,7 +39,7 @@ record Findings(long stepMillis, List<Failure> failures, List<CohortFindings> co
   /**
    * A running process.
    *
-   * @param tryingMillis how long it has used the change
+   * @param tryingMillis how long it has used the change, or the part that needs no restart
    * @param isNew whether it started during the trial
    * @param isUnreachable whether it was selected once, and did not fetch the change
    */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param isCanary whether it is served the change, or runs it
  * @param isEligible whether the plan's selector lets a step select it
  * @param readsOnce whether it loads its configuration only when it starts
+ * @param awaitsRestart whether it has put off the latest revision that it received
  * @param startMillis when it started with the change, or null if it ran before it got it
  * @param result the worst that is recorded for its items, or null
  */
@@ -25,6 +26,7 @@ record Member(
     boolean isCanary,
     boolean isEligible,
     boolean readsOnce,
+    boolean awaitsRestart,
     @Nullable Long startMillis,
     @Nullable Result result,
     Use use,

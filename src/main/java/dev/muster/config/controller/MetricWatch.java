@@ -87,7 +87,9 @@ final class MetricWatch {
         cohort.processes().stream()
             .filter(
                 each ->
-                    each.standing() == Standing.TRYING && each.tryingMillis() >= windowMillisMin)
+                    (each.standing() == Standing.TRYING
+                            || each.standing() == Standing.NEEDS_RESTART)
+                        && each.tryingMillis() >= windowMillisMin)
             .toList();
     boolean isFinal = cohort.healthyMillis() >= plan.stepMillis();
     Probe last = probes.get(cohort.cohort());

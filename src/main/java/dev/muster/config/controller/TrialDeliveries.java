@@ -74,6 +74,12 @@ final class TrialDeliveries {
         .orElse(null);
   }
 
+  /** Returns whether a client uses the latest revision of an item only after a restart. */
+  boolean awaitsRestart(String client) {
+    return deliveriesTo(client).values().stream()
+        .anyMatch(records -> records.get(0).result() == Result.NEEDS_RESTART);
+  }
+
   /** Returns whether a client has shown that it reports results. */
   boolean hasReported(String client) {
     return deliveriesTo(client).values().stream()

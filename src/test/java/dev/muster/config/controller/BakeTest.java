@@ -15,6 +15,8 @@ import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.discovery.instance.Health;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +68,7 @@ class BakeTest {
     fleet.run(5 * MINUTE);
     assertEquals(3, latest().number(), "the rollback stays");
     assertEquals(1, fleet.rollbacks.completed());
+    assertOnlyEvent("rollout.rolled_back");
   }
 
   @Test
@@ -110,12 +113,27 @@ class BakeTest {
   }
 
   @Test
-  void aRollbackThatIsRefusedIsCounted() {
+  void aRollbackThatIsRefusedIsReported() {
     bakeDirectWrites(Style.OWN);
     fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
     new ItemWriter(fleet.store).purgeHistory(Fleet.NS, "cart.yml", Fleet.NONE).join();
     fleet.run(2 * MINUTE);
     assertFalse(latest().isRollback());
     assertEquals(1, fleet.rollbacks.refused());
+    assertOnlyEvent("rollout.rollback_failed");
+  }
+
+  @Test
+  void aMetricThatNeverHasDataIsReported() {
+    bakeDirectWrites(Style.OWN);
+    fleet.prometheus = (url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty());
+    fleet.publish("cart.yml", Effect.GOOD);
+    fleet.run(11 * MINUTE);
+    assertFalse(latest().isRollback());
+    assertOnlyEvent("rollout.unverified");
+  }
+
+  private void assertOnlyEvent(String type) {
+    assertEquals(List.of(type), fleet.events().stream().map(event -> event.split(" ")[0]).toList());
   }
 }

@@ -212,6 +212,30 @@ class CanaryEvidenceTest {
     fleet.run(5 * MINUTE);
     assertOutcome("published");
     assertEquals(List.of(), untried(request));
+    assertEquals(
+        List.of("rollout.waiting The rollout of cart.yml waits at 10%: " + RESTART.split(": ")[1]),
+        fleet.events());
+  }
+
+  @Test
+  void aProcessThatAwaitsAnEarlierRestartIsTheLastChoice() {
+    fleet.deploy("cart", Style.OWN, 9);
+    fleet.publish("cart.yml", Effect.RESTART);
+    fleet.run(10 * SECOND);
+    Pod restarted = fleet.redeploy(fleet.pods.get(0));
+    fleet.run(10 * SECOND);
+    fleet.commit(PLAN, Effect.GOOD, "cart.yml");
+    fleet.run(10 * SECOND);
+    assertEquals(List.of(restarted), fleet.canaries());
+  }
+
+  @Test
+  void theMetricAlsoCoversCanariesThatUseOnlyAPartOfTheChange() {
+    fleet.deploy("cart", Style.OWN, 3);
+    fleet.commit(withMetric(), Effect.RESTART, "cart.yml");
+    fleet.prometheus = (url, query) -> CompletableFuture.completedFuture(OptionalDouble.of(1));
+    fleet.run(MINUTE);
+    assertHalted("The metric");
   }
 
   @Test

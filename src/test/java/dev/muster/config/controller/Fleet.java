@@ -35,6 +35,8 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.StatusWording;
 import dev.muster.discovery.registration.Registration;
 import dev.muster.format.selector.Selector;
+import dev.muster.outbox.Outbox;
+import dev.muster.outbox.Webhook;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -128,6 +130,19 @@ final class Fleet implements AutoCloseable {
     new Namespaces(store).put(NS, "", NONE).join();
     electLeader();
     publish("application.yml", Effect.GOOD);
+    var webhook =
+        new Webhook.Settings(
+            "http://127.0.0.1/", Webhook.Format.STANDARD, List.of("rollout.*"), "", "");
+    put(Webhook.path(NS, "chat"), Bytes.EMPTY, webhook.attributes());
+  }
+
+  /** Returns the summaries of the rollouts' events, newest first. */
+  List<String> events() {
+    State state = store.local();
+    return new Outbox(state, Webhook.find(state, NS, "chat"))
+        .newestFirst()
+        .map(event -> event.type() + " " + event.summary())
+        .toList();
   }
 
   void enable(Feature feature) {

@@ -194,7 +194,7 @@ final class Application {
       properties.add("server.address=127.0.0.1");
       properties.add("server.port=" + port);
       properties.add("spring.cloud.inetutils.ignored-interfaces=.*");
-      properties.add("management.endpoints.web.exposure.include=prometheus,refresh");
+      properties.add("management.endpoints.web.exposure.include=health,prometheus,refresh");
     }
     properties.addAll(settings(name, port));
     String jar = kind == Kind.QUARKUS ? "quarkus-app/quarkus-run.jar" : "till.jar";

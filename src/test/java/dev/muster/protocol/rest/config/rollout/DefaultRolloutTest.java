@@ -6,18 +6,16 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.cluster.Await;
 import dev.muster.config.transfer.Zips;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The namespace setting {@code rollout}, and a rollout that waits for a restart. */
+/** The namespace setting {@code rollout}. */
 @QuarkusTest
 class DefaultRolloutTest {
   private static final String STEPS = "10:1h,100";
@@ -136,32 +134,5 @@ class DefaultRolloutTest {
         .then()
         .statusCode(400)
         .body("code", equalTo("invalid-parameter"));
-  }
-
-  @Test
-  void ofManySpringClientsThatStartAtOnceOneIsTheCanary() {
-    String config = "/ns/" + namespace + "/spring/cart/prod";
-    assertEquals(200, Http.getAsync(config, "Muster-Client", "cart@old").join().statusCode());
-    send("PUT", "/rollouts/cart.yml", "pool: 2".getBytes(UTF_8)).statusCode(201);
-    Await.until(
-        "the rollout waits",
-        () ->
-            "Restart one instance of cart (prod) to try the change."
-                .equals(given().get(url + "/rollouts/cart.yml").path("rollout.why")));
-    given()
-        .get(url + "/rollouts/cart.yml")
-        .then()
-        .body("rollout.state", equalTo("running"))
-        .body("rollout.waiting", equalTo(true));
-
-    var starts =
-        IntStream.range(0, 10)
-            .mapToObj(i -> Http.getAsync(config, "Muster-Client", "cart@new-" + i))
-            .toList();
-    assertEquals(
-        1, starts.stream().filter(start -> start.join().body().contains("\"pool\":2")).count());
-    Await.until(
-        "the wait ends",
-        () -> given().get(url + "/rollouts/cart.yml").path("rollout.waiting") == null);
   }
 }
