@@ -11,13 +11,18 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -63,7 +68,7 @@ class RolloutStepsIT {
 
   @BeforeEach
   void start() throws IOException {
-    cluster.start();
+    Features.awaitAll(cluster.start());
     client.put(anyNode(), SHOP, "").expect(200, 201);
   }
 
@@ -73,11 +78,13 @@ class RolloutStepsIT {
     for (String item : items) {
       startRollout(item, "steps=20:1h,100");
     }
+
     Set<String> selectedClients = Set.of();
     int steps = KILLED_AFTER_MILLIS.size();
     int percent = 20;
     for (int step = 1; step <= steps; step++) {
-      Set<String> more = selectedClients(items.get(0));
+
+      Set<String> more = agreedClients(items.get(0), CLIENTS * percent / 100);
       assertTrue(more.containsAll(selectedClients), selectedClients + " and then " + more);
       selectedClients = more;
       int next = 20 + 80 * step / steps;
@@ -148,25 +155,66 @@ class RolloutStepsIT {
     assertEquals(1, cluster.digests().size());
   }
 
+  @Test
+  void ofManySpringClientsThatStartAtOnceOnAllNodesOneIsTheCanary() throws Exception {
+    String config = "/ns/shop/spring/cart/prod";
+    client.put(anyNode(), SHOP + "/configs/cart.yml", "pool: old").expect(201);
+    client.get(anyNode(), config, "Muster-Client", "cart@running").expect(200);
+    client.put(anyNode(), rollout("cart.yml") + "?steps=10:1h,100", "pool: new").expect(201);
+    for (URI node : cluster.uris()) {
+      Await.until(
+          TIMEOUT,
+          () -> "the rollout waits for a restart",
+          () -> client.get(node, rollout("cart.yml")).json().at("/rollout/waiting").asBoolean());
+    }
+
+    List<Callable<String>> starts = new ArrayList<>();
+    for (int i = 0; i < 9; i++) {
+      URI node = cluster.uris().get(i % 3);
+      String name = "cart@starting-" + i;
+      starts.add(() -> client.get(node, config, "Muster-Client", name).expect(200).text());
+    }
+    ExecutorService threads = Executors.newFixedThreadPool(starts.size());
+    int canaries = 0;
+    for (Future<String> response : threads.invokeAll(starts)) {
+      canaries += response.get().contains("\"new\"") ? 1 : 0;
+    }
+    threads.shutdown();
+    assertEquals(1, canaries);
+  }
+
   private static void sleepUntil(Instant time) throws InterruptedException {
     Thread.sleep(Math.max(0, Duration.between(Instant.now(), time).toMillis()));
   }
 
-  /** Returns the clients selected for the new content, and checks that all nodes agree on them. */
-  private Set<String> selectedClients(String item) throws IOException {
+  /**
+   * Waits until all nodes serve the new content to the same number of clients, and returns them.
+   */
+  private Set<String> agreedClients(String item, int count) {
     Set<Set<String>> byNode = new HashSet<>();
-    for (URI node : cluster.uris()) {
-      Set<String> selectedClients = new TreeSet<>();
-      for (int i = 0; i < CLIENTS; i++) {
-        String query = rollout(item) + "?consistency=linearizable&client=c-" + i;
-        if (client.get(node, query).expect(200).json().path("given").asBoolean()) {
-          selectedClients.add("c-" + i);
-        }
-      }
-      byNode.add(selectedClients);
-    }
-    assertEquals(1, byNode.size(), byNode::toString);
+    Await.until(
+        TIMEOUT,
+        () -> count + " canaries on all nodes: " + byNode,
+        () -> {
+          byNode.clear();
+          for (URI node : cluster.uris()) {
+            byNode.add(canaries(node, item));
+          }
+          return byNode.size() == 1 && byNode.iterator().next().size() == count;
+        });
     return byNode.iterator().next();
+  }
+
+  /** Reads the item as each client, which also keeps their processes running. */
+  private Set<String> canaries(URI node, String item) throws IOException {
+    Set<String> canaries = new TreeSet<>();
+    for (int i = 0; i < CLIENTS; i++) {
+      String path = SHOP + "/configs/" + item + "?consistency=linearizable";
+      if (client.get(node, path, "Muster-Client", "c-" + i).expect(200).text().equals("new")) {
+        canaries.add("c-" + i);
+      }
+    }
+    return canaries;
   }
 
   private static URI anyNode() {
