@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.ItemWriter;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
+import dev.muster.config.item.Publication;
 import dev.muster.config.label.LabelFeed;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.label.write.LabelContents;
@@ -20,6 +23,7 @@ import dev.muster.config.secret.DataKeys;
 import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
+import dev.muster.error.ErrorCode;
 import dev.muster.gitsource.SourceProgress.Phase;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
@@ -67,6 +71,21 @@ class SharedLabelsTest extends LabelFixture {
     assertEquals(
         repository.git("rev-parse", "next"),
         new ServedCommits().find(store.local(), namespace("next")).id());
+  }
+
+  @Test
+  void deletingAnItemIsRefused() {
+    commitTo("next", "on: next");
+    followWith(ALL);
+    tick();
+
+    WriteResult result =
+        new ItemWriter(store)
+            .delete(namespace("next"), "cart.yml", Publication.ANONYMOUS, NONE)
+            .join();
+
+    assertEquals(
+        ErrorCode.INAPPLICABLE_CHANGE, assertInstanceOf(WriteResult.Rejected.class, result).code());
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.label.SharedLabel;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
@@ -92,6 +93,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
     PlanTransaction build() {
       if (!steps.isEmpty()) {
         guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
+        blockers.addAll(Blocker.from(null, () -> SharedLabel.requireNone(state, namespace)));
       }
       for (int i = steps.size() - 1; i >= 0; i--) { // Children are deleted before their folder.
         prepare(steps.get(i));
