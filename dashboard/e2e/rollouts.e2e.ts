@@ -293,7 +293,8 @@ test("the canary of a new item is aborted, and another is published untried", as
 
 test("the namespace's default rollout is preselected, and can be declined", async () => {
   const name = "default.yaml";
-  const guarded = (method: string, path: string, body?: unknown) => env.muster.call(method, `namespaces/guarded${path}`, body);
+  const guarded = (method: string, path: string, body?: unknown) =>
+    env.muster.call(method, `namespaces/guarded${path}`, body);
   await guarded("PUT", "", { rollout: { steps: "20:1h,100", bake: "10m" } });
   await guarded("PUT", `/configs/${name}`, "pool: 1\n");
   const browser = await env.openWindow();
@@ -310,7 +311,10 @@ test("the namespace's default rollout is preselected, and can be declined", asyn
 
   await edit("pool: 3\n");
   await confirmDialog(page, START);
-  expect((await guarded("GET", `/rollouts/${name}`)).rollout).toMatchObject({ steps: "20:1h,100", bake: "10m" });
+  expect((await guarded("GET", `/rollouts/${name}`)).rollout).toMatchObject({
+    steps: "20:1h,100",
+    bake: "10m",
+  });
   browser.expectNoErrors();
 });
 

@@ -3205,6 +3205,8 @@ export interface components {
         ChangeProgress: {
             /** @description The affected applications, while there is a rollout */
             applications: components["schemas"]["CanaryApplication"][];
+            /** @description Until when the published change is rolled back if it fails (RFC 3339); absent without a bake time */
+            bakeEnds?: string;
             /** @description The first 100 failures that clients have reported, while there is a rollout */
             failures: components["schemas"]["CanaryFailure"][];
             /** @description The namespace's name */
@@ -3230,8 +3232,10 @@ export interface components {
             rollout?: components["schemas"]["RolloutSummary"];
             /** @description The request's state or, once it has started a rollout, one of `running`, `paused`, `halted`, `aborted` and `published` */
             state: string;
-            /** @description Whether the change has or had a canary that no client, or no client of a running application that it affects, has received */
+            /** @description Whether the change has or had a canary that no process, or no process of an application that it affects, has used */
             untried: boolean;
+            /** @description Those applications, during the rollout and for a week after its automatic promotion */
+            untriedApplications: string[];
         };
         ChangeRequestBody: {
             /** @description The changes to publish together, to at most 32 items */
@@ -5385,6 +5389,8 @@ export interface components {
              * @description The revision that last modified the namespace's settings
              */
             revision: number;
+            /** @description The default rollout; absent if there is none */
+            rollout?: components["schemas"]["PlannedRollout"];
             /**
              * Format: int32
              * @description The number of services; only with `counts=true`
@@ -5420,6 +5426,8 @@ export interface components {
              * @description The quota of configuration items
              */
             itemsMax?: number;
+            /** @description The default rollout of commits, requests and imports, and the bake time of all changes. An empty object removes it */
+            rollout?: components["schemas"]["PlannedRollout"];
         };
         NamespacedRequest: {
             /** @description The namespace's name */
@@ -5771,16 +5779,36 @@ export interface components {
             /** @description The value as written in that item */
             value: string;
         };
+        PlannedMetric: {
+            /**
+             * Format: double
+             * @description The highest result that passes
+             */
+            max: number;
+            /** @description PromQL with the placeholders `{{namespace}}`, `{{application}}`, `{{instances}}`, `{{addresses}}`, `{{ids}}` and `{{window}}` */
+            query: string;
+            /** @description The URL of the Prometheus server, which `muster.outbound.allow` must allow */
+            url: string;
+        };
         PlannedRollout: {
+            /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+            bake?: string;
             /**
              * Format: int32
              * @description The number of client failures tolerated before the rollout halts; 0 if omitted
              */
             failures?: number;
-            /** @description The service whose canary instances must stay healthy */
+            /** @description A Prometheus query whose result must stay within a limit for each application's canaries */
+            metric?: components["schemas"]["PlannedMetric"];
+            /** @description The service of the clients that do not reveal their application */
             service?: string;
-            /** @description The percentages of clients with the time at each, such as `5:10m,25:1h,100`; must end with 100 */
-            steps: string;
+            /** @description The percentages of clients with the time at each, such as `5:10m,25:1h,100`; must end with 100. `none` means no canary, whatever the namespace's default is */
+            steps?: string;
+            /**
+             * @description `publish` goes on without the applications that do not use the canary yet; by default the rollout waits for them
+             * @enum {string}
+             */
+            untried?: "wait" | "publish";
             /** @description A label selector that limits the canary clients */
             where?: string;
         };
@@ -6699,6 +6727,8 @@ export interface components {
             addresses: string[];
             /** @description The rollout's author; may be empty */
             author: string;
+            /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+            bake?: string;
             /** @description When the rollout started (RFC 3339) */
             begun: string;
             /** @description The names of clients that are targeted regardless of `percent` */
@@ -6714,6 +6744,8 @@ export interface components {
             failures: number;
             /** @description The reason given by the author; may be empty */
             message: string;
+            /** @description A Prometheus query whose result must stay within a limit for each application's canaries */
+            metric?: components["schemas"]["PlannedMetric"];
             /** @description When the rollout was last modified (RFC 3339) */
             modified: string;
             /** @description The item's name */
@@ -6723,7 +6755,7 @@ export interface components {
              * @description The percentage of the next automatic step; absent if none is pending
              */
             next?: number;
-            /** @description When the next automatic step is due (RFC 3339); absent if none is pending */
+            /** @description The earliest time of the next automatic step (RFC 3339); absent if none is pending, or the rollout is waiting */
             nextAt?: string;
             /**
              * Format: int32
@@ -6740,7 +6772,7 @@ export interface components {
              * @description The revision of the canary content, as targeted clients receive it
              */
             revision: number;
-            /** @description The service whose canary instances must stay healthy; absent if there is no health gate */
+            /** @description The service of the clients that do not reveal their application; absent if none is named */
             service?: string;
             /**
              * Format: int32
@@ -6751,9 +6783,13 @@ export interface components {
             state: string;
             /** @description The automatic steps, such as `5:10m,25:1h,100`; absent if there are none */
             steps?: string;
+            /** @description `publish` goes on without the applications that do not use the canary yet; by default the rollout waits for them */
+            untried?: string;
+            /** @description Whether the rollout runs but lacks what `why` names, such as a restart. It then goes on by itself; absent otherwise */
+            waiting?: boolean;
             /** @description The label selector that limits the clients `percent` applies to; empty if there is none */
             where: string;
-            /** @description Why the rollout is paused or halted; absent if there is no reason */
+            /** @description Why the rollout is paused or halted, or what it waits for; absent if there is no reason */
             why?: string;
         };
         SchemaPage: {
@@ -11139,6 +11175,8 @@ export interface operations {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                bake?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
                 /** @description Reports the changes and their `blockers` without applying them */
@@ -11151,16 +11189,24 @@ export interface operations {
                 invalid?: "reject" | "keep";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
                 mode?: "merge" | "mirror";
                 /** @description Includes only items whose names start with this prefix */
                 prefix?: string;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
-                /** @description Halts the canary if its instances of this service turn unhealthy */
+                /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
                 steps?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
                 where?: string;
             };
@@ -12782,6 +12828,8 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                bake?: string;
                 /** @description The charset of text files that are not valid UTF-8 */
                 charset?: string;
                 /** @description Includes a diff of each text item in `unified` */
@@ -12798,18 +12846,26 @@ export interface operations {
                 invalid?: "reject" | "keep";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
                 mode?: "merge" | "mirror";
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
                 /** @description Import only this folder of the archive, with names relative to it */
                 root?: string;
-                /** @description Halts the canary if its instances of this service turn unhealthy */
+                /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
                 steps?: string;
                 /** @description The destination folder */
                 under?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
                 where?: string;
             };
@@ -13538,6 +13594,8 @@ export interface operations {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                bake?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
                 /** @description Reports the changes and their `blockers` without applying them */
@@ -13548,12 +13606,20 @@ export interface operations {
                 from: string;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
-                /** @description Halts the canary if its instances of this service turn unhealthy */
+                /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
                 steps?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
                 where?: string;
             };
@@ -14173,6 +14239,8 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                bake?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
                 /** @description Reports the changes and their `blockers` without applying them */
@@ -14183,16 +14251,24 @@ export interface operations {
                 invalid?: "reject" | "keep";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
                 mode?: "merge" | "mirror";
                 /** @description Restores only the items with this prefix, and no schemas or settings */
                 prefix?: string;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
-                /** @description Halts the canary if its instances of this service turn unhealthy */
+                /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
                 steps?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
                 where?: string;
             };
@@ -14254,6 +14330,8 @@ export interface operations {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                bake?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
                 /** @description Reports the changes and their `blockers` without applying them */
@@ -14262,14 +14340,22 @@ export interface operations {
                 failures?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
                 /** @description The revision that published the change */
                 revision: number;
-                /** @description Halts the canary if its instances of this service turn unhealthy */
+                /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
                 steps?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
                 where?: string;
             };
@@ -14324,6 +14410,8 @@ export interface operations {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                bake?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
                 /** @description Reports the changes and their `blockers` without applying them */
@@ -14332,14 +14420,22 @@ export interface operations {
                 failures?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
                 /** @description The release number */
                 release: number;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
-                /** @description Halts the canary if its instances of this service turn unhealthy */
+                /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100` */
+                /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
                 steps?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
                 where?: string;
             };
@@ -14498,6 +14594,8 @@ export interface operations {
                 addresses?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                bake?: string;
                 /** @description The revision that the item must have */
                 base?: number;
                 /** @description Comma-separated client names */
@@ -14508,14 +14606,22 @@ export interface operations {
                 failures?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
                 /** @description The percentage of clients to target, among those matching `where` */
                 percent?: number;
-                /** @description Halts the rollout if canary instances of this service turn unhealthy */
+                /** @description The service of the clients that do not reveal their application */
                 service?: string;
                 /** @description `paused` holds the current step; `halted` returns all clients to the published content */
                 state?: "running" | "paused" | "halted";
                 /** @description Percentages with durations, such as `5:10m,25:1h,100`. 100 promotes */
                 steps?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
                 /** @description A label selector, for example `zone in (a, b), version != 1` */
                 where?: string;
             };
@@ -14585,6 +14691,8 @@ export interface operations {
                 addresses?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                bake?: string;
                 /** @description Comma-separated client names */
                 clients?: string;
                 /** @description Targets this many of the named clients currently watching the item */
@@ -14593,16 +14701,24 @@ export interface operations {
                 failures?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
+                /** @description The highest result of the query that passes, such as `0.01` */
+                metricMax?: string;
+                /** @description The metric check's query, with placeholders such as `{{instances}}` */
+                metricQuery?: string;
+                /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
+                metricUrl?: string;
                 /** @description The percentage of clients to target, among those matching `where` */
                 percent?: number;
                 /** @description Publishes the content as a release */
                 promote?: boolean;
-                /** @description Halts the rollout if canary instances of this service turn unhealthy */
+                /** @description The service of the clients that do not reveal their application */
                 service?: string;
                 /** @description `paused` holds the current step; `halted` returns all clients to the published content */
                 state?: "running" | "paused" | "halted";
                 /** @description Percentages with durations, such as `5:10m,25:1h,100`. 100 promotes */
                 steps?: string;
+                /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
+                untried?: "wait" | "publish";
                 /** @description A label selector, for example `zone in (a, b), version != 1` */
                 where?: string;
             };

@@ -8,8 +8,6 @@ import { notify } from "../ui/notices";
 import type { RolloutSummary } from "./api";
 import { useRolloutWrites } from "./item/rollout";
 
-
-
 /** The buttons that control a rollout. They act on all items of its change. */
 export function RolloutActions({
   namespace,
@@ -36,8 +34,7 @@ export function RolloutActions({
   const isRunning = state === "running";
   const isHalted = state === "halted";
   // Approvals cover the planned steps, so a reviewed rollout cannot be promoted before the last.
-  const canPromote =
-    useApprovals(namespace) === 0 || (waiting === true && next === 100);
+  const canPromote = useApprovals(namespace) === 0 || (waiting === true && next === 100);
   const button = (text: string, work: () => Promise<void>) => (
     <Button variant="secondary" isDisabled={update.isPending} onClick={() => update.mutate(work)}>
       {text}

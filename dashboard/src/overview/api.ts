@@ -94,8 +94,11 @@ export function useStalledRollouts() {
       const pages = (["halted", "paused", "running"] as const).map((state) =>
         getAll("rollouts", "rollouts", { signal, query: { state }, max: ROLLOUT_ITEMS_MAX }),
       );
-      return (await Promise.all(pages)).flatMap(({ entries }) => entries).filter(({ rollout }) => rollout.state !== "running" || rollout.waiting);
- }, meta: { watches: ["/muster/rollouts"] },
+      return (await Promise.all(pages))
+        .flatMap(({ entries }) => entries)
+        .filter(({ rollout }) => rollout.state !== "running" || rollout.waiting);
+    },
+    meta: { watches: ["/muster/rollouts"] },
     refetchInterval: pollEvery(POLL_MILLIS),
   });
 }

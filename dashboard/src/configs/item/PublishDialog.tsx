@@ -3,7 +3,13 @@ import { useState } from "react";
 import { CodeDiff } from "../../ui/code/Code";
 import type { Language } from "../../ui/code/language";
 import { notify } from "../../ui/notices";
-import { fieldErrorOf, planOf, useCanary, type CanaryTarget, type FieldError } from "../../ui/plan/canary";
+import {
+  fieldErrorOf,
+  planOf,
+  useCanary,
+  type CanaryTarget,
+  type FieldError,
+} from "../../ui/plan/canary";
 import { CanaryFields } from "../../ui/plan/CanaryFields";
 import { useUrlState } from "../../ui/useUrlState";
 import { keyOf, problemsOf, useDraftPreview, useItemWrites } from "./api";

@@ -58,7 +58,9 @@ export function RolloutTab({
           title={
             isHalted
               ? "Rollout halted. All clients receive the published release."
-              : rollout.waiting ? "Rollout waiting. It goes on by itself." : "Rollout paused"
+              : rollout.waiting
+                ? "Rollout waiting. It goes on by itself."
+                : "Rollout paused"
           }
         >
           {rollout.why}

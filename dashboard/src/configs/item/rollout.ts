@@ -101,7 +101,10 @@ export function useRolloutWrites(id: ItemId) {
           path,
           query: {
             base: draft.base.revision,
-            where: target.where, service: target.service, ...checksQueryOf(target), author: AUTHOR.get(),
+            where: target.where,
+            service: target.service,
+            ...checksQueryOf(target),
+            author: AUTHOR.get(),
             message: draft.message,
           },
           userQuery: { [target.by]: target.value },

@@ -34,7 +34,14 @@ export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFr
       if (rollout?.waiting) return alert("warning", "Waiting. The rollout goes on by itself.", why);
       return failed && alert("warning", "Some clients failed to apply the change.");
     default:
-      return untried && alert("warning", "Published before every application had tried it.", untriedApplications.length > 0 ? `Untried: ${untriedApplications.join(", ")}` : undefined);
+      return (
+        untried &&
+        alert(
+          "warning",
+          "Published before every application had tried it.",
+          untriedApplications.length > 0 ? `Untried: ${untriedApplications.join(", ")}` : undefined,
+        )
+      );
   }
 }
 

@@ -65,7 +65,9 @@ export function PlanDialog({
     request &&
       withQuery(request, {
         review: isChangeRequest ? "always" : "auto",
-        ...(settledCanary ? { ...planOf({ ...settledCanary, checks: {} }), ...checksQueryOf(settledCanary) } : declined),
+        ...(settledCanary
+          ? { ...planOf({ ...settledCanary, checks: {} }), ...checksQueryOf(settledCanary) }
+          : declined),
       }),
   );
   const mutation = useMutation<Transfer, ApiProblem, Parameters<typeof apply>[0]>({

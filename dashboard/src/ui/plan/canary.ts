@@ -57,13 +57,22 @@ export function fieldErrorOf(problem: unknown, { by }: CanaryTarget): FieldError
 
 /** Converts a stepwise canary target to the rollout plan of a change request. */
 export function planOf({ value, where, service, checks }: CanaryTarget) {
-  return { ...checks, steps: value, ...(where.trim() !== "" && { where }), ...(service && { service }) };
+  return {
+    ...checks,
+    steps: value,
+    ...(where.trim() !== "" && { where }),
+    ...(service && { service }),
+  };
 }
 
 /** Returns the query parameters for a target's checks. */
 export function checksQueryOf({ checks: { metric, ...others } = {} }: CanaryTarget) {
   return {
     ...others,
-    ...(metric && { metricUrl: metric.url, metricQuery: metric.query, metricMax: String(metric.max) }),
+    ...(metric && {
+      metricUrl: metric.url,
+      metricQuery: metric.query,
+      metricMax: String(metric.max),
+    }),
   };
 }
