@@ -52,7 +52,7 @@ class SourceEventsTest extends SourceFixture {
         new RolloutProgress(store, (service, node) -> List.of(), this::clock, entry -> {});
     rollouts.begin(claimTerm());
     elapsedMillis += Duration.ofHours(1).toMillis();
-    rollouts.tick(0);
+    rollouts.tick(Duration.ofHours(1).toMillis());
     Await.until("the commit is promoted", () -> progress().phase() == Phase.SYNCED);
     assertEquals(List.of("review.opened", "review.published", "config.published"), types());
     assertTrue(events().get(2).data().utf8().contains("\"itemCount\":60"));

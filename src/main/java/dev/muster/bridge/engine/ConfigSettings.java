@@ -1,6 +1,6 @@
 package dev.muster.bridge.engine;
 
-import dev.muster.service.config.rollout.PlannedRollout;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

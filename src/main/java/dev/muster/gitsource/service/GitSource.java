@@ -8,7 +8,7 @@ import dev.muster.gitsource.SourceRepository;
 import dev.muster.gitsource.SourceSettings;
 import dev.muster.gitsource.SourceStatus;
 import dev.muster.gitsource.git.Commit;
-import dev.muster.service.config.rollout.PlannedRollout;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.State;
 import java.time.Instant;
 import java.util.List;

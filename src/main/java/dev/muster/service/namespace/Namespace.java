@@ -8,7 +8,7 @@ import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.service.config.rollout.PlannedRollout;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.Node;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.time.Instant;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.cluster.Region;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.SchemaWriter;
@@ -16,7 +17,7 @@ import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
-import dev.muster.service.config.rollout.PlannedRollout;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.Bytes;
 import java.util.Map;
 import java.util.TreeMap;

@@ -11,7 +11,7 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.service.config.rollout.PlannedRollout;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

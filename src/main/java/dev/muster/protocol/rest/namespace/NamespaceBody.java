@@ -8,7 +8,7 @@ import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.service.config.rollout.PlannedRollout;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.service.namespace.Namespace.Freeze;
 import dev.muster.store.core.Limits;
 import java.time.DateTimeException;

@@ -10,7 +10,7 @@ import dev.muster.config.item.MetadataDiff;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.service.Payload;
-import dev.muster.service.config.rollout.PlannedRollout;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.service.config.schema.ValidationError;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;

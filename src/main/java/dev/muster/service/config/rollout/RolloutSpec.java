@@ -8,7 +8,6 @@ import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
-import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
 import dev.muster.format.selector.AddressRange;
 import dev.muster.format.selector.Selector;
@@ -63,11 +62,6 @@ public record RolloutSpec(
     if (count != null && where != null) {
       throw MusterException.invalidParameter("count", "cannot be combined with 'where'");
     }
-  }
-
-  /** Validates the service of a health gate. An empty name means no gate. */
-  public static String checkService(String name) {
-    return name.isEmpty() ? name : InstanceKey.servicePath("any", name).name();
   }
 
   public boolean isEmpty() {

@@ -5,6 +5,7 @@ import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.format.selector.AddressRange;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.State;
 import java.time.Instant;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.config.ItemChanges;
-import dev.muster.service.config.rollout.PlannedRollout;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 import java.util.Base64;

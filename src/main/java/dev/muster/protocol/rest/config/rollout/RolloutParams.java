@@ -7,6 +7,7 @@ import dev.muster.error.MusterException;
 import dev.muster.format.selector.AddressRange;
 import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RolloutSpec;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.subscription.ClientIdentity;
 import jakarta.validation.constraints.Max;
@@ -69,7 +70,7 @@ public record RolloutParams(
         parse("addresses", addresses, text -> split(text, AddressRange::parse)),
         parse("steps", steps, RolloutSteps::parse),
         failures,
-        parse("service", service, RolloutSpec::checkService),
+        parse("service", service, PlannedRollout::checkService),
         checks.toUpdate(),
         parseStatus(state));
   }

@@ -7,8 +7,7 @@ import dev.muster.error.MusterException;
 import dev.muster.gitsource.SourceRepository;
 import dev.muster.gitsource.SourceSettings;
 import dev.muster.gitsource.SourceWriter;
-import dev.muster.service.config.rollout.PlannedRollout;
-import dev.muster.service.config.rollout.RolloutSpec;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +95,7 @@ public record SourceBody(
                 orEmpty(rollout.steps()),
                 orEmpty(rollout.where()),
                 requireNonNullElse(rollout.failures(), 0),
-                RolloutSpec.checkService(orEmpty(rollout.service())),
+                PlannedRollout.checkService(orEmpty(rollout.service())),
                 rollout.toChecks("rollout")),
         orEmpty(pin),
         orEmpty(exclude),

@@ -9,8 +9,8 @@ import dev.muster.error.MusterException;
 import dev.muster.format.selector.Selector;
 import dev.muster.protocol.rest.config.rollout.CheckParams;
 import dev.muster.protocol.rest.config.rollout.RolloutParams;
-import dev.muster.service.config.rollout.PlannedRollout;
 import dev.muster.service.config.rollout.RolloutSpec;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.service.config.transfer.ChangeOptions;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -84,7 +84,7 @@ public record ChangeParams(
     Selector clients = RolloutParams.parse("where", where, Selector::parse);
     return RolloutPlan.of(
             parsed, clients == null ? Selector.all() : clients, failures == null ? 0 : failures)
-        .withHealthGate(service == null ? "" : RolloutSpec.checkService(service))
+        .withHealthGate(service == null ? "" : PlannedRollout.checkService(service))
         .withChecks(update.applyTo(RolloutChecks.NONE));
   }
 }

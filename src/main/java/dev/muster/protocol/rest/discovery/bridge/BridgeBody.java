@@ -9,7 +9,7 @@ import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.bridge.service.BridgeRules;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.service.config.rollout.PlannedRollout;
+import dev.muster.service.config.rollout.plan.PlannedRollout;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;

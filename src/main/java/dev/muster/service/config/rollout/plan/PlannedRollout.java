@@ -1,9 +1,10 @@
-package dev.muster.service.config.rollout;
+package dev.muster.service.config.rollout.plan;
 
 import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.LimitExceededException;
@@ -26,7 +27,7 @@ public record PlannedRollout(
   /** A Prometheus query, and the highest result that passes. */
   @Schema(requiredProperties = {"url", "query", "max"})
   public record PlannedMetric(@Nullable String url, @Nullable String query, @Nullable Double max) {
-    static @Nullable PlannedMetric of(@Nullable MetricCheck check) {
+    public static @Nullable PlannedMetric of(@Nullable MetricCheck check) {
       return check == null ? null : new PlannedMetric(check.url(), check.query(), check.max());
     }
   }
@@ -91,7 +92,7 @@ public record PlannedRollout(
     Selector selector =
         where == null ? Selector.all() : parse(field + ".where", () -> Selector.parse(where));
     return RolloutPlan.of(parsed, selector, failures == null ? 0 : failures)
-        .withHealthGate(RolloutSpec.checkService(service == null ? "" : service))
+        .withHealthGate(checkService(service == null ? "" : service))
         .withChecks(toChecks(field));
   }
 
@@ -104,6 +105,11 @@ public record PlannedRollout(
             : parse(
                 field + ".metric", () -> MetricCheck.parse(metric.url, metric.query, metric.max)),
         bake == null ? 0 : parse(field + ".bake", () -> RolloutSteps.parseDuration(bake)));
+  }
+
+  /** Validates the name of a plan's service, which may be empty. */
+  public static String checkService(String name) {
+    return name.isEmpty() ? name : InstanceKey.servicePath("any", name).name();
   }
 
   private static <T> T parse(String field, Supplier<T> parser) {
