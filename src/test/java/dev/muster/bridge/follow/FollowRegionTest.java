@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.cluster.Region;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.SchemaWriter;

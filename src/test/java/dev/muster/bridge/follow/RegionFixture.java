@@ -29,7 +29,6 @@ import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.outbound.RemoteException;
-import dev.muster.service.Listing;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Command;
