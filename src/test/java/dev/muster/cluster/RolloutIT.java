@@ -199,10 +199,6 @@ class RolloutIT {
       this.node = number;
     }
 
-    String labels() {
-      return sendsReports ? REPORTING_LABEL : "";
-    }
-
     @Override
     public void run() {
       while (!stopped) {

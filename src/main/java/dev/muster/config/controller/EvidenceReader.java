@@ -163,7 +163,7 @@ final class EvidenceReader {
         }
       }
     }
-    return process.items().anyMatch(items::contains) ? Use.NONE : Use.RECEIVED;
+    return process.items().anyMatch(item -> items.contains(item)) ? Use.NONE : Use.RECEIVED;
   }
 
   /**

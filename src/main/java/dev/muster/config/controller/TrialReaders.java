@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the applications and processes that read a trial's items. Not thread-safe. */
@@ -86,8 +87,11 @@ final class TrialReaders {
 
   /** Returns the changed items that a process reads, or would read if it got the change. */
   SortedSet<String> changedItems(ClientProcess process, Set<String> delivered) {
-    SortedSet<String> items = new TreeSet<>();
-    process.items().filter(trial.revisions()::containsKey).forEach(items::add);
+    SortedSet<String> items =
+        process
+            .items()
+            .filter(item -> trial.revisions().containsKey(item))
+            .collect(Collectors.toCollection(TreeSet::new));
     Set<String> ofApplication =
         itemsByApplication.getOrDefault(process.application(), new TreeSet<>());
     if (process.records().stream().anyMatch(ProcessRecord::isPartial)) {

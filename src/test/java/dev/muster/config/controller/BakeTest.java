@@ -134,6 +134,7 @@ class BakeTest {
   }
 
   private void assertOnlyEvent(String type) {
-    assertEquals(List.of(type), fleet.events().stream().map(event -> event.split(" ")[0]).toList());
+    assertEquals(
+        List.of(type), fleet.events().stream().map(event -> event.split(" ", 2)[0]).toList());
   }
 }

@@ -213,7 +213,8 @@ class CanaryEvidenceTest {
     assertOutcome("published");
     assertEquals(List.of(), untried(request));
     assertEquals(
-        List.of("rollout.waiting The rollout of cart.yml waits at 10%: " + RESTART.split(": ")[1]),
+        List.of(
+            "rollout.waiting The rollout of cart.yml waits at 10%: " + RESTART.split(": ", 2)[1]),
         fleet.events());
   }
 

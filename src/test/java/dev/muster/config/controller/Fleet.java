@@ -361,7 +361,7 @@ final class Fleet implements AutoCloseable {
       if (served != null) {
         revisions.put(item, served.stat().modifiedRevision());
         if (!pod.isUp || !revisions.get(item).equals(pod.revisions.get(item))) {
-          effects.add(Effect.valueOf(served.data().utf8().split("\\s")[1]));
+          effects.add(Effect.valueOf(served.data().utf8().split("\\s", 3)[1]));
         }
       }
     }
