@@ -5426,7 +5426,7 @@ export interface components {
              * @description The quota of configuration items
              */
             itemsMax?: number;
-            /** @description The default rollout of commits, requests and imports, and the bake time of all changes. An empty object removes it */
+            /** @description The default rollout of commits, requests and imports, and the bake time of all changes. The steps `none` without a `bake` remove it */
             rollout?: components["schemas"]["PlannedRollout"];
         };
         NamespacedRequest: {
@@ -5803,7 +5803,7 @@ export interface components {
             /** @description The service of the clients that do not reveal their application */
             service?: string;
             /** @description The percentages of clients with the time at each, such as `5:10m,25:1h,100`; must end with 100. `none` means no canary, whatever the namespace's default is */
-            steps?: string;
+            steps: string;
             /**
              * @description `publish` goes on without the applications that do not use the canary yet; by default the rollout waits for them
              * @enum {string}

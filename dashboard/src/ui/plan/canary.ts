@@ -19,7 +19,7 @@ export function useCanary(namespace: string, usesDefault = true) {
   const setting = useDefaultRollout(namespace);
   const fallback = useMemo((): CanaryTarget | undefined => {
     if (!usesDefault || setting === undefined) return undefined;
-    const { steps = "", where = "", service, ...checks } = setting;
+    const { steps, where = "", service, ...checks } = setting;
     return { by: "steps", value: steps, where, service, checks };
   }, [setting, usesDefault]);
   const [chosen, choose] = useState<{ target: CanaryTarget | undefined }>();

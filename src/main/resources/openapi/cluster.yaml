@@ -112,7 +112,7 @@ Namespace:
 
 NamespaceBody:
   freezes: The periods during which items cannot change; replaces the whole list
-  rollout: The default rollout of commits, requests and imports, and the bake time of all changes. An empty object removes it
+  rollout: The default rollout of commits, requests and imports, and the bake time of all changes. The steps `none` without a `bake` remove it
 
 NamespacePage:
   namespaces: The namespaces on this page

@@ -13,6 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The rollout that a change starts, as requests, sources, regions and namespaces describe it. */
+@Schema(requiredProperties = "steps")
 public record PlannedRollout(
     @Nullable String steps,
     @Nullable String where,
