@@ -19,7 +19,7 @@ export function useCanary(namespace: string, usesDefault = true) {
   const setting = useDefaultRollout(namespace);
   const fallback = useMemo((): CanaryTarget | undefined => {
     if (!usesDefault || setting === undefined) return undefined;
-    const { steps = "", where = "", service, ...checks } = setting;
+    const { steps, where = "", service, ...checks } = setting;
     return { by: "steps", value: steps, where, service, checks };
   }, [setting, usesDefault]);
   const [chosen, choose] = useState<{ target: CanaryTarget | undefined }>();
@@ -57,13 +57,22 @@ export function fieldErrorOf(problem: unknown, { by }: CanaryTarget): FieldError
 
 /** Converts a stepwise canary target to the rollout plan of a change request. */
 export function planOf({ value, where, service, checks }: CanaryTarget) {
-  return { ...checks, steps: value, ...(where.trim() !== "" && { where }), ...(service && { service }) };
+  return {
+    ...checks,
+    steps: value,
+    ...(where.trim() !== "" && { where }),
+    ...(service && { service }),
+  };
 }
 
 /** Returns the query parameters for a target's checks. */
 export function checksQueryOf({ checks: { metric, ...others } = {} }: CanaryTarget) {
   return {
     ...others,
-    ...(metric && { metricUrl: metric.url, metricQuery: metric.query, metricMax: String(metric.max) }),
+    ...(metric && {
+      metricUrl: metric.url,
+      metricQuery: metric.query,
+      metricMax: String(metric.max),
+    }),
   };
 }
