@@ -817,6 +817,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List or long-poll the changes of a namespace or an application, newest first
+         * @description Has the changes that have reached clients, also as a canary. To go back to one, pass its `revision` to `rollback` as `to`.
+         */
+        get: operations["listTimeline"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/configs": {
         parameters: {
             query?: never;
@@ -1608,8 +1628,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Roll back everything that one revision published, or preview that
-         * @description Restores each item's previous release in one transaction, and deletes the items that the revision created. Fails if an item has changed since. Requires `read` and `publish` permission on each of these items.
+         * Go back to a point, or roll back one revision, or preview that
+         * @description Restores the items in one transaction, deletes those that did not exist, and aborts the rollouts of their applications. It is complete or refused. Requires `read` and `publish` permission on each of these items.
          */
         post: operations["rollBackChange"];
         delete?: never;
@@ -3211,7 +3231,7 @@ export interface components {
             applications: components["schemas"]["CanaryApplication"][];
             /** @description Until when the published change is rolled back if it fails (RFC 3339); absent without a bake time */
             bakeEnds?: string;
-            /** @description The first 100 failures that clients have reported, while there is a rollout */
+            /** @description The first 100 failures that clients have reported, while there is a rollout and for a day after it is aborted */
             failures: components["schemas"]["CanaryFailure"][];
             /** @description The namespace's name */
             namespace: string;
@@ -3230,7 +3250,7 @@ export interface components {
              * @description The revision of the progress, which is also its ETag
              */
             revision: number;
-            /** @description Whether the next release of each published item is a rollback */
+            /** @description Whether each published item has been rolled back */
             rolledBack: boolean;
             /** @description The rollout, as one of its items shows it; absent before it starts and after it ends */
             rollout?: components["schemas"]["RolloutSummary"];
@@ -3240,6 +3260,8 @@ export interface components {
             untried: boolean;
             /** @description Those applications, during the rollout and for a week after its automatic promotion */
             untriedApplications: string[];
+            /** @description Why an aborted rollout had halted or paused */
+            why?: string;
         };
         ChangeRequestBody: {
             /** @description The changes to publish together, to at most 32 items */
@@ -4140,9 +4162,19 @@ export interface components {
             /** @description The HTTP user for `token`; `git` is sent if it is empty */
             username: string;
         };
+        GitCommit: {
+            /** @description The commit's author, as `Name <address>` */
+            author: string;
+            /** @description The commit's full id */
+            id: string;
+            /** @description The first line of its message */
+            subject: string;
+        };
         GitSource: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
             caCertificate: string;
+            /** @description The first 200 changes that clients do not get, because they are under way, held up or stopped */
+            changes: components["schemas"]["UnpublishedChange"][];
             /** @description The last commit that reached all clients, from any of the repositories; absent before the first one */
             commit?: components["schemas"]["SourceCommit"];
             /** @description The first 200 of those items, by name */
@@ -4158,6 +4190,8 @@ export interface components {
             exclude: string[];
             /** @description The folder of the repository to read; empty for all of it */
             folder: string;
+            /** @description The full id of the commit that the parameter `commit` names, once a sync has found it */
+            followed?: string;
             /** @description Whether a token or an SSH key is stored */
             hasCredential: boolean;
             /** @description Whether a secret for push webhooks is stored */
@@ -4210,7 +4244,7 @@ export interface components {
             url: string;
             /** @description The HTTP user for `token`; `git` is sent if it is empty */
             username: string;
-            /** @description The files of the last applied commit that were skipped or do not parse, and the labels that are not served; at most 20 of each */
+            /** @description The files of the last applied commit that were skipped or do not parse, and the labels that are not served or lack their newest commit; at most 20 of each */
             warnings: string[];
         };
         GrantInfo: {
@@ -7588,6 +7622,68 @@ export interface components {
              */
             unhealthyThreshold?: number;
         };
+        TimelineChange: {
+            /** @description The first 100 applications that read the listed items now */
+            applications: string[];
+            /** @description When that happened */
+            at: string;
+            /** @description The authors of its commits and releases */
+            authors: string[];
+            /** @description The newest of its Git commits, oldest first */
+            commits: components["schemas"]["GitCommit"][];
+            /**
+             * Format: int32
+             * @description The number of its items, also beyond the filter; in a filtered list, of those that are visible
+             */
+            itemCount: number;
+            /** @description The first 100 of its items that the filter selects */
+            items: components["schemas"]["TimelineItem"][];
+            /** @description The message of its releases */
+            message: string;
+            /** @description One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if an older version published it */
+            origin: string;
+            /** @description One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `partly-rolled-back` and `rolled-back` */
+            outcome: string;
+            /**
+             * Format: int64
+             * @description The number of its change request
+             */
+            request?: number;
+            /**
+             * Format: int64
+             * @description The revision that published or aborted the change, or that started its running canary
+             */
+            revision: number;
+            /** @description Whether it restores earlier releases */
+            rollback: boolean;
+            /** @description Whether it was published although an affected application had not tried its canary */
+            untried: boolean;
+            /** @description Why its canary halted or paused */
+            why?: string;
+        };
+        TimelineItem: {
+            /** @description The action of its release; absent if the change is not published */
+            action?: string;
+            /** @description The item's name */
+            name: string;
+            /**
+             * Format: int64
+             * @description The number of its release; absent if the change is not published
+             */
+            release?: number;
+            /** @description The diff, if `diff` is set; absent for secrets, binary items, aborted changes and pruned history */
+            unified?: string;
+        };
+        TimelinePage: {
+            /** @description The changes, newest first */
+            changes: components["schemas"]["TimelineChange"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
+            /** @description The namespace's name */
+            namespace: string;
+            /** @description The `cursor` for the next page; absent on the last page */
+            next?: string;
+        };
         TokenBody: {
             /**
              * Format: int64
@@ -7696,6 +7792,26 @@ export interface components {
             secret?: boolean;
             /** @description The change as a unified diff; only with `diff=true`, and never for a secret */
             unified?: string;
+        };
+        UnpublishedChange: {
+            /** @description Its commits, oldest first */
+            commits: components["schemas"]["GitCommit"][];
+            /**
+             * Format: int32
+             * @description The number of its items
+             */
+            itemCount: number;
+            /** @description The first 20 of its items; empty without `read` permission on all items */
+            items: string[];
+            /** @description Why it does not go on by itself */
+            reason?: string;
+            /**
+             * Format: int64
+             * @description The number of its change request
+             */
+            request?: number;
+            /** @description One of `syncing`, `in-review`, `rolling-out`, `blocked`, `failed`, `halted`, `aborted`, `rejected`, `overridden` and `rolled-back` */
+            state: string;
         };
         Unresolved: {
             /** @description The item that defines the property */
@@ -10761,6 +10877,60 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ChangeProgress"];
+                };
+            };
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    listTimeline: {
+        parameters: {
+            query?: {
+                /** @description Lists only the items of this application, including shared ones */
+                app?: string;
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The `next` value of the previous page */
+                cursor?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description The maximum number of results */
+                limit?: number;
+                /** @description Starts after this revision, or a time such as `2027-01-31T14:00:00Z` */
+                since?: string;
+                /** @description Ends with this revision or time */
+                until?: string;
+            };
+            header?: {
+                /** @description The ETag of the client's cached copy */
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TimelinePage"];
                 };
             };
             304: components["responses"]["Status304"];
@@ -14331,7 +14501,9 @@ export interface operations {
     };
     rollBackChange: {
         parameters: {
-            query: {
+            query?: {
+                /** @description Limits `to` to the items of this application, including shared ones */
+                app?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
@@ -14352,12 +14524,14 @@ export interface operations {
                 metricUrl?: string;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
-                /** @description The revision that published the change */
-                revision: number;
+                /** @description Rolls back what this revision published. Fails if a later change of its items stands */
+                revision?: number;
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
                 /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
                 steps?: string;
+                /** @description Goes back to the state after this revision, or at a time such as `2027-01-31T14:00:00Z` */
+                to?: string;
                 /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
                 untried?: "wait" | "publish";
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
@@ -16199,6 +16373,8 @@ export interface operations {
     getSource: {
         parameters: {
             query?: {
+                /** @description A commit id, or `newest`. Reports only on that commit and those of its author that arrived with it */
+                commit?: string;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
             };
@@ -16360,6 +16536,8 @@ export interface operations {
     syncSource: {
         parameters: {
             query?: {
+                /** @description A commit id, or `newest`. Reports only on that commit and those of its author that arrived with it */
+                commit?: string;
                 /** @description Applies the commit even if it is not new, which reverts drift */
                 reapply?: boolean;
             };
