@@ -13,7 +13,6 @@ import dev.muster.config.change.PlannedWrite;
 import dev.muster.config.change.Planner;
 import dev.muster.config.change.Preconditions;
 import dev.muster.config.history.ChangeRecord;
-import dev.muster.config.history.Origin;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Item;
@@ -21,39 +20,30 @@ import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.review.ChangeRequest.Resolution;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
-import dev.muster.config.review.ReviewComment;
 import dev.muster.config.review.ReviewEvent;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.error.ErrorCode;
-import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Node;
-import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.WhenFull;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.PSortedMap;
 
 /**
  * Creates, edits and publishes change requests. Publishing is one transaction, guarded against
@@ -62,8 +52,6 @@ import org.pcollections.PSortedMap;
  */
 @Singleton
 public class ChangeRequests {
-  private static final int LISTED_COMMITS_MAX = 20;
-
   private final ReplicatedStore store;
   private final Planner planner;
   private final RequestContents contents;
@@ -95,6 +83,10 @@ public class ChangeRequests {
   /** Returns the clock that schedules are compared with. */
   public ClusterClock clock() {
     return store.clock();
+  }
+
+  RequestContents contents() {
+    return contents;
   }
 
   Planner planner() {
@@ -180,7 +172,8 @@ public class ChangeRequests {
         ConfigWrites.ATTEMPTS_MAX,
         state -> {
           Preconditions.requireNamespace(state, namespace);
-          return planVersion(
+          return RequestWrites.planVersion(
+              contents,
               planner.plan(state, changeSet),
               Proposal.bases(proposals),
               null,
@@ -216,93 +209,13 @@ public class ChangeRequests {
         actor,
         request -> request.outcome() == Outcome.ABORTED,
         (state, request) ->
-            planVersion(
+            RequestWrites.planVersion(
+                contents,
                 planner.plan(state, changeSet),
                 Proposal.bases(proposals),
                 request,
                 actor.name(),
                 any -> List.of()));
-  }
-
-  /**
-   * Plans the transaction that stores a plan as a new request, or as the next version of one.
-   *
-   * @param bases the base revisions that the caller declared, by item
-   * @param alongside returns more changes for the transaction, given the request's number
-   */
-  PlannedWrite planVersion(
-      Plan plan,
-      Map<String, Long> bases,
-      @Nullable ChangeRequest replaced,
-      String editor,
-      LongFunction<List<Change>> alongside) {
-    String namespace = plan.namespace();
-    Publication publication = plan.changeSet().publication();
-    Origin origin = plan.changeSet().origin();
-    Path all = ChangeRequest.path(namespace);
-    Node existing = plan.state().tree().find(all);
-    long next = existing == null ? 1 : existing.stat().childrenCreated() + 1L;
-    long number = replaced == null ? next : replaced.number();
-    Path path = ChangeRequest.path(namespace, number);
-    List<Guard> guards = new ArrayList<>(List.of(new Guard.Exists(NamespaceNodes.path(namespace))));
-    List<Change> changes = new ArrayList<>(alongside.apply(number));
-    PSortedMap<String, String> attributes;
-    if (replaced == null) {
-      attributes = ChangeRequest.versionAttributes(1, Set.of(editor), publication, origin);
-      guards.add(new Guard.Absent(path));
-      changes.add(new Change.Ensure(all, NodeLifetime.persistent()));
-      if (existing != null) {
-        RequestContents.evictClosed(plan.state(), all, existing, changes);
-      }
-      changes.add(
-          new Change.Create(path, Bytes.EMPTY, attributes, NodeLifetime.persistent(), false));
-    } else {
-      attributes = replaced.revised(editor, publication, origin);
-      guards.add(unchangedGuard(namespace, replaced));
-      replaced
-          .node()
-          .children()
-          .keySet()
-          .forEach(item -> changes.add(new Change.Delete(path.child(item))));
-    }
-    contents.add(plan, bases, path, guards, changes);
-    changes.add(new Change.Put(path, withCommits(plan, replaced, editor), attributes));
-    // Closing the request writes its nodes again, without their contents.
-    plan.checkSize(changes.stream().map(ChangeRequests::withoutData).toList());
-    ReviewEvent event = replaced == null ? ReviewEvent.OPENED : ReviewEvent.UPDATED;
-    List<String> items = plan.steps().stream().map(Plan.Step::item).toList();
-    return planWrite(number, guards, changes)
-        .withEvent(event.about(namespace, number, attributes, items))
-        .withWhenFull(WhenFull.EVICT);
-  }
-
-  /** Returns the comments of a request, and one that lists its commits if there are several. */
-  private static Bytes withCommits(Plan plan, @Nullable ChangeRequest replaced, String editor) {
-    Bytes before = replaced == null ? Bytes.EMPTY : replaced.node().data();
-    List<Origin.GitCommit> commits = new ArrayList<>(plan.changeSet().origin().commits());
-    Collections.reverse(commits);
-    if (commits.size() < 2) {
-      return before;
-    }
-    String text =
-        commits.stream()
-            .limit(LISTED_COMMITS_MAX)
-            .map(at -> "%.10s %s (%s)".formatted(at.id(), at.subject(), at.author()))
-            .collect(
-                Collectors.joining(
-                    "\n", "", commits.size() > LISTED_COMMITS_MAX ? "\nand earlier commits" : ""));
-    long version = replaced == null ? 1 : replaced.version() + 1;
-    Bytes after =
-        new ReviewComment(editor, plan.state().timeMillis(), version, "commits", text)
-            .appendedTo(before);
-    // Half of the space is left to the reviewers.
-    return after.length() <= ReviewComment.TOTAL_BYTES_MAX / 2 ? after : before;
-  }
-
-  private static Change withoutData(Change change) {
-    return change instanceof Change.Put put
-        ? new Change.Put(put.path(), Bytes.EMPTY, put.attributes())
-        : change;
   }
 
   /**
@@ -323,7 +236,8 @@ public class ChangeRequests {
             contents.rebase(state, namespace, path, item, guards, changes);
           }
           if (changes.isEmpty() && request.resolution() == null) {
-            return planUpdate(namespace, request, request.node().attributes(), null, null);
+            return RequestWrites.planUpdate(
+                namespace, request, request.node().attributes(), null, null);
           }
           var next =
               ChangeRequest.versionAttributes(
@@ -331,7 +245,7 @@ public class ChangeRequests {
                   request.editors(),
                   request.publication(),
                   request.origin());
-          return planUpdate(namespace, request, next, null, ReviewEvent.UPDATED)
+          return RequestWrites.planUpdate(namespace, request, next, null, ReviewEvent.UPDATED)
               .with(guards, changes);
         });
   }
@@ -343,16 +257,12 @@ public class ChangeRequests {
         number,
         actor,
         ChangeRequest::canBeRetried,
-        (state, request) -> planWithdrawal(namespace, request));
+        (state, request) -> RequestWrites.planWithdrawal(namespace, request));
   }
 
   /** Returns the changes that withdraw an open request as part of another transaction. */
   public static List<Change> withdrawal(State state, String namespace, ChangeRequest request) {
-    return planWithdrawal(namespace, request).toCommand(state).changes();
-  }
-
-  private static PlannedWrite planWithdrawal(String namespace, ChangeRequest request) {
-    return planClosing(namespace, request, Resolution.WITHDRAWN, null, ReviewEvent.WITHDRAWN);
+    return RequestWrites.planWithdrawal(namespace, request).toCommand(state).changes();
   }
 
   /**
@@ -390,7 +300,7 @@ public class ChangeRequests {
           Rejected.throwIfPresent(
               ChangeRule.of(state, namespace).freezeRejection(namespace, atMillis));
           boolean isNew = atMillis != request.scheduledAtMillis();
-          return planUpdate(
+          return RequestWrites.planUpdate(
               namespace,
               request,
               request.scheduled(atMillis),
@@ -442,56 +352,6 @@ public class ChangeRequests {
             .formatted(request.number(), request.state()));
   }
 
-  private static Guard unchangedGuard(String namespace, ChangeRequest request) {
-    return new Guard.Unchanged(
-        ChangeRequest.path(namespace, request.number()), request.node().stat().subtreeRevision());
-  }
-
-  /**
-   * Plans an update of a request that must be unchanged.
-   *
-   * @param comments all of its comments, or null to keep them
-   * @param event null only if the update changes nothing that a webhook reports
-   */
-  static PlannedWrite planUpdate(
-      String namespace,
-      ChangeRequest request,
-      PSortedMap<String, String> attributes,
-      @Nullable Bytes comments,
-      @Nullable ReviewEvent event) {
-    Path path = ChangeRequest.path(namespace, request.number());
-    Change change =
-        comments == null
-            ? new Change.SetAttributes(path, attributes)
-            : new Change.Put(path, comments, attributes);
-    PlannedWrite write =
-        planWrite(request.number(), List.of(unchangedGuard(namespace, request)), List.of(change));
-    return event == null ? write : write.withEvent(event.about(namespace, request, attributes));
-  }
-
-  /** Like {@link #planUpdate}, for an update that closes the request. */
-  static PlannedWrite planClosing(
-      String namespace,
-      ChangeRequest request,
-      Resolution resolution,
-      @Nullable Bytes comments,
-      ReviewEvent event) {
-    return planUpdate(namespace, request, request.closed(resolution), comments, event)
-        .with(List.of(), request.dropContents(namespace));
-  }
-
-  /** Plans a transaction whose last change is to the request's node. */
-  private static PlannedWrite planWrite(long number, List<Guard> guards, List<Change> changes) {
-    return new PlannedWrite(
-        guards,
-        changes,
-        done ->
-            new WriteResult.RequestUpdated(
-                done.revision(),
-                number,
-                PlannedWrite.written(done, WriteResult.Effect.REPLACED, 0, true).stat()));
-  }
-
   /**
    * Plans the transaction that publishes a request, or throws why it cannot be published.
    *
@@ -525,7 +385,8 @@ public class ChangeRequests {
                   .startingIn(state),
               PlanReaders.of(plan)));
     }
-    return planUpdate(namespace, request, attributes, null, ReviewEvent.published(request))
+    return RequestWrites.planUpdate(
+            namespace, request, attributes, null, ReviewEvent.published(request))
         .with(List.of(), more)
         .including(items)
         .withReviewStatus(reviewStatus);

@@ -92,7 +92,7 @@ public class ChangeReviews {
           checkReviewer(request, version, actor, "reject");
           Bytes comments =
               newComment(request, actor, "reject", reason).appendedTo(request.node().data());
-          return ChangeRequests.planClosing(
+          return RequestWrites.planClosing(
               namespace,
               request,
               Resolution.REJECTED,
@@ -117,7 +117,7 @@ public class ChangeReviews {
 
           NamespaceQuota.checkQuota(state, namespace, guards);
           ReviewEvent event = ReviewEvent.COMMENTED.by(actor.name(), message);
-          return ChangeRequests.planUpdate(
+          return RequestWrites.planUpdate(
                   namespace, request, request.node().attributes(), all, event)
               .with(guards, List.of());
         });
@@ -149,11 +149,11 @@ public class ChangeReviews {
       @Nullable ReviewEvent event) {
     Bytes all = comment.appendedTo(request.node().data());
     if (comment.message().isBlank() || all.length() > ReviewComment.TOTAL_BYTES_MAX) {
-      return ChangeRequests.planUpdate(
+      return RequestWrites.planUpdate(
           namespace, request, attributes, null, event == null ? null : event.by(comment.by(), ""));
     }
     ReviewEvent reported = event == null ? ReviewEvent.COMMENTED : event;
-    return ChangeRequests.planUpdate(
+    return RequestWrites.planUpdate(
         namespace, request, attributes, all, reported.by(comment.by(), comment.message()));
   }
 

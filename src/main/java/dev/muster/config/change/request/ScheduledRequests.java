@@ -188,7 +188,7 @@ public final class ScheduledRequests implements LeaderTask {
 
   private static PlannedWrite planUnschedule(
       Scheduled due, ChangeRequest request, String reason, Guard fence, List<Change> audit) {
-    return ChangeRequests.planUpdate(
+    return RequestWrites.planUpdate(
             due.namespace,
             request,
             request.withScheduleFailure(reason),

@@ -152,7 +152,8 @@ public final class Submission {
   private PlannedWrite planRequest(Plan planned, LongFunction<List<Change>> alongside) {
     ChangeRequest replaced =
         ChangeRequest.find(planned.state(), planned.namespace(), route.replaces());
-    return requests.planVersion(
+    return RequestWrites.planVersion(
+        requests.contents(),
         planned,
         Map.of(),
         replaced == null || replaced.resolution() != null ? null : replaced,
