@@ -162,6 +162,7 @@ Transfer:
   origin: A description of the source of the items
   opensRequest: Whether the changes go into a change request instead of being published
   request: The number of the change request that was opened; absent in a dry run and for a publication
+  rollingOut: True if the namespace's default rollout has started for that request
   blockers: Why the real run would fail now; empty unless this is a dry run
   created: The number of items created, or that a dry run would create
   replaced: The number of items replaced, or that a dry run would replace

@@ -38,7 +38,11 @@ final class PlanText {
             .collect(Collectors.joining(", "));
     if (transfer.hasNonNull("request")) {
       lines.add("Proposed: " + counts);
-      lines.add(opened(transfer.path("request").asLong()));
+      long request = transfer.path("request").asLong();
+      lines.add(
+          transfer.path("rollingOut").asBoolean()
+              ? "Change request " + request + " is rolling out."
+              : opened(request));
     } else {
       lines.add((isDryRun ? "Plan, not yet applied: " : "Applied: ") + counts);
     }

@@ -14,6 +14,7 @@ import dev.muster.config.history.Origin;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -44,9 +45,19 @@ public final class Submission {
    * @param request the number of the change request that holds the changes, or 0
    * @param published the revision that published each item
    * @param rejection why the other changed items were not published; null if there are none
+   * @param isRollingOut whether the request's rollout has started
    */
   public record Outcome(
-      long revision, long request, Map<String, Long> published, @Nullable Rejected rejection) {}
+      long revision,
+      long request,
+      Map<String, Long> published,
+      @Nullable Rejected rejection,
+      boolean isRollingOut) {
+    Outcome(
+        long revision, long request, Map<String, Long> published, @Nullable Rejected rejection) {
+      this(revision, request, published, rejection, false);
+    }
+  }
 
   /** Creates a submission of {@code changes}, which is the part of the plan that is written. */
   Submission(ChangeRequests requests, Route route, Plan plan, Plan changes) {
@@ -147,6 +158,41 @@ public final class Submission {
       outcome = outcome.thenCompose(earlier -> publish(batch, more, earlier));
     }
     return outcome;
+  }
+
+  /**
+   * Runs the submission, and starts its request's rollout. The request stays open if it needs
+   * approvals or something blocks it.
+   */
+  public CompletableFuture<Outcome> runAndStart() {
+    if (!opensRequest() || rule().approvals() > 0 || !requestBlockers().isEmpty()) {
+      return run();
+    }
+    return run().thenCompose(this::start);
+  }
+
+  private CompletableFuture<Outcome> start(Outcome opened) {
+    // The caller may publish these changes, but not those of somebody who has edited them since.
+    var actor =
+        new ChangeRequests.Actor(
+            route.editor(),
+            request -> {
+              if (request.version() != 1) {
+                throw new Rejected(
+                        ErrorCode.REVISION_CONFLICT,
+                        "Change request %d was edited before its rollout started."
+                            .formatted(opened.request))
+                    .toException();
+              }
+            },
+            plan.changeSet().abortAuthorizer());
+    return requests
+        .publish(plan.namespace(), opened.request, actor, null)
+        .thenApply(
+            result ->
+                result instanceof WriteResult.RequestUpdated started
+                    ? new Outcome(started.revision(), opened.request, Map.of(), null, true)
+                    : opened);
   }
 
   private PlannedWrite planRequest(Plan planned, LongFunction<List<Change>> alongside) {

@@ -33,8 +33,13 @@ public record ChangeOptions(
    */
   public ChangeOptions withDefaultRollout(State state, String namespace) {
     return allowsDefault && canary == null
-        ? new ChangeOptions(dryRun, diff, review, DefaultRollout.of(state, namespace))
+        ? new ChangeOptions(dryRun, diff, review, DefaultRollout.of(state, namespace), true)
         : this;
+  }
+
+  /** Returns whether only the default rollout keeps these changes from being published at once. */
+  boolean startsRollout() {
+    return allowsDefault && canary != null && review != ReviewMode.ALWAYS;
   }
 
   /** Returns whether the caller asked for neither a review nor a canary. */

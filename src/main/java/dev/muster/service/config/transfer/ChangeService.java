@@ -102,7 +102,7 @@ public class ChangeService {
       return Uni.createFrom().item(Versioned.at(plan.state().revision(), preview).largeIf(true));
     }
     return Uni.createFrom()
-        .completionStage(submission.run())
+        .completionStage(options.startsRollout() ? submission.runAndStart() : submission.run())
         .flatMap(
             outcome ->
                 Workers.offload(

@@ -6,9 +6,12 @@ import dev.muster.spring.discovery.ActuatorHealth;
 import dev.muster.spring.discovery.SelfRegistration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.health.CompositeHealthContributor;
 import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthContributor;
 import org.springframework.boot.actuate.health.HealthEndpoint;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -16,7 +19,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Connects to Actuator's health, if present. Spring Boot 4 has its classes in other packages. */
+/**
+ * Connects to Actuator's health, if present. Its endpoint exists only if it is exposed; otherwise
+ * the indicators are asked directly. Spring Boot 4 has its classes in other packages.
+ */
 @Configuration(proxyBeanMethods = false)
 final class HealthConfiguration {
   private static final String ENABLED = "management.health.muster.enabled";
@@ -58,12 +64,21 @@ final class HealthConfiguration {
     }
 
     @Bean
-    ActuatorHealth musterActuatorHealth(ObjectProvider<HealthEndpoint> endpoint) {
+    ActuatorHealth musterActuatorHealth(
+        ObjectProvider<HealthEndpoint> endpoint, ObjectProvider<HealthContributor> contributors) {
       return () ->
           endpoint.stream()
               .findAny()
               .map(health -> health.health().getStatus().getCode())
-              .orElse("UP");
+              .orElseGet(
+                  () -> ActuatorHealth.worst(contributors.stream().flatMap(Boot3::statuses)));
+    }
+
+    private static Stream<String> statuses(HealthContributor contributor) {
+      return contributor instanceof CompositeHealthContributor composite
+          ? composite.stream().flatMap(part -> statuses(part.getContributor()))
+          : Stream.ofNullable(((HealthIndicator) contributor).health())
+              .map(health -> health.getStatus().getCode());
     }
   }
 
@@ -84,12 +99,27 @@ final class HealthConfiguration {
 
     @Bean
     ActuatorHealth musterActuatorHealth(
-        ObjectProvider<org.springframework.boot.health.actuate.endpoint.HealthEndpoint> endpoint) {
+        ObjectProvider<org.springframework.boot.health.actuate.endpoint.HealthEndpoint> endpoint,
+        ObjectProvider<org.springframework.boot.health.contributor.HealthContributor>
+            contributors) {
       return () ->
           endpoint.stream()
               .findAny()
               .map(health -> health.health().getStatus().getCode())
-              .orElse("UP");
+              .orElseGet(
+                  () -> ActuatorHealth.worst(contributors.stream().flatMap(Boot4::statuses)));
+    }
+
+    private static Stream<String> statuses(
+        org.springframework.boot.health.contributor.HealthContributor contributor) {
+      return contributor
+              instanceof
+              org.springframework.boot.health.contributor.CompositeHealthContributor composite
+          ? composite.stream().flatMap(part -> statuses(part.contributor()))
+          : Stream.ofNullable(
+                  ((org.springframework.boot.health.contributor.HealthIndicator) contributor)
+                      .health())
+              .map(health -> health.getStatus().getCode());
     }
   }
 }

@@ -65,6 +65,20 @@ class DiscoveryIT extends Fixture {
   }
 
   @Test
+  void followsHealthThatIsNotExposed() throws Exception {
+    Path disk = Files.createDirectory(directory.resolve("disk"));
+    start(
+        WebApplicationType.SERVLET,
+        "management.health.diskspace.path=" + disk,
+        "management.endpoints.web.exposure.include=info",
+        "muster.registration.health-interval=100ms");
+    eventually(() -> assertThat(instances("id")).hasSize(1));
+
+    Files.delete(disk);
+    eventually(() -> assertThat(instances("health")).containsExactly("critical"));
+  }
+
+  @Test
   void balancesByWeightAndAnnouncesNewServices() {
     var context = start("spring.cloud.discovery.reactive.enabled=false");
     DiscoveryClient discovery = context.getBean(DiscoveryClient.class);

@@ -97,9 +97,10 @@ class DefaultRolloutTest {
         .body("changes[0].rollout.bake", equalTo("10m"));
     request(Map.of("item", "cart.yml", "content", "pool: 2", "rollout", Map.of("steps", "none")))
         .body("changes[0].rollout", nullValue());
-    send("POST", "/import", Zips.of("cart.yml", "pool: 2"))
+    send("POST", "/import?review=always", Zips.of("cart.yml", "pool: 2"))
         .statusCode(202)
-        .body("request", equalTo(3));
+        .body("request", equalTo(3))
+        .body("rollingOut", nullValue());
     given().get(url + "/change-requests/3").then().body("changes[0].rollout.steps", equalTo(STEPS));
     send("POST", "/import?steps=5:1m,100&untried=publish&bake=1m", Zips.of("cart.yml", "pool: 2"))
         .statusCode(202);
@@ -109,6 +110,21 @@ class DefaultRolloutTest {
         .body("changes[0].rollout.untried", equalTo("publish"))
         .body("changes[0].rollout.metric", nullValue());
     send("POST", "/import?steps=none", Zips.of("cart.yml", "pool: 3")).statusCode(200);
+  }
+
+  @Test
+  void anImportStartsItsRolloutWithoutAPerson() {
+    send("POST", "/import", Zips.of("cart.yml", "pool: 2"))
+        .statusCode(202)
+        .body("rollingOut", equalTo(true));
+
+    given().get(url + "/rollouts/cart.yml").then().body("rollout.state", equalTo("running"));
+    assertEquals("pool: 1", given().get(url + "/configs/cart.yml").asString());
+
+    // A second one cannot start, and says so.
+    send("POST", "/import", Zips.of("cart.yml", "pool: 3"))
+        .statusCode(202)
+        .body("rollingOut", nullValue());
   }
 
   @Test

@@ -12,7 +12,7 @@ import org.springframework.boot.availability.ReadinessState;
 
 /** Decides whether the application should get traffic. Not thread-safe. */
 public final class Readiness {
-  private static final Set<String> UNHEALTHY = Set.of("DOWN", "OUT_OF_SERVICE");
+  static final Set<String> UNHEALTHY = Set.of("DOWN", "OUT_OF_SERVICE");
   private static final long TIMEOUT_SECONDS = 10;
 
   private final ApplicationAvailability availability;
