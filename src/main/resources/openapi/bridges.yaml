@@ -33,6 +33,8 @@ BridgeConfigBody, ConfigSettings:
   prefixes: The key prefixes to follow; empty for all keys
   intervalSeconds: How often the leader reads the keys; 2 by default
   rollout: The canary that delivers each change of another region; without it, all clients get a change at once
+  labels: Whether to follow another region's Spring labels, which needs `admin` on `/namespaces`; by default if the caller has that
+  access: Whether to follow its roles, token hashes and credentials. Storing, changing or promoting such a bridge needs `admin` on `/access`
 
 BridgeProgress:
   state: "The state of the instances: `starting`, `synced`, `incomplete` (there are problems), `failing`, `paused` or `deleting`"
@@ -47,6 +49,7 @@ BridgeProgress:
   cleanup: The registries from which the bridge still has to remove its copies
   config: The result of following the configuration; absent if it is not followed
   lagMillis: Every configuration change that the followed region acknowledged longer ago than this has been published here; absent if no region is followed, or the bridge has never been complete
+  oldPrimary: The region that the bridge followed until its promotion; absent otherwise
 
 BridgeProblem:
   service: The instance's service
@@ -89,6 +92,7 @@ ConfigSnapshot:
   upstream: The ids of the bridges through which these items arrive from other regions
   items: The published items, and the deleted ones whose history is retained, by name
   schemas: The schemas of the selected items and folders
+  setup: What else a standby needs; absent unless it was asked for
 
 SnapshotItem:
   name: The item's name
@@ -111,3 +115,94 @@ SnapshotSchema:
 BridgeSyncStarted:
   name: The bridge's name
   revision: The revision of the request
+
+NamespaceSetup:
+  cluster: The cluster's identity
+  settings: The namespace's settings, as they are stored
+  source: Its Git source; absent if it has none
+  labels: Its Spring labels
+  webhooks: Its webhooks
+  credentials: The plain text of what the source and the webhooks store encrypted, by owner
+  access: The roles and tokens that reach the namespace; absent without consent
+  namespaces: The cluster's namespaces that have items, as far as the caller may know them
+  gaps: What is left out
+  succession: The promotions that concern the namespace
+
+SourceCopy:
+  progress: The source's settings, status and unpublished changes, in an internal form
+  fingerprints: The hashes of the files in its newest commit
+  served: The branch or tag that the namespace serves
+
+ServedRef, LabelSnapshot:
+  commit: The id of the commit that all clients get
+  refNames: The names by which clients can ask for it
+
+ServedRef:
+  hasLabels: Whether further branches or tags are served as labels
+
+SetupLabel, LabelSnapshot:
+  version: A text that changes with the label's commit and files
+
+SetupLabel:
+  name: The branch or tag
+
+LabelSnapshot:
+  items: The label's files
+
+SetupWebhook:
+  name: The webhook's name
+  url: Its URL, or only the origin if the URL is among the credentials
+  format: The format of its messages
+  events: Its filters; empty for all events
+
+SetupAccess:
+  roles: The roles that have grants in the namespace
+  tokens: The tokens that have one of those roles
+  revoked: The tokens that came with the namespace's promotion, and have been deleted since
+  administrators: The names of the tokens that administer the cluster, which are not followed
+
+SetupRole:
+  name: The role's name
+  description: Its description
+  grants: Its grants in the namespace, each as verbs and an address that is relative to the namespace
+  holders: The groups, certificates and service accounts that hold it
+
+SetupToken:
+  name: The token's name
+  digest: The SHA-256 of its secret
+  roles: Those of its roles that have grants in the namespace
+  expiresMillis: When it expires; absent if it does not
+
+Succession:
+  promotion: The id of the promotion that made the namespace the primary, or empty
+  promotedFrom: Identifies the namespace that it followed until then, or is empty
+  knownPromotion: The id of the last promotion of a standby that it has learned of, or empty
+  following: Whether it is a standby itself
+  maySupersede: Whether the caller may announce a promotion
+
+Succession, RegionStatus:
+  superseded: Whether the namespace refuses changes, because its standby was promoted
+
+PromotionNotice:
+  promotion: The id of the promotion
+
+FailoverCheck:
+  ready: Whether there are no gaps
+  lagMillis: The bridge's lag; absent if it has never been complete
+  gaps: What this region would lack, as of the last sync
+  standbys: The bridges in all namespaces that follow the same cluster, including this one
+  hiddenStandbys: The number of further such bridges, which the caller may not read
+
+StandbyBridge:
+  namespace: The namespace in this cluster
+  bridge: The bridge's name
+
+FailoverGap:
+  kind: "`items`, `settings`, `source`, `label`, `webhook`, `access`, `namespace`, `old-primary` or `version`"
+  name: The item, label, webhook, role, token, user or namespace; empty if the gap is general, or the caller may not know the name
+  detail: What is missing, and why
+
+OldPrimary:
+  state: "`superseded` (it refuses changes), `following` (it is a standby), `resumed` (by an operator), `writable` (it cannot be told) or `unreachable`"
+  differenceCount: The number of items that were changed there but not followed, and that differ from this region's
+  differences: The first 50 of those items; empty without `read` on all items

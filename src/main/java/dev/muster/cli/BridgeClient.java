@@ -34,14 +34,49 @@ final class BridgeClient {
           "secrets",
           "applications");
 
-  private final ConnectionOptions connection;
   private final ApiClient api;
+  private final String namespace;
   private final String name;
 
   BridgeClient(ConnectionOptions connection, String name) throws IOException {
-    this.connection = connection;
-    this.api = connection.open();
+    this(connection.open(), connection.namespace(), name);
+  }
+
+  private BridgeClient(ApiClient api, String namespace, String name) {
+    this.api = api;
+    this.namespace = namespace;
     this.name = name;
+  }
+
+  /** Returns a client for another bridge in the same cluster. */
+  BridgeClient other(String otherNamespace, String otherName) {
+    return new BridgeClient(api, otherNamespace, otherName);
+  }
+
+  String namespace() {
+    return namespace;
+  }
+
+  /** Returns what a promotion would lack. For a server that cannot tell, that is one gap. */
+  JsonNode failoverCheck() {
+    try {
+      return api.json(request("GET").appendPath("failover").linearizable());
+    } catch (CliException failure) {
+      if (!failure.hasCode("not-found")) {
+        throw failure;
+      }
+      ObjectNode check = ApiClient.JSON.createObjectNode().put("ready", false);
+      check
+          .putArray("gaps")
+          .addObject()
+          .put("kind", "version")
+          .put("name", "")
+          .put(
+              "detail",
+              "This region runs an older version, which follows only items and schemas. The"
+                  + " primary's settings, labels, Git source, webhooks, roles and tokens are missing.");
+      return check;
+    }
   }
 
   JsonNode get() {
@@ -103,15 +138,17 @@ final class BridgeClient {
   }
 
   /**
-   * Triggers a sync, and waits at most {@link #FAILOVER_TIMEOUT} for its result. Requests to a dead
-   * region can take much longer to fail.
+   * Triggers syncs, and waits at most {@link #FAILOVER_TIMEOUT} for their results. Requests to a
+   * dead region can take much longer to fail.
    */
-  void syncBriefly() {
-    api.json(request("POST").appendPath("sync"));
+  static void syncBriefly(List<BridgeClient> clients) {
+    clients.forEach(client -> client.api.json(client.request("POST").appendPath("sync")));
     long startNanos = System.nanoTime();
-    while (configState(get()).equals("syncing")
-        && System.nanoTime() - startNanos < FAILOVER_TIMEOUT.toNanos()) {
-      pause();
+    for (BridgeClient client : clients) {
+      while (configState(client.get()).equals("syncing")
+          && System.nanoTime() - startNanos < FAILOVER_TIMEOUT.toNanos()) {
+        pause();
+      }
     }
   }
 
@@ -186,7 +223,10 @@ final class BridgeClient {
     // A server of version 0.2.0 reports "synced" even if there are problems.
     return state(bridge).equals("synced")
         && bridge.at("/status/problemsTotal").asInt() == 0
-        && List.of("", "synced").contains(configState(bridge));
+        && List.of("", "synced").contains(configState(bridge))
+        && bridge.at("/status/oldPrimary/differenceCount").asInt() == 0
+        && !List.of("writable", "unreachable")
+            .contains(bridge.at("/status/oldPrimary/state").asText());
   }
 
   static String describe(JsonNode bridge) {
@@ -216,10 +256,29 @@ final class BridgeClient {
       if (isRegion(bridge)) {
         lines.add(describeLag(lagMillis(bridge)));
       }
+    } else if (status.hasNonNull("oldPrimary")) {
+      addOldPrimary(lines, status.path("oldPrimary"));
     } else if (!List.of("eureka", "kubernetes").contains(bridge.path("type").asText())) {
       lines.add("Configuration: not followed.");
     }
     return String.join("\n", lines);
+  }
+
+  private static void addOldPrimary(List<String> lines, JsonNode primary) {
+    lines.add(
+        "Configuration: this region was promoted. The old primary "
+            + switch (primary.path("state").asText()) {
+              case "superseded" -> "refuses changes.";
+              case "following" -> "is a standby.";
+              case "resumed" -> "accepts changes, because an operator has resumed them.";
+              case "writable" -> "still accepts changes, because it cannot be told. Freeze it.";
+              default -> "cannot be read.";
+            });
+    primary
+        .path("differences")
+        .forEach(item -> lines.add("  " + item.asText() + ": Changed there, and differs here."));
+    addOmittedCount(
+        lines, primary.path("differenceCount").asInt() - primary.path("differences").size());
   }
 
   static String describeConfig(JsonNode status) {
@@ -271,6 +330,6 @@ final class BridgeClient {
   }
 
   private ApiRequest request(String method) {
-    return connection.request(method, "bridges", name);
+    return new ApiRequest(method, "namespaces", namespace, "bridges", name);
   }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -62,16 +61,30 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
               names = "--anyway",
               description =
                   "Cut over even if some keys are not synced, or the other server is down.")
-          boolean anyway)
+          boolean anyway,
+      @Option(
+              names = "--dry-run",
+              description =
+                  "Only list what a promotion would lack. Exits with 3 unless that is nothing.")
+          boolean dryRun,
+      @Option(
+              names = "--all",
+              description = "Include every namespace that follows the same region.")
+          boolean all)
       throws IOException {
     var client = new BridgeClient(connection, name);
     JsonNode bridge = client.get();
+    boolean isStandby = bridge.hasNonNull("config") && BridgeClient.isRegion(bridge);
+    if (isStandby) {
+      return new CutOver(terminal, dryRun, anyway).run(client, all);
+    }
+    if (dryRun || all) {
+      throw new CliException(
+          "--dry-run and --all need a bridge that follows the configuration of another region.");
+    }
     if (!bridge.hasNonNull("config")) {
       terminal.result(bridge, "Bridge " + name + " does not follow any configuration.");
       return 0;
-    }
-    if (BridgeClient.isRegion(bridge)) {
-      return promote(client, anyway);
     }
     bridge = client.sync(false);
     String last = BridgeClient.describeConfig(bridge.at("/status/config"));
@@ -88,39 +101,13 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
     return 0;
   }
 
-  /** Stops following another region, and reports which of its changes may be missing. */
-  private int promote(BridgeClient client, boolean anyway) {
-    client.syncBriefly();
-    long startNanos = System.nanoTime();
-    JsonNode bridge = client.get();
-    JsonNode status = bridge.at("/status/config");
-    Long lagMillis = BridgeClient.lagMillis(bridge);
-    if (!anyway && !BridgeClient.configState(bridge).equals("synced")) {
-      terminal.result(
-          bridge,
-          String.join(
-              "\n",
-              BridgeClient.describeConfig(status),
-              BridgeClient.describeLag(lagMillis),
-              "Not cut over. Resolve this, or accept the loss with --anyway."));
-      return Cli.EXIT_CHECK_FAILED;
-    }
-    ObjectNode result = client.put(BridgeClient.spec(bridge).without("config")).deepCopy();
-    ObjectNode report = result.putObject("cutOver").set("config", status);
-    if (lagMillis != null) {
-      // The reader counts back from now, and the write may have waited for the dead region.
-      lagMillis += TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) + 1;
-      report.put("lagMillis", lagMillis);
-    }
+  @Command(
+      name = "resume-writes",
+      description = "Accept changes in this region again, although its standby was promoted.")
+  void resumeWrites() throws IOException {
     terminal.result(
-        result,
-        String.join(
-            "\n",
-            BridgeClient.describeConfig(status),
-            BridgeClient.describeLag(lagMillis),
-            "Cut over: edit the configuration in this region from now on. Later changes in the"
-                + " other region are not followed. Instances are still copied."));
-    return 0;
+        connection.open().json(connection.request("DELETE", "region", "superseded")),
+        "This region accepts changes again. The promoted region does not follow them.");
   }
 
   @Command(description = "Delete a bridge and its copies of instances on both sides. Items stay.")

@@ -87,7 +87,11 @@ public final class LabelNamespaces {
 
   /** Deletes a label's namespace. Throws if that is not allowed, as during a freeze. */
   static void delete(ReplicatedStore store, Source label) {
-    if (new Namespaces(store).delete(label.namespace(), true, new Precondition.None()).join()
+    delete(store, label.namespace());
+  }
+
+  private static void delete(ReplicatedStore store, String namespace) {
+    if (new Namespaces(store).delete(namespace, true, new Precondition.None()).join()
         instanceof WriteResult.Rejected rejected) {
       throw rejected.toException();
     }
@@ -101,6 +105,12 @@ public final class LabelNamespaces {
     existing.forEach(
         (label, source) -> attempt(label, () -> update(label, source, wanted.get(label))));
 
+    // The labels that were followed from another region have no source yet.
+    for (SharedLabel label : SharedLabel.list(store.local(), owner.namespace())) {
+      if (!existing.containsKey(label.label()) && !wanted.containsKey(label.label())) {
+        attempt(label.label(), () -> delete(store, label.namespace()));
+      }
+    }
     // A new branch never takes the place of a label that is being served.
     List<String> added =
         wanted.keySet().stream().filter(label -> !existing.containsKey(label)).toList();
@@ -187,7 +197,7 @@ public final class LabelNamespaces {
     changes.add(new Change.Require(new Guard.Absent(NamespaceNodes.source(name))));
     changes.addAll(define(label));
     State state = store.local();
-    if (state.settings().has(Feature.SHARED_LABELS)) {
+    if (state.settings().has(Feature.SHARED_LABELS) && SharedLabel.find(state, name) == null) {
       // Creating the namespace has checked the budget.
       writer.rewrite(
           state, new LabelContents(label, null, List.of(label), new TreeMap<>()), changes);

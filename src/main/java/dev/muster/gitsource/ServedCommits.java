@@ -1,10 +1,14 @@
 package dev.muster.gitsource;
 
+import dev.muster.config.JsonRecords;
+import dev.muster.config.change.source.SourceTransfer;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.StandbyNodes;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -24,8 +28,15 @@ public final class ServedCommits {
   /** Returns the commit that a namespace serves, or null if it has no source and is no label. */
   public @Nullable ServedCommit find(State state, String namespace) {
     Source source = Source.find(state, namespace);
-    if (source == null) {
-      SharedLabel label = SharedLabel.find(state, namespace);
+    Node followed = state.tree().find(StandbyNodes.served(namespace));
+    if (followed != null && (source == null || StandbyNodes.isSourceDormant(state, namespace))) {
+      var ref = JsonRecords.decode(followed.data(), SourceTransfer.ServedRef.class);
+      return new ServedCommit(
+          ref.commit().isEmpty() ? null : ref.commit(), ref.refNames(), false, ref.hasLabels(), "");
+    }
+    SharedLabel label = SharedLabel.find(state, namespace);
+    // A label that was followed keeps its commit until its new source has synced.
+    if (source == null || (label != null && label.commit() != null && !source.hasSynced())) {
       return label == null
           ? null
           : new ServedCommit(label.commit(), label.refNames(), false, false, label.owner());

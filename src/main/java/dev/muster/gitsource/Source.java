@@ -53,7 +53,7 @@ public record Source(String namespace, Node node) {
   private static final String LABELS = "labels";
   private static final String TREE = "tree-";
   private static final String KEY = "key";
-  private static final String KEY_OWNER = "source/fingerprint-key";
+  static final String KEY_OWNER = "source/fingerprint-key";
   private static final String REAPPLY = "reapply";
 
   /**
@@ -192,6 +192,11 @@ public record Source(String namespace, Node node) {
     return put(path().child(LABELS), Bytes.utf8(String.join("\n", warnings)));
   }
 
+  /** Returns whether a sync has ever accepted a commit. */
+  boolean hasSynced() {
+    return status().latest() != null;
+  }
+
   /** Returns when the status was last written. */
   long statusMillis() {
     Node status = node.child(STATUS);
@@ -230,8 +235,33 @@ public record Source(String namespace, Node node) {
 
   /** Returns the key for the fingerprints of secrets, or "" if none was needed yet. May block. */
   String fingerprintKey(State state, Credentials credentials) {
+    return credentials.decryptIfSet(state, namespace, KEY_OWNER, encryptedFingerprintKey());
+  }
+
+  String encryptedFingerprintKey() {
     Node key = node.child(KEY);
-    return key == null ? "" : credentials.decrypt(state, namespace, KEY_OWNER, key.data().utf8());
+    return key == null ? "" : key.data().utf8();
+  }
+
+  /** Returns the changes that give a new source the progress of one in another region. */
+  static List<Change> putCopiedProgress(
+      String namespace,
+      SourceStatus status,
+      Backlog backlog,
+      Fingerprints latest,
+      String encryptedKey) {
+    Path path = NamespaceNodes.source(namespace);
+    List<Change> changes = new ArrayList<>();
+    changes.add(put(path.child(STATUS), encode(status)));
+    changes.add(backlog.put(path));
+    Commit commit = status.latest();
+    if (commit != null && status.fetched() != null) {
+      changes.add(put(path.child(TREE + commit.tree()), latest.encode()));
+    }
+    if (!encryptedKey.isEmpty()) {
+      changes.add(put(path.child(KEY), Bytes.utf8(encryptedKey)));
+    }
+    return changes;
   }
 
   /** Returns the command that stores a random key. May block. */

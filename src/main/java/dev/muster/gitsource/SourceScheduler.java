@@ -16,6 +16,7 @@ import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.leader.JobSupervisor;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.HashMap;
 import java.util.List;
@@ -142,6 +143,7 @@ public final class SourceScheduler implements LeaderTask {
       boolean isOrphan = !owner.isEmpty() && owning == null;
       // A label waits for its owner's sync, which shows what items are secrets.
       if (supervisor.isPaused(termMillis)
+          || StandbyNodes.isSourceDormant(state, owner.isEmpty() ? source.namespace() : owner)
           || ((unreachable || !owner.isEmpty()) && slots.availablePermits() <= SYNCS_MAX / 2)
           || (owning != null && owning.isTriggered())
           || !((isOrphan && !crashed) || isDue(state, source, termMillis - startedMillis))

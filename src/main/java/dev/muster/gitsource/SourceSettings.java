@@ -153,6 +153,24 @@ public record SourceSettings(
         LABELS_DEFAULT);
   }
 
+  SourceSettings withoutLabels() {
+    return new SourceSettings(
+        url,
+        ref,
+        folder,
+        into,
+        intervalSeconds,
+        username,
+        hostKeys,
+        caCertificate,
+        canary,
+        pin,
+        exclude,
+        repositories,
+        List.of(),
+        labelsMax);
+  }
+
   /**
    * Returns a test for the items that the source leaves alone, because their files are excluded.
    */

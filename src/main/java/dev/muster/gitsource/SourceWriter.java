@@ -22,6 +22,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.RejectedException;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
@@ -228,7 +229,15 @@ public class SourceWriter {
   public CompletableFuture<Long> trigger(String namespace, boolean reapply) {
     return update(
         namespace,
-        (state, source) -> Source.putTrigger(namespace, reapply || source.wantsReapply()));
+        (state, source) -> {
+          if (StandbyNodes.isSourceDormant(state, namespace)) {
+            throw new MusterException(
+                ErrorCode.INAPPLICABLE_CHANGE,
+                "The source of '%s' is dormant, because another region is the primary."
+                    .formatted(namespace));
+          }
+          return Source.putTrigger(namespace, reapply || source.wantsReapply());
+        });
   }
 
   /** Deletes a source and returns the revision. Its items and change requests stay. */

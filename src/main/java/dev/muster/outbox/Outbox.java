@@ -7,6 +7,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.StandbyNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -43,7 +44,9 @@ public record Outbox(State state, Webhook webhook) {
    * them to the transaction that causes the event. They cannot conflict with another write.
    */
   public static List<Change> emit(State state, Notification event) {
+    List<String> dormant = StandbyNodes.dormantWebhooks(state, event.namespace());
     return Webhook.list(state, event.namespace()).stream()
+        .filter(webhook -> !dormant.contains(webhook.name()))
         .filter(webhook -> webhook.subscribesTo(event.type()))
         .flatMap(webhook -> new Outbox(state, webhook).add(event).stream())
         .toList();

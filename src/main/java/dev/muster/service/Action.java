@@ -59,6 +59,8 @@ public enum Action {
   BRIDGE_PREVIEW("bridge.preview", Verb.ADMIN, Audit.ALWAYS),
   BRIDGE_SYNC("bridge.sync", Verb.ADMIN, Audit.ALWAYS),
   BRIDGE_DELETE("bridge.delete", Verb.ADMIN, Audit.ALWAYS),
+  REGION_SUPERSEDE("region.supersede", Verb.ADMIN, Audit.ALWAYS),
+  REGION_RESUME("region.resume", Verb.ADMIN, Audit.ALWAYS),
 
   // Webhooks
   WEBHOOK_PUT("webhook.put", Verb.ADMIN, Audit.ALWAYS),

@@ -7,11 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Knows the addresses on which permissions are checked, to find grants that have no effect. */
 public final class ResourceAddresses {
+  /** The holder of {@code admin} on this is trusted as a standby of the namespaces it can read. */
+  public static final Address STANDBY = Address.of("standby");
+
   private static final String TREE = "tree";
 
   /** Permissions on these are checked as a whole, never on an address below them. */
   private static final List<String> UNDIVIDED =
-      List.of("access", "audit", "clients", "cluster", "hosts", "sessions", "zones");
+      List.of("access", "audit", "clients", "cluster", "hosts", "sessions", "standby", "zones");
 
   private static final List<String> ROOTS =
       Stream.concat(Stream.of(TreeAddresses.NAMESPACES, TREE), UNDIVIDED.stream()).toList();

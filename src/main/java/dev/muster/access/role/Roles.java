@@ -92,6 +92,14 @@ public final class Roles {
         });
   }
 
+  /** Returns the changes that store a custom role, for a caller that guards them itself. */
+  public static List<Change> changesToStore(Role role) {
+    requireCustomName(role.name());
+    return List.of(
+        new Change.Ensure(PATH, NodeLifetime.persistent()),
+        new Change.Put(PATH.child(role.name()), role.encodeGrants(), role.attributes()));
+  }
+
   /** An older member would drop the service accounts when it updates the role. */
   private static void requireSupportedHolders(State state, Role role) {
     if (!state.settings().has(Feature.CHANGE_PIPELINE)

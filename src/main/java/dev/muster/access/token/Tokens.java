@@ -157,7 +157,7 @@ public final class Tokens {
     NavigableMap<String, Node> all = nodes(state);
     List<Guard> guards = new ArrayList<>();
     List<Change> changes = new ArrayList<>();
-    changes.add(new Change.Ensure(PATH, NodeLifetime.persistent()));
+
     long now = clock.millis();
     if (all.containsKey(spec.name())) {
       throw new MusterException(
@@ -171,19 +171,37 @@ public final class Tokens {
       Roles.requireExists(state, role, guards);
     }
     Long expires = spec.seconds() == null ? null : now + spec.seconds() * 1_000;
-    PSortedMap<String, String> attributes =
-        TreePMap.singleton(DIGEST, secret.digest())
-            .plus(AccessNodes.ROLES, String.join(",", spec.roles()))
-            .plus(AccessNodes.CREATED_BY, event.author());
-    if (expires != null) {
-      attributes = attributes.plus(Token.EXPIRES, expires.toString());
-    }
-    Path path = PATH.child(spec.name());
-    changes.add(new Change.Create(path, Bytes.EMPTY, attributes, NodeLifetime.persistent(), false));
+    changes.addAll(
+        changesToCreate(spec.name(), secret.digest(), spec.roles(), event.author(), expires));
     Token token = new Token(spec.name(), spec.roles(), now, event.author(), expires, null);
     return new WriteDecision.Submit<>(
         AccessWrites.audited(state, event, guards, changes),
         done -> new Created(token, secret.text(), done.revision()));
+  }
+
+  /** Returns the changes that create a token, for a caller that guards them itself. */
+  public static List<Change> changesToCreate(
+      String name,
+      String digest,
+      List<String> roles,
+      String createdBy,
+      @Nullable Long expiresMillis) {
+    PSortedMap<String, String> attributes =
+        TreePMap.singleton(DIGEST, digest)
+            .plus(AccessNodes.ROLES, String.join(",", roles))
+            .plus(AccessNodes.CREATED_BY, createdBy);
+    if (expiresMillis != null) {
+      attributes = attributes.plus(Token.EXPIRES, expiresMillis.toString());
+    }
+    return List.of(
+        new Change.Ensure(PATH, NodeLifetime.persistent()),
+        new Change.Create(
+            PATH.child(name), Bytes.EMPTY, attributes, NodeLifetime.persistent(), false));
+  }
+
+  /** Returns the hash of a token's secret. */
+  public static String digest(Node token) {
+    return token.attributes().getOrDefault(DIGEST, "");
   }
 
   private boolean isObsolete(Token token, long now) {

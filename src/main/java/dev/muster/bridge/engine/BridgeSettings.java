@@ -155,6 +155,26 @@ public record BridgeSettings(
     return retainSeconds == RETAIN_UNLIMITED ? RETAIN_SECONDS_MAX : retainSeconds;
   }
 
+  /** Returns whether the bridge follows another region's roles, tokens and credentials. */
+  public boolean followsAccess() {
+    return config != null && config.followsAccess();
+  }
+
+  public BridgeSettings withConfig(ConfigSettings other) {
+    return new BridgeSettings(
+        type,
+        url,
+        direction,
+        services,
+        retainSeconds,
+        datacenter,
+        remoteNamespace,
+        group,
+        other,
+        caCertificate,
+        kubernetes);
+  }
+
   public List<String> urls() {
     return url.isEmpty() ? List.of() : HttpUrl.split(url);
   }
@@ -188,7 +208,8 @@ public record BridgeSettings(
    */
   CredentialScope credentialScope(BridgeSettings next) {
     return CredentialScope.compare(this, next)
-        .allow("retainSeconds", "config.intervalSeconds", "config.rollout")
+        .allow("retainSeconds", "config.intervalSeconds", "config.rollout", "config.labels")
+        .allowIf("config.access", !next.followsAccess())
         .allowIf("url", !next.url.isEmpty() && urls().containsAll(next.urls()))
         .allowIf("direction", direction == Direction.BOTH)
         .allowIf("services", next.services.stream().allMatch(this::matchesServices))

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -69,11 +70,29 @@ public class BridgeWriter {
    */
   public CompletableFuture<Written> put(
       BridgeKey key, BridgeSettings settings, @Nullable String credential) {
-    return write(state -> put(state, key, settings.inNamespace(key.namespace()), credential));
+    return put(key, settings, credential, (state, before) -> List.of());
+  }
+
+  /**
+   * Like {@link #put(BridgeKey, BridgeSettings, String)}.
+   *
+   * @param alongside gets the bridge that is replaced, and returns further changes or throws
+   */
+  public CompletableFuture<Written> put(
+      BridgeKey key,
+      BridgeSettings settings,
+      @Nullable String credential,
+      BiFunction<State, Bridge, List<Change>> alongside) {
+    return write(
+        state -> put(state, key, settings.inNamespace(key.namespace()), credential, alongside));
   }
 
   private WriteDecision<Written> put(
-      State state, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
+      State state,
+      BridgeKey key,
+      BridgeSettings settings,
+      @Nullable String credential,
+      BiFunction<State, Bridge, List<Change>> alongside) {
     NamespaceChecks.requireExists(state, key.namespace());
     if (!state.settings().has(Feature.BRIDGES)) {
       throw new MusterException(
@@ -99,6 +118,13 @@ public class BridgeWriter {
           ErrorCode.INAPPLICABLE_CHANGE,
           "'applications' needs all members of the cluster to be upgraded.");
     }
+    if (!state.settings().has(Feature.STANDBY)
+        && settings.config() != null
+        && (settings.config().followsLabels() || settings.followsAccess())) {
+      throw new MusterException(
+          ErrorCode.INAPPLICABLE_CHANGE,
+          "'config.labels' and 'config.access' need all members of the cluster to be upgraded.");
+    }
     if (settings.config() != null && settings.config().rollout() != null) {
       DefaultRollout.requireOverrideSupported(
           state, settings.config().rollout().toPlan("config.rollout"));
@@ -111,6 +137,9 @@ public class BridgeWriter {
     List<Change> changes = new ArrayList<>();
     changes.add(
         new Change.Ensure(NamespaceNodes.bridges(key.namespace()), NodeLifetime.persistent()));
+    if (active != null) {
+      changes.addAll(alongside.apply(state, active));
+    }
     String encrypted;
     if (credential == null) {
       encrypted = keptCredential(active, settings);

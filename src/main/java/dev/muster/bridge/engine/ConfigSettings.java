@@ -10,9 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param prefixes the prefixes of the keys, or an empty list for all keys
  * @param intervalSeconds how often the leader asks the server for changes
  * @param rollout the canary that delivers each change of another region, or null for none
+ * @param labels whether another region's Spring labels are followed; null means no
+ * @param access whether its roles, tokens and credentials are followed; null means no
  */
 public record ConfigSettings(
-    List<String> prefixes, int intervalSeconds, @Nullable PlannedRollout rollout) {
+    List<String> prefixes,
+    int intervalSeconds,
+    @Nullable PlannedRollout rollout,
+    @Nullable Boolean labels,
+    @Nullable Boolean access) {
   public static final int PREFIXES_MAX = 16;
   public static final int PREFIX_CHARS_MAX = 512;
   public static final int INTERVAL_SECONDS_DEFAULT = 2;
@@ -20,6 +26,19 @@ public record ConfigSettings(
 
   public ConfigSettings {
     prefixes = List.copyOf(prefixes);
+  }
+
+  public ConfigSettings(
+      List<String> prefixes, int intervalSeconds, @Nullable PlannedRollout rollout) {
+    this(prefixes, intervalSeconds, rollout, null, null);
+  }
+
+  public boolean followsLabels() {
+    return Boolean.TRUE.equals(labels);
+  }
+
+  public boolean followsAccess() {
+    return Boolean.TRUE.equals(access);
   }
 
   /** Returns whether these prefixes select every key that the other ones do. */

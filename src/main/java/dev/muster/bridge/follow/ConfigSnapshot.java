@@ -3,11 +3,15 @@ package dev.muster.bridge.follow;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion.Validation;
+import dev.muster.config.change.Planner;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
+import dev.muster.config.secret.SecretException;
+import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -29,13 +33,15 @@ import org.jspecify.annotations.Nullable;
  * @param version changes whenever an item, a schema, {@code epoch} or {@code upstream} does
  * @param upstream the ids of the bridges through which these items arrive from other regions,
  *     directly or indirectly
+ * @param setup null unless a standby of the whole namespace has asked for it
  */
 public record ConfigSnapshot(
     String epoch,
     String version,
     List<String> upstream,
     List<SnapshotItem> items,
-    List<SnapshotSchema> schemas) {
+    List<SnapshotSchema> schemas,
+    @Nullable NamespaceSetup setup) {
 
   /**
    * An item, or the deletion of an item whose history is retained.
@@ -57,6 +63,28 @@ public record ConfigSnapshot(
       String description,
       Map<String, String> labels,
       boolean secret) {
+    /** Returns null if the item is deleted or withheld. */
+    @Nullable Content toContent() {
+      return content == null
+          ? null
+          : new Content(contentType, Bytes.wrap(Base64.getDecoder().decode(content)));
+    }
+
+    /** Returns whether a namespace is known to have this content, or this absence. May block. */
+    boolean isStoredIn(State state, String namespace, Secrets secrets) {
+      Node node = Configs.find(state, namespace, name);
+      Content expected = toContent();
+      if (node == null || expected == null) {
+        return node == null && deleted;
+      }
+      try {
+        return expected.equals(
+            new Planner(secrets).decrypt(state, namespace, name, Content.of(node)));
+      } catch (SecretException unknown) {
+        return false;
+      }
+    }
+
     @Override
     public String toString() {
       return name; // Omits the content, which may be a secret.
@@ -66,14 +94,22 @@ public record ConfigSnapshot(
   /** A JSON Schema, with the Base64 of its text. */
   public record SnapshotSchema(String target, boolean coversFolder, String content) {}
 
+  ConfigSnapshot withSetup(String newVersion, @Nullable NamespaceSetup newSetup) {
+    return new ConfigSnapshot(epoch, newVersion, upstream, items, schemas, newSetup);
+  }
+
+  /** Returns the part of an epoch that a restore from a backup does not change. */
+  static String lineage(String epoch) {
+    return epoch.replaceFirst("\\..*", "");
+  }
+
   /** Returns the changes that give a namespace of the follower these items. */
   public RemoteKeys.Listing toListing(State state, String namespace) {
     List<ItemChange> changes = new ArrayList<>();
     List<KeyProblem> withheld = new ArrayList<>();
     for (SnapshotItem item : items) {
-      if (item.content != null) {
-        var content =
-            new Content(item.contentType, Bytes.wrap(Base64.getDecoder().decode(item.content)));
+      Content content = item.toContent();
+      if (content != null) {
         var metadata =
             new MetadataChange(
                 item.owner, item.description, new TreeMap<>(item.labels), item.secret);

@@ -91,6 +91,18 @@ public final class FollowPlan {
       return "bridge:" + bridge;
     }
 
+    boolean followsWholeRegion() {
+      return region != null && region.prefixes().isEmpty();
+    }
+
+    boolean followsLabels() {
+      return region != null && region.followsLabels();
+    }
+
+    boolean followsAccess() {
+      return region != null && region.followsAccess();
+    }
+
     /** Returns the rollout that delivers each change, or null if all clients get it at once. */
     @Nullable RolloutPlan canary() {
       return region == null || region.rollout() == null ? null : region.rollout().toPlan("rollout");

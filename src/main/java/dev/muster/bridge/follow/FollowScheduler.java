@@ -12,12 +12,14 @@ import dev.muster.store.leader.JobSupervisor;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +27,8 @@ import org.jboss.logging.Logger;
 
 /**
  * The leader task that polls the old server of each bridge that follows configuration. Each poll
- * runs on a thread of its own. The task also deletes the records that no bridge uses any more.
+ * runs on a thread of its own. The task also deletes the records that no bridge uses any more, and
+ * runs the {@link StandbyUpkeep}.
  */
 public final class FollowScheduler implements LeaderTask {
   /**
@@ -33,6 +36,8 @@ public final class FollowScheduler implements LeaderTask {
    * half of the slots are free, so unreachable servers cannot hold up the others.
    */
   private static final int POLLS_MAX = 16;
+
+  private static final long UPKEEP_INTERVAL_MILLIS = 2_000;
 
   private static final Logger LOG = Logger.getLogger(FollowScheduler.class);
 
@@ -49,6 +54,8 @@ public final class FollowScheduler implements LeaderTask {
 
   /** The schedules by the id of their {@link FollowRecord}. */
   private Map<String, Schedule> schedules = Map.of();
+
+  private final Map<String, UpkeepSchedule> upkeeps = new HashMap<>();
 
   private long bridgesRevision = -1;
   private LeaderTerm term = new LeaderTerm(0);
@@ -71,6 +78,7 @@ public final class FollowScheduler implements LeaderTask {
   @Override
   public void end() {
     schedules = Map.of();
+    upkeeps.clear();
     bridgesRevision = -1;
   }
 
@@ -86,6 +94,10 @@ public final class FollowScheduler implements LeaderTask {
     schedules.values().stream()
         .sorted(Comparator.comparingLong(schedule -> schedule.startedMillis))
         .forEachOrdered(schedule -> schedule.tick(state, termMillis));
+    Node standbys = state.tree().find(StandbyNodes.ALL);
+    Set<String> namespaces = standbys == null ? Set.of() : standbys.children().keySet();
+    upkeeps.keySet().retainAll(namespaces);
+    namespaces.forEach(name -> upkeeps.computeIfAbsent(name, UpkeepSchedule::new).tick(termMillis));
     Node records = state.tree().find(FollowRecord.ALL);
     if (records != null && cleanup.isDone()) {
       records.children().keySet().stream()
@@ -184,6 +196,42 @@ public final class FollowScheduler implements LeaderTask {
             target.bridge());
       } finally {
         slots.release();
+        running = false;
+      }
+    }
+  }
+
+  /** Starts the upkeep of one namespace. It takes no slot, so that no dead region delays it. */
+  private final class UpkeepSchedule {
+    private final String namespace;
+    private final StandbyUpkeep upkeep;
+    private long startedMillis = Long.MIN_VALUE / 2;
+    private volatile boolean running;
+
+    UpkeepSchedule(String namespace) {
+      this.namespace = namespace;
+      this.upkeep =
+          new StandbyUpkeep(new GuardedStore(store, term.fence()), secrets, connector, namespace);
+    }
+
+    void tick(long termMillis) {
+      if (!running && termMillis - startedMillis >= UPKEEP_INTERVAL_MILLIS) {
+        running = true;
+        startedMillis = termMillis;
+        Threads.create("muster-standby", this::poll).start();
+      }
+    }
+
+    private void poll() {
+      try {
+        upkeep.poll();
+      } catch (RuntimeException failure) {
+        LOG.logf(
+            GuardedStore.isInterruption(failure) ? Logger.Level.DEBUG : Logger.Level.WARN,
+            "Namespace '%s': cannot update its role among regions: %s",
+            namespace,
+            Follower.describe(GuardedStore.unwrap(failure)));
+      } finally {
         running = false;
       }
     }

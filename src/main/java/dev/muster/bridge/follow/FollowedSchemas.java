@@ -3,12 +3,17 @@ package dev.muster.bridge.follow;
 import dev.muster.bridge.follow.ConfigSnapshot.SnapshotSchema;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.SchemaWriter;
+import dev.muster.config.item.Content;
+import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.schema.Schemas.Scope;
+import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
@@ -16,16 +21,22 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
 /**
  * Copies a region's schemas. Each is a change of its own that needs no review, as it was in the
  * followed region. Like an item, a schema has a mark with the revision at which it last matched,
  * and is not overwritten if it has been edited since.
+ *
+ * <p>An item that is older than its schema may violate it. The schema then waits until that item is
+ * published here, as it did in the followed region.
  */
-record FollowedSchemas(ReplicatedStore store, FollowPlan.Target target, RemoteKeys keys) {
+record FollowedSchemas(
+    ReplicatedStore store, Secrets secrets, FollowPlan.Target target, RemoteKeys keys) {
   /** Writes and deletes the schemas that differ, and returns those that stay different. Blocks. */
   List<KeyProblem> sync(ConfigSnapshot snapshot, boolean isForced) {
     State state = store.local();
@@ -42,7 +53,12 @@ record FollowedSchemas(ReplicatedStore store, FollowPlan.Target target, RemoteKe
       long revision = local == null ? 0 : local.node().stat().modifiedRevision();
       boolean isAtMark = revision == marks.getOrDefault(name, 0L);
       String problem = null;
-      if (remote == null && (local == null || !keys.selects(selectedName(local)))) {
+      String older = remote == null ? null : olderItem(state, snapshot, remote);
+      if (older != null && (isAtMark || isForced)) {
+        problem = local == null ? null : write(record, name, null, revision);
+        problem =
+            problem != null ? problem : "It waits for '" + older + "', which is older than it.";
+      } else if (remote == null && (local == null || !keys.selects(selectedName(local)))) {
         Follower.write(store, List.of(record.deleteSchemaMark(name)));
       } else if (remote != null && local != null && matches(local, remote)) {
         if (!isAtMark) {
@@ -59,6 +75,28 @@ record FollowedSchemas(ReplicatedStore store, FollowPlan.Target target, RemoteKe
       }
     }
     return problems;
+  }
+
+  /** Returns an item that this region still lacks, and that the schema would keep out, or null. */
+  private @Nullable String olderItem(State state, ConfigSnapshot snapshot, SnapshotSchema remote) {
+    Node root = Objects.requireNonNull(state.tree().find(NamespaceNodes.path(target.namespace())));
+    Node node = Node.assemble(text(remote), TreePMap.empty(), root.stat(), TreePMap.empty());
+    List<Schema> schema = List.of(new Schema(remote.target(), scope(remote), node));
+    var validator = new ContentValidator();
+    for (var item : snapshot.items()) {
+      String name = item.name();
+      boolean isCovered =
+          remote.coversFolder()
+              ? remote.target().isEmpty() || name.startsWith(remote.target() + "/")
+              : name.equals(remote.target());
+      Content content = isCovered ? item.toContent() : null;
+      if (content != null
+          && !item.isStoredIn(state, target.namespace(), secrets)
+          && validator.checkSchemas(name, schema, content) != null) {
+        return name;
+      }
+    }
+    return null;
   }
 
   /** Replaces or deletes a schema, and then its mark. Returns why that failed, or null. */

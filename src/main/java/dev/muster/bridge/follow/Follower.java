@@ -2,6 +2,7 @@ package dev.muster.bridge.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.access.role.Roles;
 import dev.muster.bridge.follow.FollowRecord.SyncResult;
 import dev.muster.bridge.follow.FollowStatus.FollowState;
 import dev.muster.config.DisplayText;
@@ -21,6 +22,7 @@ import dev.muster.error.MusterException;
 import dev.muster.outbound.RemoteException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.LimitExceededException;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
@@ -169,7 +171,9 @@ public final class Follower {
         state.tree().subtreeRevision(NamespaceNodes.configs(namespace)),
         state.tree().subtreeRevision(Schemas.path(namespace)),
         state.tree().subtreeRevision(ChangeRequest.path(namespace)),
-        Rollouts.lastChanged(state, namespace));
+        Rollouts.lastChanged(state, namespace),
+        state.settings().has(Feature.STANDBY),
+        target.followsAccess() ? state.tree().subtreeRevision(Roles.PATH) : 0);
   }
 
   /**
@@ -319,6 +323,12 @@ public final class Follower {
     if (store.submit(new Command.Transact(List.of(), changes)).join()
         instanceof Reply.Rejected rejected) {
       throw new RejectedException(rejected);
+    }
+  }
+
+  static void writeIfAny(ReplicatedStore store, List<Change> changes) {
+    if (!changes.isEmpty()) {
+      write(store, changes);
     }
   }
 }

@@ -29,6 +29,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.outbound.RemoteException;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +80,16 @@ final class RegionSync {
     RemoteKeys.Listing listing = keys.list(store.local(), namespace);
     ConfigSnapshot snapshot = Objects.requireNonNull(listing.snapshot());
     FollowRecord record = FollowRecord.find(store.local(), target.recordId());
-    String epoch = record.progress().epoch();
+    // The namespace remembers the epoch too, because another URL gives the bridge a new record.
+    var standby = new StandbyRecord(store.local(), namespace);
+    Map<String, String> epochs = new HashMap<>(standby.texts(StandbyRecord.EPOCHS));
+    String epoch =
+        record.progress().epoch().isEmpty()
+            ? epochs.getOrDefault(target.bridge(), "")
+            : record.progress().epoch();
+    if (standby.isOrphan()) {
+      throw new GuardedStore.ObsoleteSyncException(); // The leader is about to remove it.
+    }
     if (!epoch.isEmpty() && !epoch.equals(snapshot.epoch()) && forcedRevision == 0) {
       throw new RemoteException(
           "The other region was rebuilt or restored from a backup, and may lack changes that this"
@@ -90,9 +101,26 @@ final class RegionSync {
       throw new RemoteException(
           "The regions follow each other's configuration. Cut over in the one where it is edited.");
     }
-    List<KeyProblem> problems = new ArrayList<>(encryptCopies(snapshot));
-    problems.addAll(new FollowedSchemas(store, target, keys).sync(snapshot, forcedRevision != 0));
-    return new Pass(keys, listing, snapshot, forcedRevision).run(problems, readMillis);
+    if (store.local().settings().has(Feature.STANDBY)) {
+      epochs.put(target.bridge(), snapshot.epoch());
+      Follower.writeIfAny(store, standby.putTexts(StandbyRecord.EPOCHS, epochs));
+    }
+    var setup = new FollowedSetup(store, secrets, target, snapshot);
+    setup.beforeItems();
+    List<KeyProblem> readable = encryptCopies(snapshot);
+    var schemas = new FollowedSchemas(store, secrets, target, keys);
+    boolean isForced = forcedRevision != 0;
+    List<KeyProblem> waiting = schemas.sync(snapshot, isForced);
+    Supplier<List<KeyProblem>> problems =
+        () ->
+            Stream.concat(
+                    readable.stream(),
+                    (waiting.isEmpty() ? waiting : schemas.sync(snapshot, isForced)).stream())
+                .toList();
+    FollowStatus status =
+        new Pass(keys, listing, snapshot, forcedRevision).run(problems, readMillis);
+    setup.afterItems(keys, status.state() == FollowState.SYNCED);
+    return status;
   }
 
   /**
@@ -183,12 +211,15 @@ final class RegionSync {
       plan.whole().pinnedChanges().steps().forEach(step -> changes.put(step.item(), step.change()));
     }
 
-    FollowStatus run(List<KeyProblem> problems, long readMillis) {
+    /**
+     * Delivers the items. The other problems are asked for afterwards, since some wait for them.
+     */
+    FollowStatus run(Supplier<List<KeyProblem>> problems, long readMillis) {
       Follower.writeMarks(store, record, plan);
       Backlog backlog = new Reconciler(store, secrets, this, withNewChanges()).run().backlog();
       save(progress(backlog), backlog);
 
-      problems.forEach(plan::reportInstead);
+      problems.get().forEach(plan::reportInstead);
       for (PendingChange change : backlog.changes()) {
         report(change, backlog);
       }

@@ -76,4 +76,14 @@ public interface RemoteKeys {
    * credential may not read does not count as deleted.
    */
   boolean isDeleted(String item);
+
+  /** Reads the files of a label that another region's {@link NamespaceSetup} lists. */
+  default NamespaceSetup.LabelSnapshot label(String name) {
+    throw new UnsupportedOperationException();
+  }
+
+  /** Tells another region that its standby has been promoted, so that it refuses changes. */
+  default void announcePromotion(String id) {
+    throw new UnsupportedOperationException();
+  }
 }

@@ -51,7 +51,7 @@ public record SnapshotReader(State state, String namespace, List<String> prefixe
     long items = lastChanged(NamespaceNodes.configs(namespace));
     long schemas = lastChanged(Schemas.path(namespace));
     String version = "%s-%x-%x-%x".formatted(epoch, items, schemas, upstream.hashCode());
-    return new ConfigSnapshot(epoch, version, upstream, List.of(), List.of());
+    return new ConfigSnapshot(epoch, version, upstream, List.of(), List.of(), null);
   }
 
   /**
@@ -73,7 +73,8 @@ public record SnapshotReader(State state, String namespace, List<String> prefixe
       items.add(item(entry.getKey(), node, own.get(own.size() - 1), shared, secrets, mayReveal));
     }
     ConfigSnapshot head = versionOnly();
-    return new ConfigSnapshot(head.epoch(), head.version(), head.upstream(), items, schemas());
+    return new ConfigSnapshot(
+        head.epoch(), head.version(), head.upstream(), items, schemas(), null);
   }
 
   /** Returns the revisions of the retained changes, oldest first, of each item or deleted item. */

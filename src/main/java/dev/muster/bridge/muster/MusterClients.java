@@ -30,7 +30,11 @@ final class MusterClients implements ClientFactory {
 
   @Override
   public RemoteKeys keys(BridgeSettings settings, List<String> prefixes, String credential) {
-    return new MusterKeys(server(settings, credential), settings.remoteNamespace(), prefixes);
+    return new MusterKeys(
+        server(settings, credential),
+        settings.remoteNamespace(),
+        prefixes,
+        settings.followsAccess());
   }
 
   private RemoteServer server(BridgeSettings settings, String credential) {

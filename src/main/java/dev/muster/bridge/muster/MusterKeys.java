@@ -3,7 +3,9 @@ package dev.muster.bridge.muster;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.follow.ConfigSnapshot;
+import dev.muster.bridge.follow.NamespaceSetup;
 import dev.muster.bridge.follow.RemoteKeys;
 import dev.muster.outbound.RemoteResponse;
 import dev.muster.outbound.RemoteServer;
@@ -17,21 +19,39 @@ final class MusterKeys implements RemoteKeys {
 
   private final RemoteServer server;
   private final List<String> prefixes;
-  private final String path;
+  private final String namespacePath;
+  private final boolean wantsAccess;
   private String version = "";
 
-  MusterKeys(RemoteServer server, String remoteNamespace, List<String> prefixes) {
+  /** Whether the last listing came with a setup, which older versions do not serve. */
+  private boolean hasSetup;
+
+  MusterKeys(
+      RemoteServer server, String remoteNamespace, List<String> prefixes, boolean wantsAccess) {
     this.server = server;
-    this.path =
-        RemoteServer.encode(
-            "/api/v1/namespaces/%s/snapshot?prefixes=%s&",
-            remoteNamespace, String.join("\n", prefixes));
+    this.namespacePath = RemoteServer.encode("/api/v1/namespaces/%s", remoteNamespace);
     this.prefixes = prefixes;
+    this.wantsAccess = wantsAccess;
+  }
+
+  private RemoteResponse snapshot(boolean versionOnly) {
+    String query =
+        hasSetup
+            ? "/standby?access=" + wantsAccess
+            : RemoteServer.encode("?prefixes=%s", String.join("\n", prefixes));
+    RemoteResponse response =
+        server.send("GET", namespacePath + "/snapshot" + query + "&versionOnly=" + versionOnly, "");
+    if (hasSetup && response.isMissing()) {
+      hasSetup = false;
+      return snapshot(versionOnly);
+    }
+    return response;
   }
 
   @Override
   public Listing list(State state, String namespace) {
-    RemoteResponse response = server.send("GET", path + "versionOnly=false", "");
+    hasSetup = prefixes.isEmpty();
+    RemoteResponse response = snapshot(false);
     if (response.status() == 400) {
       throw response.failure(
           "HTTP 400: a prefix is invalid, or the items exceed a snapshot's limits");
@@ -39,8 +59,12 @@ final class MusterKeys implements RemoteKeys {
     // A response that lacks one of these must not look like an empty namespace.
     List.of("/items", "/schemas", "/upstream", "/epoch").forEach(response::json);
     version = response.json("/version").asText();
+    return read(response, ConfigSnapshot.class).toListing(state, namespace);
+  }
+
+  private static <T> T read(RemoteResponse response, Class<T> type) {
     try {
-      return JSON.treeToValue(response.json(""), ConfigSnapshot.class).toListing(state, namespace);
+      return JSON.treeToValue(response.json(""), type);
     } catch (JsonProcessingException mayContainSecrets) {
       throw response.failure("an unexpected response: check the URL and the type");
     }
@@ -48,11 +72,24 @@ final class MusterKeys implements RemoteKeys {
 
   @Override
   public boolean hasChanged() {
-    return !server
-        .send("GET", path + "versionOnly=true", "")
-        .json("/version")
-        .asText()
-        .equals(version);
+    return !snapshot(true).json("/version").asText().equals(version);
+  }
+
+  @Override
+  public NamespaceSetup.LabelSnapshot label(String name) {
+    RemoteResponse response =
+        server.send(
+            "GET", namespacePath + RemoteServer.encode("/snapshot/label?name=%s", name), "");
+    response.json("/items");
+    var label = read(response, NamespaceSetup.LabelSnapshot.class);
+    response.release();
+    return label;
+  }
+
+  @Override
+  public void announcePromotion(String id) {
+    String body = JSON.createObjectNode().put("promotion", id).toString();
+    server.send("PUT", namespacePath + "/region/superseded", body).requireSuccess();
   }
 
   @Override

@@ -36,7 +36,12 @@ public class BridgeConnector implements BridgeScheduler.Connector, FollowSchedul
 
   @Override
   public RemoteKeys keys(State state, Bridge bridge) {
-    return keys(bridge.settings(), decrypt(state, bridge, bridge.definition().target()));
+    BridgeSettings settings = bridge.settings();
+    String credential = decrypt(state, bridge, bridge.definition().target());
+    // A promoted standby follows nothing, but still compares all items.
+    return settings.config() == null
+        ? factory(settings).keys(settings, List.of(), credential)
+        : keys(settings, credential);
   }
 
   /** Returns the key client for settings that need not be stored, but must have a config. */

@@ -166,6 +166,12 @@ public final class BridgeRules {
         1,
         ConfigSettings.INTERVAL_SECONDS_MAX,
         "seconds");
+    if ((config.followsLabels() || config.followsAccess())
+        && (type != BridgeSettings.Type.MUSTER || !config.prefixes().isEmpty())) {
+      throw invalidField(
+          config.followsAccess() ? "config.access" : "config.labels",
+          "applies only to the type muster, without 'config.prefixes'");
+    }
     if (config.rollout() != null) {
       if (type != BridgeSettings.Type.MUSTER) {
         throw invalidField("config.rollout", "applies only to the type muster");

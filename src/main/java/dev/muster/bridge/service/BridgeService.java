@@ -7,7 +7,10 @@ import dev.muster.bridge.engine.BridgeKey;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.BridgeWriter;
 import dev.muster.bridge.engine.BridgeWriter.Deletion;
+import dev.muster.bridge.engine.ConfigSettings;
+import dev.muster.bridge.follow.FollowedServers;
 import dev.muster.bridge.follow.RegionLag;
+import dev.muster.bridge.follow.RoleChanges;
 import dev.muster.bridge.follow.TriggerWriter;
 import dev.muster.bridge.service.BridgeView.BridgeList;
 import dev.muster.error.ErrorCode;
@@ -26,6 +29,7 @@ import dev.muster.service.cluster.ClusterService;
 import dev.muster.service.namespace.NamespaceBridges;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -36,6 +40,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +56,7 @@ public class BridgeService implements NamespaceBridges {
 
   private final ReplicatedStore store;
   private final BridgeWriter writer;
+  private final RoleChanges roles;
   private final TriggerWriter triggers;
   private final BlockingQueries queries;
   private final OutboundPolicy outbound;
@@ -59,12 +65,14 @@ public class BridgeService implements NamespaceBridges {
   BridgeService(
       ReplicatedStore store,
       BridgeWriter writer,
+      RoleChanges roles,
       TriggerWriter triggers,
       BlockingQueries queries,
       OutboundPolicy outbound,
       RegionLag lag) {
     this.store = store;
     this.writer = writer;
+    this.roles = roles;
     this.triggers = triggers;
     this.queries = queries;
     this.outbound = outbound;
@@ -103,13 +111,24 @@ public class BridgeService implements NamespaceBridges {
    * @param credential null to keep the stored credential, or empty for none
    */
   public Uni<Versioned<BridgeView>> put(
-      Call call, BridgeKey key, BridgeSettings settings, @Nullable String credential) {
+      Call call, BridgeKey key, BridgeSettings requested, @Nullable String credential) {
+    BridgeSettings settings = withDefaultLabels(call, requested);
     ServiceOperation operation = authorize(call, Action.BRIDGE_PUT, key, settings);
+    // Changing or promoting a bridge that has consent decides which tokens stay valid here.
+    Consumer<BridgeSettings> authorizeChange =
+        replaced -> {
+          if (replaced.followsAccess()) {
+            call.require(Verb.ADMIN, FailoverService.ACCESS);
+          }
+        };
     return operation.run(
         () ->
             Workers.offload(() -> validateAndAudit(call, key, settings, credential))
                 .chain(
-                    valid -> Uni.createFrom().completionStage(writer.put(key, valid, credential)))
+                    valid ->
+                        Uni.createFrom()
+                            .completionStage(
+                                roles.putBridge(key, valid, credential, authorizeChange)))
                 .call(written -> awaitPass(key, written.revision()))
                 .chain(
                     written ->
@@ -119,6 +138,26 @@ public class BridgeService implements NamespaceBridges {
                                 ReadOptions.LOCAL,
                                 state -> BridgeView.of(call, state, key.require(state), lag))
                             .map(view -> view.createdIf(written.created()))));
+  }
+
+  /**
+   * A standby of a whole namespace follows its labels if the caller may create their namespaces.
+   */
+  private BridgeSettings withDefaultLabels(Call call, BridgeSettings settings) {
+    ConfigSettings config = FollowedServers.region(settings);
+    return config != null
+            && config.labels() == null
+            && config.prefixes().isEmpty()
+            && store.local().settings().has(Feature.STANDBY)
+            && call.isAllowed(Verb.ADMIN, Addresses.NAMESPACES)
+        ? settings.withConfig(
+            new ConfigSettings(
+                config.prefixes(),
+                config.intervalSeconds(),
+                config.rollout(),
+                true,
+                config.access()))
+        : settings;
   }
 
   /**
@@ -141,6 +180,8 @@ public class BridgeService implements NamespaceBridges {
             settings.direction().text(),
             "config",
             Boolean.toString(settings.config() != null),
+            "access",
+            Boolean.toString(settings.followsAccess()),
             "secrets",
             Boolean.toString(settings.kubernetes().secrets())));
     return settings;
@@ -282,6 +323,12 @@ public class BridgeService implements NamespaceBridges {
     }
     if (settings.kubernetes().secrets()) {
       operation.requiring(Verb.REVEAL, Addresses.configs(key.namespace()));
+    }
+    if (settings.config() != null && settings.config().followsLabels()) {
+      operation.requiring(Verb.ADMIN, Addresses.NAMESPACES);
+    }
+    if (settings.followsAccess()) {
+      operation.requiring(Verb.ADMIN, FailoverService.ACCESS);
     }
     if (settings.config() != null) {
       // The result shows whether a key equals its item, which would confirm a guess of a secret.

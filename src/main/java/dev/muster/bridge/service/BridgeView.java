@@ -7,8 +7,10 @@ import dev.muster.bridge.engine.BridgeStatus;
 import dev.muster.bridge.engine.BridgeStatus.Failure;
 import dev.muster.bridge.engine.BridgeStatus.Phase;
 import dev.muster.bridge.engine.ConfigSettings;
+import dev.muster.bridge.follow.FailoverGaps;
 import dev.muster.bridge.follow.FollowStatus;
 import dev.muster.bridge.follow.FollowedServers;
+import dev.muster.bridge.follow.OldPrimary;
 import dev.muster.bridge.follow.RegionLag;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -55,7 +57,8 @@ public record BridgeView(
       int problemsTotal,
       List<BridgeCleanupView> cleanup,
       @Nullable FollowStatus config,
-      @Nullable Long lagMillis) {}
+      @Nullable Long lagMillis,
+      @Nullable OldPrimary oldPrimary) {}
 
   public record BridgeProblem(String service, String id, String detail) {}
 
@@ -115,7 +118,15 @@ public record BridgeView(
                         orNull(retired.error())))
             .toList(),
         config(call, state, bridge),
-        lag.millis(state, bridge));
+        lag.millis(state, bridge),
+        oldPrimary(call, state, bridge));
+  }
+
+  private static @Nullable OldPrimary oldPrimary(Call call, State state, Bridge bridge) {
+    OldPrimary found = new FailoverGaps(state, bridge).oldPrimary();
+    return found == null || call.isAllowed(Verb.READ, Addresses.configs(bridge.namespace()))
+        ? found
+        : found.withoutNames();
   }
 
   /**

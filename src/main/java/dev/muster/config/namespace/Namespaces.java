@@ -144,7 +144,7 @@ public class Namespaces {
     }
 
     /** Returns a namespace's attributes after this update. */
-    private PSortedMap<String, String> applyTo(PSortedMap<String, String> before) {
+    public PSortedMap<String, String> applyTo(PSortedMap<String, String> before) {
       String text = description == null ? before.getOrDefault(DESCRIPTION, "") : description;
       PSortedMap<String, String> withDescription =
           text.isEmpty() ? TreePMap.empty() : TreePMap.singleton(DESCRIPTION, text);

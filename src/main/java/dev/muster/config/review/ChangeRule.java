@@ -17,6 +17,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.StandbyNodes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +91,9 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     /** Adds the updated rule to {@code attributes}, taking unset fields from {@code before}. */
     public PSortedMap<String, String> addTo(
         PSortedMap<String, String> attributes, PSortedMap<String, String> before) {
-      PSortedMap<String, String> all = attributes;
+      String superseded = before.get(StandbyNodes.SUPERSEDED);
+      PSortedMap<String, String> all =
+          superseded == null ? attributes : attributes.plus(StandbyNodes.SUPERSEDED, superseded);
       String count = approvals == null ? before.get(APPROVALS) : approvals.toString();
       if (count != null && !count.equals("0")) {
         all = all.plus(APPROVALS, count);
@@ -117,7 +120,9 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
 
   /** Returns whether a namespace's attribute is part of its rule. */
   public static boolean isRuleAttribute(String name) {
-    return name.equals(APPROVALS) || name.startsWith(FREEZE);
+    return name.equals(APPROVALS)
+        || name.startsWith(FREEZE)
+        || name.equals(StandbyNodes.SUPERSEDED);
   }
 
   private static List<Freeze> freezesIn(PSortedMap<String, String> attributes) {
@@ -203,8 +208,19 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return all.isEmpty() ? null : all.get(0);
   }
 
-  /** Returns every error that a write would get now: missing approvals, then a freeze. */
+  /**
+   * Returns every error that a write would get now: missing approvals, then a freeze. A superseded
+   * namespace refuses even a forced write.
+   */
   public List<Rejected> rejections(State state, String namespace, ReviewStatus reviewStatus) {
+    if (StandbyNodes.isSuperseded(state, namespace)) {
+      return List.of(
+          new Rejected(
+              ErrorCode.FROZEN,
+              ("Namespace '%s' refuses changes, because its standby in another region was promoted."
+                      + " Write there, or run 'muster bridge resume-writes' here.")
+                  .formatted(namespace)));
+    }
     List<Rejected> all = new ArrayList<>();
     if (approvals > 0 && reviewStatus == ReviewStatus.NONE) {
       all.add(

@@ -52,7 +52,9 @@ public enum Feature {
   SHARED_LABELS(13),
 
   /** Allows a Kubernetes bridge to restrict applications, and to mark its copies as unreachable. */
-  KUBERNETES_BRIDGE(14);
+  KUBERNETES_BRIDGE(14),
+  /** Allows a standby to follow a namespace's setup, and an old primary to refuse changes. */
+  STANDBY(15);
 
   private final int number;
 

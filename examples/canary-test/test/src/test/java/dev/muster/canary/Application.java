@@ -29,7 +29,18 @@ final class Application {
   enum Kind {
     STARTER,
     QUARKUS,
-    CONFIG_CLIENT
+    CONFIG_CLIENT;
+
+    String module() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    String jar() {
+      return "../"
+          + module()
+          + "/target/"
+          + (this == QUARKUS ? "quarkus-app/quarkus-run.jar" : "till.jar");
+    }
   }
 
   final Kind kind;
@@ -49,7 +60,7 @@ final class Application {
   Application(Servers servers, Kind kind) {
     this.servers = servers;
     this.kind = kind;
-    this.namespace = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    this.namespace = kind.module();
     this.api = servers.muster + "/api/v1/namespaces/" + namespace;
     this.repository = servers.directory.resolve(namespace);
   }
@@ -181,10 +192,17 @@ final class Application {
   }
 
   private void start(int port) {
+    List<String> properties = properties(servers, kind, servers.muster, namespace, port);
+    processes.put(port, servers.java(namespace + "-" + port, kind.jar(), properties));
+  }
+
+  /** Returns a modifiable list of an instance's settings, in which a later one takes precedence. */
+  static List<String> properties(
+      Servers servers, Kind kind, String url, String namespace, int port) {
     String name = namespace + "-" + port;
     List<String> properties = new ArrayList<>();
     if (kind != Kind.CONFIG_CLIENT) {
-      properties.add("muster.url=" + servers.muster);
+      properties.add("muster.url=" + url);
       properties.add("muster.namespace=" + namespace);
       properties.add("muster.registration.address=127.0.0.1");
       properties.add("muster.cache-directory=" + servers.directory.resolve(name));
@@ -196,13 +214,11 @@ final class Application {
       properties.add("spring.cloud.inetutils.ignored-interfaces=.*");
       properties.add("management.endpoints.web.exposure.include=prometheus,refresh");
     }
-    properties.addAll(settings(name, port));
-    String jar = kind == Kind.QUARKUS ? "quarkus-app/quarkus-run.jar" : "till.jar";
-    processes.put(port, servers.java(name, "../" + namespace + "/target/" + jar, properties));
+    properties.addAll(settings(kind, url + "/ns/" + namespace, name, port));
+    return properties;
   }
 
-  private List<String> settings(String name, int port) {
-    String base = servers.muster + "/ns/" + namespace;
+  private static List<String> settings(Kind kind, String base, String name, int port) {
     return switch (kind) {
       case STARTER -> List.of("spring.config.import=muster:", "muster.start-timeout=90s");
       case QUARKUS ->

@@ -29,6 +29,8 @@ import java.util.stream.Collectors;
  */
 final class Servers implements AutoCloseable {
   static final ObjectMapper JSON = new ObjectMapper();
+  static final String MUSTER_JAR =
+      System.getProperty("muster.jar", "../../../target/quarkus-app/quarkus-run.jar");
 
   /** Stays below the ephemeral range, where another socket could take a port before its use. */
   private static final AtomicInteger NEXT_PORT = new AtomicInteger(15_000);
@@ -64,22 +66,14 @@ final class Servers implements AutoCloseable {
   void start(List<Integer> springPorts, List<Integer> quarkusPorts) throws IOException {
     java(
         "muster",
-        System.getProperty("muster.jar", "../../../target/quarkus-app/quarkus-run.jar"),
+        MUSTER_JAR,
         List.of(
             "quarkus.http.host=127.0.0.1",
             "quarkus.http.port=" + URI.create(muster).getPort(),
             "muster.data.dir=" + directory.resolve("data"),
             "muster.zookeeper.enabled=false",
             "muster.nacos.enabled=false"));
-    launch(
-        "git",
-        List.of(
-            "git",
-            "daemon",
-            "--export-all",
-            "--listen=127.0.0.1",
-            "--port=" + gitPort,
-            "--base-path=" + directory));
+    startGit();
     Path config =
         Files.writeString(
             directory.resolve("prometheus.yml"),
@@ -101,6 +95,18 @@ final class Servers implements AutoCloseable {
     until("Prometheus is ready", () -> get(prometheus + "/-/ready").status == 200);
   }
 
+  void startGit() {
+    launch(
+        "git",
+        List.of(
+            "git",
+            "daemon",
+            "--export-all",
+            "--listen=127.0.0.1",
+            "--port=" + gitPort,
+            "--base-path=" + directory));
+  }
+
   private static String targets(List<Integer> ports) {
     return ports.stream().map(port -> "'127.0.0.1:" + port + "'").collect(Collectors.joining(", "));
   }
@@ -118,12 +124,16 @@ final class Servers implements AutoCloseable {
   }
 
   Process java(String name, String jar, List<String> properties) {
+    return launch(name, javaCommand(jar, properties));
+  }
+
+  static List<String> javaCommand(String jar, List<String> properties) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> command =
         new ArrayList<>(List.of(java, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     properties.forEach(property -> command.add("-D" + property));
     command.addAll(List.of("-jar", jar));
-    return launch(name, command);
+    return command;
   }
 
   /** Starts a process that ends with the test, and whose output goes to a file of that name. */
@@ -144,13 +154,20 @@ final class Servers implements AutoCloseable {
   }
 
   static Response send(String method, String url, String json) {
+    return send(method, url, json, "");
+  }
+
+  /** Sends a request with a token, unless that is empty. */
+  static Response send(String method, String url, String json, String token) {
     var request =
         HttpRequest.newBuilder(URI.create(url))
             .timeout(Duration.ofSeconds(30))
             .header("Content-Type", "application/json")
-            .method(method, HttpRequest.BodyPublishers.ofString(json))
-            .build();
-    return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+            .method(method, HttpRequest.BodyPublishers.ofString(json));
+    if (!token.isEmpty()) {
+      request.header("Authorization", "Bearer " + token);
+    }
+    return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
         .thenApply(response -> new Response(response.statusCode(), response.body()))
         .exceptionally(failure -> new Response(0, ""))
         .join();

@@ -46,7 +46,9 @@ public record BridgeBody(
       @Nullable List<@Nullable String> prefixes,
       @Schema(minimum = "1", maximum = "" + ConfigSettings.INTERVAL_SECONDS_MAX)
           @Nullable Integer intervalSeconds,
-      @Nullable PlannedRollout rollout) {}
+      @Nullable PlannedRollout rollout,
+      @Nullable Boolean labels,
+      @Nullable Boolean access) {}
 
   /**
    * Applies the defaults. Fails if a required field is missing or a choice is unknown. {@link
@@ -80,7 +82,9 @@ public record BridgeBody(
                     ? List.of()
                     : requireNoNulls("config.prefixes", config.prefixes),
                 requireNonNullElse(config.intervalSeconds, ConfigSettings.INTERVAL_SECONDS_DEFAULT),
-                config.rollout),
+                config.rollout,
+                config.labels,
+                config.access),
         requireNonNullElse(caCertificate, ""),
         new KubernetesSettings(
             requireNonNullElse(labelSelector, ""),

@@ -9,6 +9,7 @@ import dev.muster.bridge.service.BridgeService;
 import dev.muster.bridge.service.BridgeService.BridgeSyncStarted;
 import dev.muster.bridge.service.BridgeView;
 import dev.muster.bridge.service.BridgeView.BridgeList;
+import dev.muster.bridge.service.FailoverService;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.Statuses;
@@ -33,8 +34,10 @@ import org.jboss.resteasy.reactive.RestQuery;
 public class BridgesResource {
   private final BridgeService bridges;
   private final BridgePreviewService previews;
+  private final FailoverService failovers;
 
-  BridgesResource(BridgeService bridges, BridgePreviewService previews) {
+  BridgesResource(BridgeService bridges, BridgePreviewService previews, FailoverService failovers) {
+    this.failovers = failovers;
     this.bridges = bridges;
     this.previews = previews;
   }
@@ -56,6 +59,17 @@ public class BridgesResource {
   @Operation(operationId = "getBridge", summary = "Get a bridge and its status")
   public Uni<Versioned<BridgeView>> get(@BeanParam BridgePath path, @BeanParam ReadParams read) {
     return bridges.get(call(), path.key(), read.options());
+  }
+
+  @GET
+  @Path("/{bridge}/failover")
+  @Operation(
+      operationId = "checkFailover",
+      summary = "List what a standby would lack after its promotion",
+      description = "To promote it, store the bridge without `config`.")
+  public Uni<Versioned<FailoverService.FailoverCheck>> checkFailover(
+      @BeanParam BridgePath path, @BeanParam ReadParams read) {
+    return failovers.check(call(), path.key(), read.options());
   }
 
   @PUT

@@ -1,0 +1,267 @@
+package dev.muster.bridge.follow;
+
+import dev.muster.access.AccessLimits;
+import dev.muster.access.AccessNodes;
+import dev.muster.access.identity.Principal;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Grant;
+import dev.muster.access.permission.TreeAddresses;
+import dev.muster.access.role.Role;
+import dev.muster.access.role.Roles;
+import dev.muster.access.token.Token;
+import dev.muster.access.token.Tokens;
+import dev.muster.audit.AuditOutbox;
+import dev.muster.audit.AuditedOperation;
+import dev.muster.bridge.follow.NamespaceSetup.SetupAccess;
+import dev.muster.bridge.follow.NamespaceSetup.SetupRole;
+import dev.muster.bridge.follow.NamespaceSetup.SetupToken;
+import dev.muster.outbound.RemoteException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.GuardedStore;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a namespace the roles and tokens of the one that it follows, in one transaction.
+ *
+ * <p>A followed role has grants only in this namespace, and a followed token gets only followed
+ * roles. A name that this cluster uses for anything else is never taken over. Tokens with the same
+ * digest are one token, so the bridges of several namespaces can each add their roles to it.
+ * Single-use.
+ */
+final class FollowedAccess {
+  /**
+   * The roles and tokens that are followed.
+   *
+   * @param roles a hash of each as it was last written. One that has been edited since is no longer
+   *     followed
+   * @param tokens the digest of each
+   * @param adopted the roles that this cluster had before, which stay when the following ends
+   */
+  record Marks(Map<String, String> roles, Map<String, String> tokens, Set<String> adopted) {
+    static final Marks NONE = new Marks(Map.of(), Map.of(), Set.of());
+  }
+
+  private final State state;
+  private final String namespace;
+  private final StandbyRecord record;
+  private final Marks before;
+  private final Marks after = new Marks(new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
+  private final Map<String, Role> localRoles = new HashMap<>();
+  private final List<Change> changes = new ArrayList<>();
+  private final List<FailoverGap> gaps = new ArrayList<>();
+
+  /** The roles of each token once the changes are made. */
+  private final Map<String, List<String>> assigned = new HashMap<>();
+
+  FollowedAccess(State state, String namespace) {
+    this.state = state;
+    this.namespace = namespace;
+    this.record = new StandbyRecord(state, namespace);
+    this.before = record.accessMarks();
+    Roles.all(state).forEach(role -> localRoles.put(role.name(), role));
+    Tokens.nodes(state).forEach((name, node) -> assigned.put(name, AccessNodes.roles(node)));
+  }
+
+  /** Writes what differs, and returns what cannot be followed. Blocks. */
+  List<FailoverGap> sync(ReplicatedStore store, FollowPlan.Target target, SetupAccess wanted) {
+    wanted.roles().forEach(this::followRole);
+    Set<String> managed = new HashSet<>(before.roles.keySet());
+    managed.addAll(after.roles.keySet());
+    Map<String, SetupToken> tokens = new TreeMap<>();
+    wanted.tokens().forEach(token -> tokens.put(token.name(), token));
+    Set<String> deleted = new HashSet<>();
+    for (SetupToken token : wanted.revoked()) {
+      if (has(token.name(), token.digest()) && deleted.add(token.name())) {
+        putToken(token.name(), token.digest(), List.of(), null);
+      }
+    }
+    before.tokens.forEach(
+        (name, digest) -> {
+          SetupToken next = tokens.get(name);
+          if (!deleted.contains(name) && (next == null || !next.digest().equals(digest))) {
+            removeRoles(name, digest, managed);
+          }
+        });
+    tokens.values().forEach(token -> followToken(token, managed));
+    before.roles.keySet().stream()
+        .filter(name -> !after.roles.containsKey(name))
+        .forEach(this::removeRole);
+    for (String name : wanted.administrators()) {
+      if (!assigned.containsKey(name)) {
+        gaps.add(
+            AccessReader.gap(
+                "token", name, "It administers the primary's cluster, and so is not followed."));
+      }
+    }
+    if (!changes.isEmpty()) {
+      changes.addAll(
+          target.audit(
+              Map.of("roles", "" + after.roles.size(), "tokens", "" + after.tokens.size())));
+    }
+    if (!changes.isEmpty() || !after.equals(before)) {
+      changes.addAll(record.put(StandbyRecord.ACCESS, after));
+      write(store);
+    }
+    return gaps;
+  }
+
+  /** Removes what the following has added, because its revocations no longer arrive. Blocks. */
+  void withdraw(ReplicatedStore store) {
+    Set<String> added = new HashSet<>(before.roles.keySet());
+    added.removeAll(before.adopted);
+    before.tokens.forEach((name, digest) -> removeRoles(name, digest, added));
+    added.forEach(this::removeRole);
+    changes.addAll(record.delete(StandbyRecord.ACCESS));
+    changes.addAll(
+        AuditOutbox.recordSuccess(
+            new AuditedOperation(
+                "bridge.apply",
+                "namespaces/" + namespace + "/bridges",
+                "",
+                "Withdrew the followed roles and tokens",
+                "",
+                Map.of())));
+    write(store);
+  }
+
+  private void write(ReplicatedStore store) {
+    Guard unchanged =
+        state.tree().find(AccessNodes.PATH) == null
+            ? new Guard.Absent(AccessNodes.PATH)
+            : new Guard.Unchanged(AccessNodes.PATH, state.revision());
+    Follower.write(new GuardedStore(store, unchanged, record.unchanged()), changes);
+  }
+
+  private void followRole(SetupRole sent) {
+    String name = sent.name();
+    if (!Role.isValidName(name)) {
+      throw new RemoteException("The other region has sent an invalid name of a role.");
+    }
+    var role =
+        new Role(
+            name,
+            sent.description(),
+            sent.grants().stream().map(this::inNamespace).toList(),
+            sent.holders().stream().map(Principal::parse).toList());
+    Role local = localRoles.get(name);
+    boolean isFollowed = local != null && hash(local).equals(before.roles.get(name));
+    if (local != null && !isFollowed && !hash(local).equals(hash(role))) {
+      gaps.add(AccessReader.gap("role", name, "This cluster has a different role of that name."));
+      return;
+    }
+    if (local == null) {
+      AccessLimits.checkCount(
+          "roles", localRoles.size() - Role.BUILT_IN.size(), AccessLimits.ROLES_MAX);
+    } else if (!isFollowed || before.adopted.contains(name)) {
+      after.adopted.add(name);
+    }
+    after.roles.put(name, hash(role));
+    if (!role.equals(localRoles.put(name, role))) {
+      changes.addAll(Roles.changesToStore(role));
+    }
+  }
+
+  private Grant inNamespace(String line) {
+    Grant relative = Grant.parseLine(line);
+    List<String> segments = new ArrayList<>(List.of(TreeAddresses.NAMESPACES, namespace));
+    segments.addAll(relative.on().segments());
+    return new Grant(relative.verbs(), Address.parse(new Address(segments).toString()));
+  }
+
+  private static String hash(Role role) {
+    return FollowRecord.hash(
+        role.grants().stream().map(Grant::toLine).sorted().toList()
+            + "\n"
+            + role.principals().stream().map(Object::toString).sorted().toList());
+  }
+
+  /** A role that is still assigned keeps its name, which a later role must not inherit. */
+  private void removeRole(String name) {
+    Role local = localRoles.get(name);
+    if (local == null || !hash(local).equals(before.roles.get(name))) {
+      return;
+    }
+    Node users = state.tree().find(AccessNodes.USERS);
+    boolean isAssigned =
+        assigned.values().stream().anyMatch(roles -> roles.contains(name))
+            || (users != null
+                && users.children().values().stream()
+                    .anyMatch(user -> AccessNodes.roles(user).contains(name)));
+    changes.addAll(
+        isAssigned
+            ? Roles.changesToStore(new Role(name, local.description(), List.of()))
+            : List.of(new Change.Delete(Roles.PATH.child(name))));
+  }
+
+  private void followToken(SetupToken token, Set<String> managed) {
+    String name = token.name();
+    if (!Role.isValidName(name) || !token.digest().matches("[0-9a-f]{64}")) {
+      throw new RemoteException("The other region has sent an invalid token.");
+    }
+    if (assigned.containsKey(name) && !has(name, token.digest())) {
+      gaps.add(AccessReader.gap("token", name, "This cluster has a different token of that name."));
+      return;
+    }
+    if (!assigned.containsKey(name)) {
+      AccessLimits.checkCount("tokens", assigned.size(), AccessLimits.TOKENS_MAX);
+    }
+    Set<String> roles = new TreeSet<>(assigned.getOrDefault(name, List.of()));
+    roles.removeAll(managed);
+    token.roles().stream().filter(after.roles::containsKey).forEach(roles::add);
+    Limits.requireAtMost(
+        "access.roles", roles.size(), AccessLimits.ROLES_PER_IDENTITY_MAX, "roles");
+    after.tokens.put(name, token.digest());
+    putToken(name, token.digest(), List.copyOf(roles), token.expiresMillis());
+  }
+
+  private void removeRoles(String name, String digest, Set<String> removed) {
+    if (has(name, digest)) {
+      Token token = Token.of(name, Objects.requireNonNull(Tokens.nodes(state).get(name)));
+      List<String> kept = token.roles().stream().filter(role -> !removed.contains(role)).toList();
+      putToken(name, digest, kept, token.expiresMillis());
+    }
+  }
+
+  private boolean has(String name, String digest) {
+    Node node = Tokens.nodes(state).get(name);
+    return node != null && assigned.containsKey(name) && Tokens.digest(node).equals(digest);
+  }
+
+  /**
+   * Stores a token, or deletes it if it has no roles. A changed token is created anew, so that a
+   * concurrent record of its last use cannot bring its old roles back.
+   */
+  private void putToken(
+      String name, String digest, List<String> roles, @Nullable Long expiresMillis) {
+    String createdBy = "bridge:" + namespace;
+    if (has(name, digest)) {
+      Token local = Token.of(name, Objects.requireNonNull(Tokens.nodes(state).get(name)));
+      if (!roles.isEmpty()
+          && Set.copyOf(local.roles()).equals(Set.copyOf(roles))
+          && Objects.equals(local.expiresMillis(), expiresMillis)) {
+        return;
+      }
+      createdBy = local.createdBy();
+      changes.add(new Change.Delete(Tokens.PATH.child(name)));
+      assigned.remove(name);
+    }
+    if (!roles.isEmpty()) {
+      changes.addAll(Tokens.changesToCreate(name, digest, roles, createdBy, expiresMillis));
+      assigned.put(name, roles);
+    }
+  }
+}
