@@ -75,6 +75,10 @@ test("a region is connected, and shows its lag and its instances", async () => {
   await dialog.getByLabel("Follow configuration").check();
   await dialog.getByRole("button", { name: "Create" }).click();
   await page.getByRole("row", { name: /1 imported, 1 exported.*synced 1 key.* \d+ s/ }).waitFor();
+  await page
+    .getByRole("listitem")
+    .filter({ hasText: /^namespace west: / })
+    .waitFor();
   await browser.checkAccessibility("regions");
 
   await browser.go("/ns/west/services/cart");

@@ -16,12 +16,13 @@ import {
   fillsObjects,
   hasSetting,
   isComplete,
+  isStandby,
   nameOf,
   usesHttps,
   type Draft,
 } from "./draft";
 
-type Flag = "followsConfig" | "configMaps" | "secrets";
+type Flag = "followsConfig" | "followsAccess" | "configMaps" | "secrets";
 type Text = Exclude<keyof Draft, Flag>;
 
 const TYPES = {
@@ -159,6 +160,12 @@ export function BridgeForm({
           )}
           {draft.followsConfig &&
             text("prefixes", "Key prefixes", "Comma-separated. Empty for all keys")}
+          {isStandby(draft) &&
+            flag(
+              "followsAccess",
+              "Follow roles, tokens and credentials",
+              "Needs admin on /access here, and a token with admin on /standby there.",
+            )}
         </>
       )}
       {isKubernetes && (

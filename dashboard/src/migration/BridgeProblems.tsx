@@ -65,7 +65,7 @@ export function BridgeProblems({ bridge }: { bridge: Bridge }) {
   );
 }
 
-function Problems({
+export function Problems({
   title,
   lines,
   total = lines.length,

@@ -8,6 +8,7 @@ import { Screen } from "../ui/Screen";
 import { useBridges } from "./api";
 import { BridgeForm } from "./BridgeForm";
 import { BridgeTable } from "./BridgeTable";
+import { Failover, Superseded } from "./Failover";
 import "./migration.css";
 import { isRegion } from "./summary";
 
@@ -26,11 +27,15 @@ function NamespaceRegions({ namespace }: { namespace: string }) {
       title="Regions"
       actions={canEdit && <Button onClick={() => setCreating(true)}>Connect region</Button>}
     >
+      <Superseded namespace={namespace} />
       <Loaded query={bridges}>
         {(all) =>
           all.some(isRegion) ? (
             <Stack hasGutter>
               <BridgeTable namespace={namespace} bridges={all.filter(isRegion)} canEdit={canEdit} />
+              {all.filter(isRegion).map((bridge) => (
+                <Failover key={bridge.name} namespace={namespace} bridge={bridge} />
+              ))}
               <p className="muster-subtle">
                 The lag is what a failover would lose: configuration changes that the other region
                 acknowledged within that time may be missing here.

@@ -37,6 +37,24 @@ export function useBridges(namespace: string) {
 
 const BRIDGE = "namespaces/{namespace}/bridges/{bridge}";
 
+export function useFailoverCheck(namespace: string, bridge: string) {
+  return useQuery({
+    queryKey: ["migration", namespace, "failover", bridge],
+    queryFn: ({ signal }) => get(`${BRIDGE}/failover`, { path: { namespace, bridge }, signal }),
+    refetchInterval: pollEvery(POLL_MILLIS),
+  });
+}
+
+export function useSuperseded(namespace: string) {
+  return useQuery({
+    queryKey: ["migration", namespace, "superseded"],
+    queryFn: async ({ signal }) =>
+      (await get("namespaces/{namespace}/region/superseded", { path: { namespace }, signal }))
+        .superseded,
+    refetchInterval: pollEvery(POLL_MILLIS),
+  });
+}
+
 /** Runs a write and then reloads the page's data. */
 function useBridgeWrite<V>(namespace: string, write: (value: V) => Promise<unknown>) {
   const client = useQueryClient();

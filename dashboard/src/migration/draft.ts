@@ -16,6 +16,7 @@ export const EMPTY_DRAFT = {
   labelSelector: "",
   applications: "",
   followsConfig: false,
+  followsAccess: false,
   configMaps: false,
   secrets: false,
 };
@@ -51,6 +52,11 @@ export function fillsObjects(draft: Draft): boolean {
   return draft.type === "kubernetes" && (draft.configMaps || draft.secrets);
 }
 
+/** Only a bridge that follows a whole namespace of another region can follow its tokens. */
+export function isStandby(draft: Draft): boolean {
+  return draft.type === "muster" && draft.followsConfig && listOf(draft.prefixes).length === 0;
+}
+
 export function usesHttps(draft: Draft): boolean {
   return /https:\/\//i.test(draft.url);
 }
@@ -84,7 +90,12 @@ export function bodyOf(draft: Draft): BridgeBody {
     type: type as BridgeBody["type"],
     ...Object.fromEntries(Object.entries(texts).filter(([, text]) => text !== "")),
     ...(services.length > 0 && { services }),
-    ...(followsConfig && { config: { prefixes: listOf(draft.prefixes) } }),
+    ...(followsConfig && {
+      config: {
+        prefixes: listOf(draft.prefixes),
+        ...(isStandby(draft) && draft.followsAccess && { access: true }),
+      },
+    }),
     ...(type === "kubernetes" && { configMaps, secrets }),
     ...(applications.length > 0 && { applications }),
   };

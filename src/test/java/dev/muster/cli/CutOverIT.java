@@ -65,13 +65,18 @@ class CutOverIT {
 
     /** Sends JSON, which may have single quotes, to a path below {@code /api/v1/}. */
     Response send(String method, String path, String json) throws IOException {
+      return sendAs(authorization(), method, path, json);
+    }
+
+    Response sendAs(String authorization, String method, String path, String json)
+        throws IOException {
       return HTTP.send(
           node.uri(),
           method,
           "/api/v1/" + path,
           json.replace('\'', '"'),
           "Authorization",
-          authorization(),
+          authorization,
           "Content-Type",
           "application/json");
     }
@@ -94,7 +99,11 @@ class CutOverIT {
     String createNamespace(String name) throws IOException {
       send("PUT", "namespaces/" + name, "{}").expect(201);
       grant(name, "'read','register','reveal'", "");
-      return send("POST", "access/tokens", "{'name':'%1$s','roles':['%1$s']}".formatted(name))
+      return createToken(name, name);
+    }
+
+    String createToken(String name, String role) throws IOException {
+      return send("POST", "access/tokens", "{'name':'%s','roles':['%s']}".formatted(name, role))
           .expect(201)
           .json()
           .path("token")
@@ -192,6 +201,73 @@ class CutOverIT {
     east.publish("shop", "db.json", "'back'");
     Await.until(
         TIMEOUT, () -> "west follows again", () -> west.item("shop", "db.json").contains("back"));
+  }
+
+  @Test
+  void onlyBothClustersAdministratorsLetTokensFollow() throws IOException {
+    String token = east.createNamespace("till");
+    west.createNamespace("till");
+
+    west.grant("till", "'admin','read','reveal','publish','register'", "");
+    String owner = "Bearer " + west.createToken("owner", "till");
+    east.publish("till", "a.json", "1");
+    east.send(
+            "PUT",
+            "access/roles/reads-till",
+            "{'grants':[{'verbs':['read'],'on':'/namespaces/till'}]}")
+        .expect(201);
+    String application = "Bearer " + east.createToken("application", "reads-till");
+    String path = "namespaces/till/bridges/other";
+    String item = "namespaces/till/configs/a.json";
+    String spec = "{'type':'muster','url':'%s','credential':'%s'".formatted(east.node.uri(), token);
+    west.sendAs(owner, "PUT", path, spec + ",'config':{'access':true}}").expect(403);
+    west.sendAs(owner, "PUT", path, spec + ",'config':{'labels':true}}").expect(403);
+    assertFalse(
+        west.sendAs(owner, "PUT", path, spec + ",'config':{}}")
+            .expect(201)
+            .json()
+            .path("config")
+            .has("labels"));
+
+    west.follow("till", east, "'credential':'" + token + "','config':{'access':true}").expect(200);
+    west.awaitState("till", "synced");
+    assertTrue(west.bridge(3, "till", "cut-over other --dry-run").contains("would get 401"));
+    west.sendAs(application, "GET", item, "").expect(401);
+    east.sendAs("Bearer " + token, "PUT", "namespaces/till/region/superseded", "{'promotion':'x'}")
+        .expect(403);
+
+    east.send(
+            "PUT",
+            "access/roles/till",
+            "{'grants':[{'verbs':['read','register','reveal'],'on':'/namespaces/till'},{'verbs':['admin'],'on':'/standby'}]}")
+        .expect(200);
+    Await.until(
+        TIMEOUT,
+        () -> "the token is followed",
+        () -> west.sendAs(application, "GET", item, "").status() == 200);
+    west.sendAs(owner, "PUT", path, spec + ",'config':{}}").expect(403);
+    west.sendAs(owner, "PUT", path, spec + "}").expect(403);
+
+    east.send("PUT", "namespaces/alone", "{}").expect(201);
+    east.publish("alone", "a.json", "1");
+    String gap = "Gap: namespace alone";
+    assertTrue(west.bridge(0, "till", "cut-over other").contains(gap));
+    Await.until(
+        TIMEOUT,
+        () -> "east is told",
+        () ->
+            east.send("GET", "namespaces/till/region/superseded", "")
+                .json()
+                .path("superseded")
+                .asBoolean());
+    east.send("PUT", "namespaces/till/configs/a.json", "2").expect(409);
+    east.bridge(0, "till", "resume-writes");
+    east.publish("till", "a.json", "2");
+    Await.until(
+        TIMEOUT,
+        () -> "the difference",
+        () -> west.send("GET", "namespaces/till/bridges/other", "").text().contains("a.json"));
+    assertTrue(west.bridge(3, "till", "status other").contains("a.json: Changed there"));
   }
 
   private static double lagMetricSeconds() throws IOException {

@@ -49,17 +49,23 @@ final class FollowedAccess {
    * @param roles a hash of each as it was last written. One that has been edited since is no longer
    *     followed
    * @param tokens the digest of each
-   * @param adopted the roles that this cluster had before, which stay when the following ends
+   * @param ownRoles the roles that this cluster had before, which stay when the following ends
+   * @param ownTokens likewise the tokens
    */
-  record Marks(Map<String, String> roles, Map<String, String> tokens, Set<String> adopted) {
-    static final Marks NONE = new Marks(Map.of(), Map.of(), Set.of());
+  record Marks(
+      Map<String, String> roles,
+      Map<String, String> tokens,
+      Set<String> ownRoles,
+      Set<String> ownTokens) {
+    static final Marks NONE = new Marks(Map.of(), Map.of(), Set.of(), Set.of());
   }
 
   private final State state;
   private final String namespace;
   private final StandbyRecord record;
   private final Marks before;
-  private final Marks after = new Marks(new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
+  private final Marks after =
+      new Marks(new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
   private final Map<String, Role> localRoles = new HashMap<>();
   private final List<Change> changes = new ArrayList<>();
   private final List<FailoverGap> gaps = new ArrayList<>();
@@ -122,8 +128,11 @@ final class FollowedAccess {
   /** Removes what the following has added, because its revocations no longer arrive. Blocks. */
   void withdraw(ReplicatedStore store) {
     Set<String> added = new HashSet<>(before.roles.keySet());
-    added.removeAll(before.adopted);
-    before.tokens.forEach((name, digest) -> removeRoles(name, digest, added));
+    added.removeAll(before.ownRoles);
+    before.tokens.forEach(
+        (name, digest) ->
+            removeRoles(
+                name, digest, before.ownTokens.contains(name) ? added : before.roles.keySet()));
     added.forEach(this::removeRole);
     changes.addAll(record.delete(StandbyRecord.ACCESS));
     changes.addAll(
@@ -166,8 +175,8 @@ final class FollowedAccess {
     if (local == null) {
       AccessLimits.checkCount(
           "roles", localRoles.size() - Role.BUILT_IN.size(), AccessLimits.ROLES_MAX);
-    } else if (!isFollowed || before.adopted.contains(name)) {
-      after.adopted.add(name);
+    } else if (!isFollowed || before.ownRoles.contains(name)) {
+      after.ownRoles.add(name);
     }
     after.roles.put(name, hash(role));
     if (!role.equals(localRoles.put(name, role))) {
@@ -218,6 +227,8 @@ final class FollowedAccess {
     }
     if (!assigned.containsKey(name)) {
       AccessLimits.checkCount("tokens", assigned.size(), AccessLimits.TOKENS_MAX);
+    } else if (!before.tokens.containsKey(name) || before.ownTokens.contains(name)) {
+      after.ownTokens.add(name);
     }
     Set<String> roles = new TreeSet<>(assigned.getOrDefault(name, List.of()));
     roles.removeAll(managed);
