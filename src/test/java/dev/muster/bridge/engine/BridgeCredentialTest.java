@@ -61,7 +61,7 @@ class BridgeCredentialTest extends BridgeFixture {
           """
           muster     | remoteNamespace: ""        | remoteNamespace: "shop", retainSeconds: 1
           muster     | config: {prefixes: []}     | config: null
-          muster     | config: {prefixes: []}     | config: {prefixes: ["a"], rollout: {steps: "100"}}
+          muster     | config: {prefixes: []}     | config: {prefixes: ["a"], rollout: {steps: "10:1m,100"}}
           consul     | config: {prefixes: ["a/"]} | config: {prefixes: ["a/b"], intervalSeconds: 9}
           eureka     | services: ["c*", "pay"]    | services: ["Cart*"], direction: "export"
           nacos      | group: ""                  | group: "a"
