@@ -241,7 +241,10 @@ final class CohortWatch {
     } else if (member.use().isInUse()) {
       track.tryingMillis += track.standing == Standing.TRYING ? elapsedMillis : 0;
       return Standing.TRYING;
-    } else if (member.use() == Use.NEEDS_RESTART || member.readsOnce()) {
+    } else if (member.use() == Use.NEEDS_RESTART) {
+      track.tryingMillis += track.standing == Standing.NEEDS_RESTART ? elapsedMillis : 0;
+      return Standing.NEEDS_RESTART;
+    } else if (member.readsOnce()) {
       return Standing.NEEDS_RESTART;
     }
     track.waitedMillis += elapsedMillis;
@@ -277,9 +280,7 @@ final class CohortWatch {
             && unreplaced
                 >= (exits.stream().anyMatch(each -> each.replacesExit) ? EXITS_MAX - 1 : EXITS_MAX);
     boolean isLooping =
-        onlyCanariesLeave
-            && exits.stream().filter(each -> each.isNew && each.last.isRegistered()).count()
-                >= EXITS_MAX;
+        onlyCanariesLeave && exits.stream().filter(each -> each.isNew).count() >= EXITS_MAX;
     step.losingMillis = isLosing ? step.losingMillis + elapsedMillis : 0;
     if (isLooping
         || (isLosing && step.losingMillis >= Math.max(START_MILLIS_MIN, startMillisMax))) {
