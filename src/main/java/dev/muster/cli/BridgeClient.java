@@ -74,7 +74,8 @@ final class BridgeClient {
           .put(
               "detail",
               "This region runs an older version, which follows only items and schemas. The"
-                  + " primary's settings, labels, Git source, webhooks, roles and tokens are missing.");
+                  + " primary's settings, labels, Git source, webhooks, roles and tokens are missing, and"
+                  + " it would keep accepting writes.");
       return check;
     }
   }

@@ -137,7 +137,7 @@ public record FailoverGaps(State state, Bridge bridge) {
 
   private void addWebhooks(
       StandbyRecord.Dormant dormant, OutboundPolicy outbound, List<FailoverGap> gaps) {
-    for (String name : RoleChanges.displacedWebhooks(record(), dormant)) {
+    for (String name : new FollowedWebhooks(record()).displaced(dormant)) {
       String detail = "This region has its own webhook of that name, or too many.";
       gaps.add(new FailoverGap(FailoverGap.WEBHOOK, name, detail));
     }

@@ -101,7 +101,7 @@ final class FollowedSetup {
                     "",
                     "The Git source and webhooks are not followed. " + gap.detail())));
     List<SetupWebhook> webhooks = isUsable ? setup.webhooks() : List.of();
-    RoleChanges.checkWebhooks(webhooks);
+    FollowedWebhooks.check(webhooks);
     SourceCopy source = isUsable ? setup.source() : null;
     changes.addAll(
         record.put(

@@ -12,17 +12,11 @@ import dev.muster.config.label.SharedLabel;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.outbound.HttpUrl;
-import dev.muster.outbound.RemoteException;
-import dev.muster.outbox.Webhook;
-import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
-import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
@@ -35,7 +29,6 @@ import dev.muster.store.replicated.write.WriteDecision;
 import dev.muster.store.replicated.write.WriteQueues;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,7 +48,6 @@ import org.pcollections.PSortedMap;
  */
 @Singleton
 public class RoleChanges {
-  private static final int WEBHOOKS_MAX = 10;
 
   private final OptimisticWriter writer;
   private final BridgeWriter bridges;
@@ -78,21 +70,32 @@ public class RoleChanges {
       BridgeSettings settings,
       @Nullable String credential,
       Consumer<BridgeSettings> authorize) {
-    return bridges.put(
-        key,
-        settings,
-        credential,
-        (state, before) -> {
-          authorize.accept(before.settings());
-          FollowPlan.Target follower = new StandbyRecord(state, key.namespace()).follower();
-          boolean promotes =
-              state.settings().has(Feature.STANDBY)
-                  && follower != null
-                  && follower.bridge().equals(key.name())
-                  && settings.config() == null
-                  && before.settings().hasSameRemote(settings.inNamespace(key.namespace()));
-          return promotes ? promote(state, Objects.requireNonNull(follower)) : List.of();
-        });
+    return bridges
+        .put(
+            key,
+            settings,
+            credential,
+            (state, before) -> {
+              authorize.accept(before.settings());
+              FollowPlan.Target follower = new StandbyRecord(state, key.namespace()).follower();
+              boolean promotes =
+                  state.settings().has(Feature.STANDBY)
+                      && follower != null
+                      && follower.bridge().equals(key.name())
+                      && settings.config() == null
+                      && before.settings().hasSameRemote(settings.inNamespace(key.namespace()));
+              return promotes ? promote(state, Objects.requireNonNull(follower)) : List.of();
+            })
+        .thenCompose(written -> createWebhooks(key.namespace()).handle((done, failure) -> written));
+  }
+
+  /** Creates the webhooks of a promotion at once. If that fails, the leader does it later. */
+  private CompletableFuture<Long> createWebhooks(String namespace) {
+    State state = writer.store().local();
+    return new StandbyRecord(state, namespace).has(StandbyRecord.WAITING_WEBHOOKS)
+        ? update(namespace, record -> new FollowedWebhooks(record).createNext())
+            .thenCompose(revision -> createWebhooks(namespace))
+        : CompletableFuture.completedFuture(state.revision());
   }
 
   private List<Change> promote(State state, FollowPlan.Target target) {
@@ -116,7 +119,7 @@ public class RoleChanges {
       Set<String> behind =
           target.backlogUpdate(state).applyTo(follow.backlog(state, namespace)).items();
       changes.addAll(activateSource(record, target, dormant, behind));
-      changes.addAll(activateWebhooks(record, dormant));
+      changes.addAll(new FollowedWebhooks(record).promote(dormant));
     } else if (record.demotion() != null) {
       throw new MusterException(
           ErrorCode.INAPPLICABLE_CHANGE,
@@ -176,66 +179,6 @@ public class RoleChanges {
     changes.addAll(
         activation.isEmpty() && exists ? List.of(new Change.DeleteSubtree(path)) : activation);
     return changes;
-  }
-
-  private static List<Change> activateWebhooks(
-      StandbyRecord record, StandbyRecord.Dormant dormant) {
-    State state = record.state();
-    String namespace = record.namespace();
-    List<Change> changes = new ArrayList<>();
-    Set<String> names = new HashSet<>();
-    for (Webhook webhook : Webhook.list(state, namespace)) {
-      if (StandbyNodes.dormantWebhooks(state, namespace).contains(webhook.name())) {
-        changes.add(new Change.Delete(Webhook.path(namespace, webhook.name())));
-      } else {
-        names.add(webhook.name());
-      }
-    }
-    for (SetupWebhook webhook : dormant.webhooks()) {
-      if (names.size() < WEBHOOKS_MAX && names.add(webhook.name())) {
-        Path path = Webhook.path(namespace, webhook.name());
-        changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
-        changes.add(
-            new Change.Put(
-                path, Bytes.EMPTY, settings(webhook, dormant.credentials()).attributes()));
-      }
-    }
-    return changes;
-  }
-
-  private static Webhook.Settings settings(SetupWebhook webhook, Map<String, String> encrypted) {
-    return new Webhook.Settings(
-        webhook.url(),
-        Webhook.Format.valueOf(webhook.format()),
-        webhook.events(),
-        encrypted.getOrDefault(Webhook.credentialOwner(webhook.name(), "url"), ""),
-        encrypted.getOrDefault(Webhook.credentialOwner(webhook.name(), "secret"), ""));
-  }
-
-  /** Fails unless a promotion could store the webhooks. */
-  static void checkWebhooks(List<SetupWebhook> webhooks) {
-    Limits.requireAtMost("namespace.webhooks", webhooks.size(), WEBHOOKS_MAX, "webhooks");
-    for (SetupWebhook webhook : webhooks) {
-      if (!NamespaceNodes.isName(webhook.name())) {
-        throw new RemoteException("The other region has sent an invalid name of a webhook.");
-      }
-      HttpUrl.parse(webhook.url(), "secret");
-      settings(webhook, Map.of()).attributes();
-    }
-  }
-
-  /** Returns the followed webhooks that the standby's own ones would keep out. */
-  static List<String> displacedWebhooks(StandbyRecord record, StandbyRecord.Dormant dormant) {
-    Set<String> names = new HashSet<>();
-    Webhook.list(record.state(), record.namespace()).forEach(own -> names.add(own.name()));
-    StandbyNodes.dormantWebhooks(record.state(), record.namespace()).forEach(names::remove);
-    List<String> displaced = new ArrayList<>();
-    for (SetupWebhook webhook : dormant.webhooks()) {
-      if (names.size() >= WEBHOOKS_MAX || !names.add(webhook.name())) {
-        displaced.add(webhook.name());
-      }
-    }
-    return displaced;
   }
 
   /**
@@ -323,7 +266,7 @@ public class RoleChanges {
         setup.webhooks().stream()
             .map(SetupWebhook::name)
             .filter(NamespaceNodes::isName)
-            .limit(WEBHOOKS_MAX)
+            .limit(FollowedWebhooks.WEBHOOKS_MAX)
             .collect(Collectors.joining("\n"));
     changes.addAll(
         record.put(
@@ -332,7 +275,11 @@ public class RoleChanges {
             Map.of(StandbyNodes.WEBHOOKS, webhooks)));
     changes.addAll(record.put(StandbyRecord.KNOWN_PROMOTION, setup.succession().promotion()));
     changes.addAll(
-        record.delete(StandbyRecord.PROMOTED, StandbyRecord.OLD_PRIMARY, StandbyRecord.INHERITED));
+        record.delete(
+            StandbyRecord.PROMOTED,
+            StandbyRecord.OLD_PRIMARY,
+            StandbyRecord.INHERITED,
+            StandbyRecord.WAITING_WEBHOOKS));
     // The labels keep their files, and get sources again after the next promotion.
     SharedLabel.list(state, namespace).stream()
         .map(label -> NamespaceNodes.source(label.namespace()))

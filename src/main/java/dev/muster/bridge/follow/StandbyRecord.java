@@ -37,6 +37,7 @@ record StandbyRecord(State state, String namespace) {
   static final String INHERITED = "inherited";
   static final String OLD_PRIMARY = "old-primary";
   static final String KNOWN_PROMOTION = "known-promotion";
+  static final String WAITING_WEBHOOKS = "waiting-webhooks";
   static final String EPOCHS = "epochs";
 
   /**
@@ -111,6 +112,10 @@ record StandbyRecord(State state, String namespace) {
 
   @Nullable Promoted promoted() {
     return read(PROMOTED, Promoted.class);
+  }
+
+  FollowedWebhooks.@Nullable Waiting waitingWebhooks() {
+    return read(WAITING_WEBHOOKS, FollowedWebhooks.Waiting.class);
   }
 
   @Nullable OldPrimary oldPrimary() {

@@ -95,6 +95,7 @@ final class StandbyUpkeep {
     } else if (follower == null) {
       changes.addAll(record.deleteFollowed());
       changes.addAll(RoleChanges.undoDemotion(record));
+      changes.addAll(new FollowedWebhooks(record).createNext());
     }
     Follower.writeIfAny(unlessChanged(record), changes);
   }

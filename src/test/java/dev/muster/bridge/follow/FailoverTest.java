@@ -222,10 +222,13 @@ class FailoverTest {
     assertEquals(2, receivers(east));
   }
 
+  /** Counts the queues that get an event. */
   private static long receivers(Standby region) {
     var event = new Notification(EventType.WEBHOOK_TEST, NS, "", Map.of());
     return Outbox.emit(region.store.local(), event).stream()
         .filter(Change.Create.class::isInstance)
+        .map(Change::path)
+        .distinct()
         .count();
   }
 
