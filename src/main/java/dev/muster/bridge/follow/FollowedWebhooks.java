@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -29,7 +29,7 @@ record FollowedWebhooks(StandbyRecord record) {
   static final int WEBHOOKS_MAX = 10;
 
   /** The webhooks that a promotion has yet to create, by name. */
-  record Waiting(SortedMap<String, Webhook.Settings> byName) {}
+  record Waiting(NavigableMap<String, Webhook.Settings> byName) {}
 
   /** Fails unless a promotion could store the webhooks. */
   static void check(List<SetupWebhook> webhooks) {
@@ -65,7 +65,7 @@ record FollowedWebhooks(StandbyRecord record) {
         changes.add(new Change.Delete(Webhook.path(record.namespace(), name)));
       }
     }
-    SortedMap<String, Webhook.Settings> waiting = new TreeMap<>();
+    NavigableMap<String, Webhook.Settings> waiting = new TreeMap<>();
     dormant
         .webhooks()
         .forEach(each -> waiting.put(each.name(), settings(each, dormant.credentials())));
@@ -80,7 +80,7 @@ record FollowedWebhooks(StandbyRecord record) {
     if (stored == null) {
       return List.of();
     }
-    SortedMap<String, Webhook.Settings> waiting = new TreeMap<>(stored.byName);
+    NavigableMap<String, Webhook.Settings> waiting = new TreeMap<>(stored.byName);
     Path path = Webhook.path(record.namespace(), waiting.firstKey());
     Webhook.Settings settings = Objects.requireNonNull(waiting.remove(waiting.firstKey()));
     List<Change> changes = new ArrayList<>(store(waiting));
@@ -93,7 +93,7 @@ record FollowedWebhooks(StandbyRecord record) {
     return changes;
   }
 
-  private List<Change> store(SortedMap<String, Webhook.Settings> waiting) {
+  private List<Change> store(NavigableMap<String, Webhook.Settings> waiting) {
     return waiting.isEmpty()
         ? record.delete(StandbyRecord.WAITING_WEBHOOKS)
         : record.put(StandbyRecord.WAITING_WEBHOOKS, new Waiting(waiting));
