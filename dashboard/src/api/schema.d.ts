@@ -707,6 +707,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/bridges/{bridge}/failover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List what a standby would lack after its promotion
+         * @description To promote it, store the bridge without `config`.
+         */
+        get: operations["checkFailover"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/bridges/{bridge}/preview": {
         parameters: {
             query?: never;
@@ -809,6 +829,26 @@ export interface paths {
          * @description Requires `read` permission on each item.
          */
         get: operations["getChangeProgress"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List or long-poll the changes of a namespace or an application, newest first
+         * @description Has the changes that have reached clients, also as a canary. To go back to one, pass its `revision` to `rollback` as `to`.
+         */
+        get: operations["listTimeline"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1554,6 +1594,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/region/superseded": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get whether a namespace refuses changes, because its standby was promoted */
+        get: operations["getSuperseded"];
+        /**
+         * Refuse changes, because the standby was promoted
+         * @description The promoted region's bridge sends this. A promotion that is known already has no effect. `admin` on the namespace can replace `admin` on `/standby`.
+         */
+        put: operations["supersedeNamespace"];
+        post?: never;
+        /** Accept changes again, although the standby was promoted */
+        delete: operations["resumeNamespace"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/reports/{item}": {
         parameters: {
             query?: never;
@@ -1608,8 +1670,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Roll back everything that one revision published, or preview that
-         * @description Restores each item's previous release in one transaction, and deletes the items that the revision created. Fails if an item has changed since. Requires `read` and `publish` permission on each of these items.
+         * Go back to a point, or roll back one revision, or preview that
+         * @description Restores the items in one transaction, deletes those that did not exist, and aborts the rollouts of their applications. It is complete or refused. Requires `read` and `publish` permission on each of these items.
          */
         post: operations["rollBackChange"];
         delete?: never;
@@ -1976,6 +2038,43 @@ export interface paths {
          * @description A bridge of type `muster` follows the configuration with this request. The read is always linearizable. Secrets are included if the caller may reveal them.
          */
         get: operations["getConfigSnapshot"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/snapshot/label": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the files of a Spring label, for a standby */
+        get: operations["getLabelSnapshot"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/snapshot/standby": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get all items and schemas with the namespace's setup, for a standby
+         * @description Roles, token hashes and the credentials of the Git source and webhooks also need `reveal` on all items and `admin` on `/standby`.
+         */
+        get: operations["getStandbySnapshot"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2862,11 +2961,15 @@ export interface components {
             url: string;
         };
         BridgeConfigBody: {
+            /** @description Whether to follow its roles, token hashes and credentials. Storing, changing or promoting such a bridge needs `admin` on `/access` */
+            access?: boolean;
             /**
              * Format: int32
              * @description How often the leader reads the keys; 2 by default
              */
             intervalSeconds?: number;
+            /** @description Whether to follow another region's Spring labels, which needs `admin` on `/namespaces`; by default if the caller has that */
+            labels?: boolean;
             /** @description The key prefixes to follow; empty for all keys */
             prefixes?: string[];
             /** @description The canary that delivers each change of another region; without it, all clients get a change at once */
@@ -2924,6 +3027,8 @@ export interface components {
              * @description When a failing bridge last worked; absent if that is unknown
              */
             lastSuccessMillis?: number;
+            /** @description The region that the bridge followed until its promotion; absent otherwise */
+            oldPrimary?: components["schemas"]["OldPrimary"];
             /** @description The first 20 instances that cannot be copied */
             problems: components["schemas"]["BridgeProblem"][];
             /**
@@ -3211,7 +3316,7 @@ export interface components {
             applications: components["schemas"]["CanaryApplication"][];
             /** @description Until when the published change is rolled back if it fails (RFC 3339); absent without a bake time */
             bakeEnds?: string;
-            /** @description The first 100 failures that clients have reported, while there is a rollout */
+            /** @description The first 100 failures that clients have reported, while there is a rollout and for a day after it is aborted */
             failures: components["schemas"]["CanaryFailure"][];
             /** @description The namespace's name */
             namespace: string;
@@ -3230,7 +3335,7 @@ export interface components {
              * @description The revision of the progress, which is also its ETag
              */
             revision: number;
-            /** @description Whether the next release of each published item is a rollback */
+            /** @description Whether each published item has been rolled back */
             rolledBack: boolean;
             /** @description The rollout, as one of its items shows it; absent before it starts and after it ends */
             rollout?: components["schemas"]["RolloutSummary"];
@@ -3240,6 +3345,8 @@ export interface components {
             untried: boolean;
             /** @description Those applications, during the rollout and for a week after its automatic promotion */
             untriedApplications: string[];
+            /** @description Why an aborted rollout had halted or paused */
+            why?: string;
         };
         ChangeRequestBody: {
             /** @description The changes to publish together, to at most 32 items */
@@ -3638,11 +3745,15 @@ export interface components {
             sinceMillis: number;
         };
         ConfigSettings: {
+            /** @description Whether to follow its roles, token hashes and credentials. Storing, changing or promoting such a bridge needs `admin` on `/access` */
+            access?: boolean;
             /**
              * Format: int32
              * @description How often the leader reads the keys; 2 by default
              */
             intervalSeconds: number;
+            /** @description Whether to follow another region's Spring labels, which needs `admin` on `/namespaces`; by default if the caller has that */
+            labels?: boolean;
             /** @description The key prefixes to follow; empty for all keys */
             prefixes: string[];
             /** @description The canary that delivers each change of another region; without it, all clients get a change at once */
@@ -3655,6 +3766,8 @@ export interface components {
             items: components["schemas"]["SnapshotItem"][];
             /** @description The schemas of the selected items and folders */
             schemas: components["schemas"]["SnapshotSchema"][];
+            /** @description What else a standby needs; absent unless it was asked for */
+            setup?: components["schemas"]["NamespaceSetup"];
             /** @description The ids of the bridges through which these items arrive from other regions */
             upstream: string[];
             /** @description A text that changes whenever an item, a schema, `epoch` or `upstream` does */
@@ -4062,6 +4175,32 @@ export interface components {
              */
             version: number;
         };
+        FailoverCheck: {
+            /** @description What this region would lack, as of the last sync */
+            gaps: components["schemas"]["FailoverGap"][];
+            /**
+             * Format: int32
+             * @description The number of further such bridges, which the caller may not read
+             */
+            hiddenStandbys: number;
+            /**
+             * Format: int64
+             * @description The bridge's lag; absent if it has never been complete
+             */
+            lagMillis?: number;
+            /** @description Whether there are no gaps */
+            ready: boolean;
+            /** @description The bridges in all namespaces that follow the same cluster, including this one */
+            standbys: components["schemas"]["StandbyBridge"][];
+        };
+        FailoverGap: {
+            /** @description What is missing, and why */
+            detail: string;
+            /** @description `items`, `settings`, `source`, `label`, `webhook`, `access`, `namespace`, `old-primary` or `version` */
+            kind: string;
+            /** @description The item, label, webhook, role, token, user or namespace; empty if the gap is general, or the caller may not know the name */
+            name: string;
+        };
         FileProblem: {
             /** @description Why it cannot be published */
             detail: string;
@@ -4140,9 +4279,19 @@ export interface components {
             /** @description The HTTP user for `token`; `git` is sent if it is empty */
             username: string;
         };
+        GitCommit: {
+            /** @description The commit's author, as `Name <address>` */
+            author: string;
+            /** @description The commit's full id */
+            id: string;
+            /** @description The first line of its message */
+            subject: string;
+        };
         GitSource: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
             caCertificate: string;
+            /** @description The first 200 changes that clients do not get, because they are under way, held up or stopped */
+            changes: components["schemas"]["UnpublishedChange"][];
             /** @description The last commit that reached all clients, from any of the repositories; absent before the first one */
             commit?: components["schemas"]["SourceCommit"];
             /** @description The first 200 of those items, by name */
@@ -4158,6 +4307,8 @@ export interface components {
             exclude: string[];
             /** @description The folder of the repository to read; empty for all of it */
             folder: string;
+            /** @description The full id of the commit that the parameter `commit` names, once a sync has found it */
+            followed?: string;
             /** @description Whether a token or an SSH key is stored */
             hasCredential: boolean;
             /** @description Whether a secret for push webhooks is stored */
@@ -4210,7 +4361,7 @@ export interface components {
             url: string;
             /** @description The HTTP user for `token`; `git` is sent if it is empty */
             username: string;
-            /** @description The files of the last applied commit that were skipped or do not parse, and the labels that are not served; at most 20 of each */
+            /** @description The files of the last applied commit that were skipped or do not parse, and the labels that are not served or lack their newest commit; at most 20 of each */
             warnings: string[];
         };
         GrantInfo: {
@@ -4923,6 +5074,16 @@ export interface components {
             /** @description Whether the search stopped at a limit, so that results may be missing */
             truncated: boolean;
         };
+        LabelSnapshot: {
+            /** @description The id of the commit that all clients get */
+            commit?: string;
+            /** @description The label's files */
+            items: components["schemas"]["SnapshotItem"][];
+            /** @description The names by which clients can ask for it */
+            refNames: string[];
+            /** @description A text that changes with the label's commit and files */
+            version: string;
+        };
         Leader: {
             /** @description The note sent with the claim; absent if there is none */
             note?: string;
@@ -5500,6 +5661,32 @@ export interface components {
              */
             revision: number;
         };
+        NamespaceSetup: {
+            /** @description The roles and tokens that reach the namespace; absent without consent */
+            access?: components["schemas"]["SetupAccess"];
+            /** @description The cluster's identity */
+            cluster: string;
+            /** @description The plain text of what the source and the webhooks store encrypted, by owner */
+            credentials: {
+                [key: string]: string;
+            };
+            /** @description What is left out */
+            gaps: components["schemas"]["FailoverGap"][];
+            /** @description Its Spring labels */
+            labels: components["schemas"]["SetupLabel"][];
+            /** @description The cluster's namespaces that have items, as far as the caller may know them */
+            namespaces: string[];
+            /** @description The namespace's settings, as they are stored */
+            settings: {
+                [key: string]: string;
+            };
+            /** @description Its Git source; absent if it has none */
+            source?: components["schemas"]["SourceCopy"];
+            /** @description The promotions that concern the namespace */
+            succession: components["schemas"]["Succession"];
+            /** @description Its webhooks */
+            webhooks: components["schemas"]["SetupWebhook"][];
+        };
         NamespaceWritten: {
             /** @description The namespace's name */
             name: string;
@@ -5676,6 +5863,19 @@ export interface components {
             /** @description The node's metadata after the write */
             stat: components["schemas"]["BasicStat"];
         };
+        OldPrimary: {
+            /**
+             * Format: int32
+             * @description The number of items that were changed there but not followed, and that differ from this region's
+             */
+            differenceCount: number;
+            /** @description The first 50 of those items; empty without `read` on all items */
+            differences: string[];
+            /** @description `superseded` (it refuses changes), `following` (it is a standby), `resumed` (by an operator), `writable` (it cannot be told) or `unreachable` */
+            state: components["schemas"]["OldPrimaryState"];
+        };
+        /** @enum {string} */
+        OldPrimaryState: "unreachable" | "writable" | "superseded" | "resumed" | "following";
         OptionalZone: string | null;
         Overridden: {
             /** @description The item that defines the property */
@@ -5979,6 +6179,10 @@ export interface components {
             /** @description The items to promote, each listed once */
             items: components["schemas"]["PromotedItem"][];
         };
+        PromotionNotice: {
+            /** @description The id of the promotion */
+            promotion: string;
+        };
         PropertyChange: {
             /** @description Deletes the property */
             delete?: boolean;
@@ -6240,6 +6444,10 @@ export interface components {
             id?: string;
             /** @description The name of the service */
             service?: string;
+        };
+        RegionStatus: {
+            /** @description Whether the namespace refuses changes, because its standby was promoted */
+            superseded: boolean;
         };
         Registrant: {
             /** @description The address that the registration came from; absent for ZooKeeper */
@@ -6968,6 +7176,14 @@ export interface components {
             /** @description The state of that namespace's source */
             state: string;
         };
+        ServedRef: {
+            /** @description The id of the commit that all clients get */
+            commit: string;
+            /** @description Whether further branches or tags are served as labels */
+            hasLabels: boolean;
+            /** @description The names by which clients can ask for it */
+            refNames: string[];
+        };
         Service: {
             /** @description A free-text description of the service, if set */
             description: string;
@@ -7280,6 +7496,55 @@ export interface components {
             /** @description The rate limits that each node enforces; omitted limits keep their values */
             requestsPerSecond?: components["schemas"]["RequestsPerSecond"];
         };
+        SetupAccess: {
+            /** @description The names of the tokens that administer the cluster, which are not followed */
+            administrators: string[];
+            /** @description The tokens that came with the namespace's promotion, and have been deleted since */
+            revoked: components["schemas"]["SetupToken"][];
+            /** @description The roles that have grants in the namespace */
+            roles: components["schemas"]["SetupRole"][];
+            /** @description The tokens that have one of those roles */
+            tokens: components["schemas"]["SetupToken"][];
+        };
+        SetupLabel: {
+            /** @description The branch or tag */
+            name: string;
+            /** @description A text that changes with the label's commit and files */
+            version: string;
+        };
+        SetupRole: {
+            /** @description Its description */
+            description: string;
+            /** @description Its grants in the namespace, each as verbs and an address that is relative to the namespace */
+            grants: string[];
+            /** @description The groups, certificates and service accounts that hold it */
+            holders: string[];
+            /** @description The role's name */
+            name: string;
+        };
+        SetupToken: {
+            /** @description The SHA-256 of its secret */
+            digest: string;
+            /**
+             * Format: int64
+             * @description When it expires; absent if it does not
+             */
+            expiresMillis?: number;
+            /** @description The token's name */
+            name: string;
+            /** @description Those of its roles that have grants in the namespace */
+            roles: string[];
+        };
+        SetupWebhook: {
+            /** @description Its filters; empty for all events */
+            events: string[];
+            /** @description The format of its messages */
+            format: string;
+            /** @description The webhook's name */
+            name: string;
+            /** @description Its URL, or only the origin if the URL is among the credentials */
+            url: string;
+        };
         SignIn: {
             /** @description The user's name */
             name?: string;
@@ -7383,6 +7648,14 @@ export interface components {
             /** @description When it was committed */
             time: string;
         };
+        SourceCopy: {
+            /** @description The hashes of the files in its newest commit */
+            fingerprints: string;
+            /** @description The source's settings, status and unpublished changes, in an internal form */
+            progress: string;
+            /** @description The branch or tag that the namespace serves */
+            served: components["schemas"]["ServedRef"];
+        };
         SourceError: {
             /** @description The commit that could not be applied; absent if none could be read */
             commit?: components["schemas"]["SourceCommit"];
@@ -7444,6 +7717,12 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        StandbyBridge: {
+            /** @description The bridge's name */
+            bridge: string;
+            /** @description The namespace in this cluster */
+            namespace: string;
+        };
         Subscriber: {
             /** @description The client's network address */
             address: string;
@@ -7495,6 +7774,20 @@ export interface components {
              * @description The number of subscribers, including those beyond `limit`
              */
             total: number;
+        };
+        Succession: {
+            /** @description Whether it is a standby itself */
+            following: boolean;
+            /** @description The id of the last promotion of a standby that it has learned of, or empty */
+            knownPromotion: string;
+            /** @description Whether the caller may announce a promotion */
+            maySupersede: boolean;
+            /** @description Identifies the namespace that it followed until then, or is empty */
+            promotedFrom: string;
+            /** @description The id of the promotion that made the namespace the primary, or empty */
+            promotion: string;
+            /** @description Whether the namespace refuses changes, because its standby was promoted */
+            superseded: boolean;
         };
         SyncConfigured: {
             /** @description The seconds for which a claim still blocks others after its session ends without releasing it */
@@ -7587,6 +7880,68 @@ export interface components {
              * @description The number of consecutive worse results that degrade the health; 3 by default
              */
             unhealthyThreshold?: number;
+        };
+        TimelineChange: {
+            /** @description The first 100 applications that read the listed items now */
+            applications: string[];
+            /** @description When that happened */
+            at: string;
+            /** @description The authors of its commits and releases */
+            authors: string[];
+            /** @description The newest of its Git commits, oldest first */
+            commits: components["schemas"]["GitCommit"][];
+            /**
+             * Format: int32
+             * @description The number of its items, also beyond the filter; in a filtered list, of those that are visible
+             */
+            itemCount: number;
+            /** @description The first 100 of its items that the filter selects */
+            items: components["schemas"]["TimelineItem"][];
+            /** @description The message of its releases */
+            message: string;
+            /** @description One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if an older version published it */
+            origin: string;
+            /** @description One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `partly-rolled-back` and `rolled-back` */
+            outcome: string;
+            /**
+             * Format: int64
+             * @description The number of its change request
+             */
+            request?: number;
+            /**
+             * Format: int64
+             * @description The revision that published or aborted the change, or that started its running canary
+             */
+            revision: number;
+            /** @description Whether it restores earlier releases */
+            rollback: boolean;
+            /** @description Whether it was published although an affected application had not tried its canary */
+            untried: boolean;
+            /** @description Why its canary halted or paused */
+            why?: string;
+        };
+        TimelineItem: {
+            /** @description The action of its release; absent if the change is not published */
+            action?: string;
+            /** @description The item's name */
+            name: string;
+            /**
+             * Format: int64
+             * @description The number of its release; absent if the change is not published
+             */
+            release?: number;
+            /** @description The diff, if `diff` is set; absent for secrets, binary items, aborted changes and pruned history */
+            unified?: string;
+        };
+        TimelinePage: {
+            /** @description The changes, newest first */
+            changes: components["schemas"]["TimelineChange"][];
+            /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
+            filtered?: boolean;
+            /** @description The namespace's name */
+            namespace: string;
+            /** @description The `cursor` for the next page; absent on the last page */
+            next?: string;
         };
         TokenBody: {
             /**
@@ -7696,6 +8051,26 @@ export interface components {
             secret?: boolean;
             /** @description The change as a unified diff; only with `diff=true`, and never for a secret */
             unified?: string;
+        };
+        UnpublishedChange: {
+            /** @description Its commits, oldest first */
+            commits: components["schemas"]["GitCommit"][];
+            /**
+             * Format: int32
+             * @description The number of its items
+             */
+            itemCount: number;
+            /** @description The first 20 of its items; empty without `read` permission on all items */
+            items: string[];
+            /** @description Why it does not go on by itself */
+            reason?: string;
+            /**
+             * Format: int64
+             * @description The number of its change request
+             */
+            request?: number;
+            /** @description One of `syncing`, `in-review`, `rolling-out`, `blocked`, `failed`, `halted`, `aborted`, `rejected`, `overridden` and `rolled-back` */
+            state: string;
         };
         Unresolved: {
             /** @description The item that defines the property */
@@ -10351,6 +10726,44 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    checkFailover: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                bridge: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FailoverCheck"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
     previewBridge: {
         parameters: {
             query?: {
@@ -10761,6 +11174,60 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ChangeProgress"];
+                };
+            };
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    listTimeline: {
+        parameters: {
+            query?: {
+                /** @description Lists only the items of this application, including shared ones */
+                app?: string;
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The `next` value of the previous page */
+                cursor?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description The maximum number of results */
+                limit?: number;
+                /** @description Starts after this revision, or a time such as `2027-01-31T14:00:00Z` */
+                since?: string;
+                /** @description Ends with this revision or time */
+                until?: string;
+            };
+            header?: {
+                /** @description The ETag of the client's cached copy */
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TimelinePage"];
                 };
             };
             304: components["responses"]["Status304"];
@@ -14139,6 +14606,116 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    getSuperseded: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegionStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    supersedeNamespace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PromotionNotice"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegionStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    resumeNamespace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegionStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     listReports: {
         parameters: {
             query?: {
@@ -14331,7 +14908,9 @@ export interface operations {
     };
     rollBackChange: {
         parameters: {
-            query: {
+            query?: {
+                /** @description Limits `to` to the items of this application, including shared ones */
+                app?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
                 /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
@@ -14352,12 +14931,14 @@ export interface operations {
                 metricUrl?: string;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
-                /** @description The revision that published the change */
-                revision: number;
+                /** @description Rolls back what this revision published. Fails if a later change of its items stands */
+                revision?: number;
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
                 /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
                 steps?: string;
+                /** @description Goes back to the state after this revision, or at a time such as `2027-01-31T14:00:00Z` */
+                to?: string;
                 /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
                 untried?: "wait" | "publish";
                 /** @description Limits the canary to clients with these labels, such as `zone = a` */
@@ -16196,9 +16777,81 @@ export interface operations {
             503: components["responses"]["Status503"];
         };
     };
+    getLabelSnapshot: {
+        parameters: {
+            query?: {
+                /** @description The branch or tag */
+                name?: string;
+            };
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LabelSnapshot"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    getStandbySnapshot: {
+        parameters: {
+            query?: {
+                /** @description Asks for roles, token hashes and credentials */
+                access?: boolean;
+                /** @description Leaves out the items, schemas and setup */
+                versionOnly?: boolean;
+            };
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConfigSnapshot"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
     getSource: {
         parameters: {
             query?: {
+                /** @description A commit id, or `newest`. Reports only on that commit and those of its author that arrived with it */
+                commit?: string;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
             };
@@ -16360,6 +17013,8 @@ export interface operations {
     syncSource: {
         parameters: {
             query?: {
+                /** @description A commit id, or `newest`. Reports only on that commit and those of its author that arrived with it */
+                commit?: string;
                 /** @description Applies the commit even if it is not new, which reverts drift */
                 reapply?: boolean;
             };
