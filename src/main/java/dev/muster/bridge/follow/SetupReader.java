@@ -88,7 +88,7 @@ public record SetupReader(
         .map(state.tree()::find)
         .forEach(node -> inputs.add(node == null ? 0 : node.stat().subtreeRevision()));
     inputs.add(Rollouts.lastChanged(state, namespace));
-    inputs.add(Namespaces.listRevision(state));
+    inputs.add(namespaces(new ArrayList<>()));
     inputs.add(succession());
     inputs.add(rights.getsAccess() ? accessReader().read(new ArrayList<>()) : "");
     return head.version() + "-" + FollowRecord.hash(inputs.toString());
