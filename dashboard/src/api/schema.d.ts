@@ -707,6 +707,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/bridges/{bridge}/failover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List what a standby would lack after its promotion
+         * @description To promote it, store the bridge without `config`.
+         */
+        get: operations["checkFailover"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/bridges/{bridge}/preview": {
         parameters: {
             query?: never;
@@ -1574,6 +1594,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/region/superseded": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get whether a namespace refuses changes, because its standby was promoted */
+        get: operations["getSuperseded"];
+        /**
+         * Refuse changes, because the standby was promoted
+         * @description The promoted region's bridge sends this. A promotion that is known already has no effect. `admin` on the namespace can replace `admin` on `/standby`.
+         */
+        put: operations["supersedeNamespace"];
+        post?: never;
+        /** Accept changes again, although the standby was promoted */
+        delete: operations["resumeNamespace"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/reports/{item}": {
         parameters: {
             query?: never;
@@ -1996,6 +2038,43 @@ export interface paths {
          * @description A bridge of type `muster` follows the configuration with this request. The read is always linearizable. Secrets are included if the caller may reveal them.
          */
         get: operations["getConfigSnapshot"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/snapshot/label": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the files of a Spring label, for a standby */
+        get: operations["getLabelSnapshot"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/snapshot/standby": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get all items and schemas with the namespace's setup, for a standby
+         * @description Roles, token hashes and the credentials of the Git source and webhooks also need `reveal` on all items and `admin` on `/standby`.
+         */
+        get: operations["getStandbySnapshot"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2882,11 +2961,15 @@ export interface components {
             url: string;
         };
         BridgeConfigBody: {
+            /** @description Whether to follow its roles, token hashes and credentials. Storing, changing or promoting such a bridge needs `admin` on `/access` */
+            access?: boolean;
             /**
              * Format: int32
              * @description How often the leader reads the keys; 2 by default
              */
             intervalSeconds?: number;
+            /** @description Whether to follow another region's Spring labels, which needs `admin` on `/namespaces`; by default if the caller has that */
+            labels?: boolean;
             /** @description The key prefixes to follow; empty for all keys */
             prefixes?: string[];
             /** @description The canary that delivers each change of another region; without it, all clients get a change at once */
@@ -2944,6 +3027,8 @@ export interface components {
              * @description When a failing bridge last worked; absent if that is unknown
              */
             lastSuccessMillis?: number;
+            /** @description The region that the bridge followed until its promotion; absent otherwise */
+            oldPrimary?: components["schemas"]["OldPrimary"];
             /** @description The first 20 instances that cannot be copied */
             problems: components["schemas"]["BridgeProblem"][];
             /**
@@ -3660,11 +3745,15 @@ export interface components {
             sinceMillis: number;
         };
         ConfigSettings: {
+            /** @description Whether to follow its roles, token hashes and credentials. Storing, changing or promoting such a bridge needs `admin` on `/access` */
+            access?: boolean;
             /**
              * Format: int32
              * @description How often the leader reads the keys; 2 by default
              */
             intervalSeconds: number;
+            /** @description Whether to follow another region's Spring labels, which needs `admin` on `/namespaces`; by default if the caller has that */
+            labels?: boolean;
             /** @description The key prefixes to follow; empty for all keys */
             prefixes: string[];
             /** @description The canary that delivers each change of another region; without it, all clients get a change at once */
@@ -3677,6 +3766,8 @@ export interface components {
             items: components["schemas"]["SnapshotItem"][];
             /** @description The schemas of the selected items and folders */
             schemas: components["schemas"]["SnapshotSchema"][];
+            /** @description What else a standby needs; absent unless it was asked for */
+            setup?: components["schemas"]["NamespaceSetup"];
             /** @description The ids of the bridges through which these items arrive from other regions */
             upstream: string[];
             /** @description A text that changes whenever an item, a schema, `epoch` or `upstream` does */
@@ -4083,6 +4174,32 @@ export interface components {
              * @description The revision that last changed the namespace's services, including this export
              */
             version: number;
+        };
+        FailoverCheck: {
+            /** @description What this region would lack, as of the last sync */
+            gaps: components["schemas"]["FailoverGap"][];
+            /**
+             * Format: int32
+             * @description The number of further such bridges, which the caller may not read
+             */
+            hiddenStandbys: number;
+            /**
+             * Format: int64
+             * @description The bridge's lag; absent if it has never been complete
+             */
+            lagMillis?: number;
+            /** @description Whether there are no gaps */
+            ready: boolean;
+            /** @description The bridges in all namespaces that follow the same cluster, including this one */
+            standbys: components["schemas"]["StandbyBridge"][];
+        };
+        FailoverGap: {
+            /** @description What is missing, and why */
+            detail: string;
+            /** @description `items`, `settings`, `source`, `label`, `webhook`, `access`, `namespace`, `old-primary` or `version` */
+            kind: string;
+            /** @description The item, label, webhook, role, token, user or namespace; empty if the gap is general, or the caller may not know the name */
+            name: string;
         };
         FileProblem: {
             /** @description Why it cannot be published */
@@ -4957,6 +5074,16 @@ export interface components {
             /** @description Whether the search stopped at a limit, so that results may be missing */
             truncated: boolean;
         };
+        LabelSnapshot: {
+            /** @description The id of the commit that all clients get */
+            commit?: string;
+            /** @description The label's files */
+            items: components["schemas"]["SnapshotItem"][];
+            /** @description The names by which clients can ask for it */
+            refNames: string[];
+            /** @description A text that changes with the label's commit and files */
+            version: string;
+        };
         Leader: {
             /** @description The note sent with the claim; absent if there is none */
             note?: string;
@@ -5534,6 +5661,32 @@ export interface components {
              */
             revision: number;
         };
+        NamespaceSetup: {
+            /** @description The roles and tokens that reach the namespace; absent without consent */
+            access?: components["schemas"]["SetupAccess"];
+            /** @description The cluster's identity */
+            cluster: string;
+            /** @description The plain text of what the source and the webhooks store encrypted, by owner */
+            credentials: {
+                [key: string]: string;
+            };
+            /** @description What is left out */
+            gaps: components["schemas"]["FailoverGap"][];
+            /** @description Its Spring labels */
+            labels: components["schemas"]["SetupLabel"][];
+            /** @description The cluster's namespaces that have items, as far as the caller may know them */
+            namespaces: string[];
+            /** @description The namespace's settings, as they are stored */
+            settings: {
+                [key: string]: string;
+            };
+            /** @description Its Git source; absent if it has none */
+            source?: components["schemas"]["SourceCopy"];
+            /** @description The promotions that concern the namespace */
+            succession: components["schemas"]["Succession"];
+            /** @description Its webhooks */
+            webhooks: components["schemas"]["SetupWebhook"][];
+        };
         NamespaceWritten: {
             /** @description The namespace's name */
             name: string;
@@ -5710,6 +5863,19 @@ export interface components {
             /** @description The node's metadata after the write */
             stat: components["schemas"]["BasicStat"];
         };
+        OldPrimary: {
+            /**
+             * Format: int32
+             * @description The number of items that were changed there but not followed, and that differ from this region's
+             */
+            differenceCount: number;
+            /** @description The first 50 of those items; empty without `read` on all items */
+            differences: string[];
+            /** @description `superseded` (it refuses changes), `following` (it is a standby), `resumed` (by an operator), `writable` (it cannot be told) or `unreachable` */
+            state: components["schemas"]["OldPrimaryState"];
+        };
+        /** @enum {string} */
+        OldPrimaryState: "unreachable" | "writable" | "superseded" | "resumed" | "following";
         OptionalZone: string | null;
         Overridden: {
             /** @description The item that defines the property */
@@ -6013,6 +6179,10 @@ export interface components {
             /** @description The items to promote, each listed once */
             items: components["schemas"]["PromotedItem"][];
         };
+        PromotionNotice: {
+            /** @description The id of the promotion */
+            promotion: string;
+        };
         PropertyChange: {
             /** @description Deletes the property */
             delete?: boolean;
@@ -6274,6 +6444,10 @@ export interface components {
             id?: string;
             /** @description The name of the service */
             service?: string;
+        };
+        RegionStatus: {
+            /** @description Whether the namespace refuses changes, because its standby was promoted */
+            superseded: boolean;
         };
         Registrant: {
             /** @description The address that the registration came from; absent for ZooKeeper */
@@ -7002,6 +7176,14 @@ export interface components {
             /** @description The state of that namespace's source */
             state: string;
         };
+        ServedRef: {
+            /** @description The id of the commit that all clients get */
+            commit: string;
+            /** @description Whether further branches or tags are served as labels */
+            hasLabels: boolean;
+            /** @description The names by which clients can ask for it */
+            refNames: string[];
+        };
         Service: {
             /** @description A free-text description of the service, if set */
             description: string;
@@ -7314,6 +7496,55 @@ export interface components {
             /** @description The rate limits that each node enforces; omitted limits keep their values */
             requestsPerSecond?: components["schemas"]["RequestsPerSecond"];
         };
+        SetupAccess: {
+            /** @description The names of the tokens that administer the cluster, which are not followed */
+            administrators: string[];
+            /** @description The tokens that came with the namespace's promotion, and have been deleted since */
+            revoked: components["schemas"]["SetupToken"][];
+            /** @description The roles that have grants in the namespace */
+            roles: components["schemas"]["SetupRole"][];
+            /** @description The tokens that have one of those roles */
+            tokens: components["schemas"]["SetupToken"][];
+        };
+        SetupLabel: {
+            /** @description The branch or tag */
+            name: string;
+            /** @description A text that changes with the label's commit and files */
+            version: string;
+        };
+        SetupRole: {
+            /** @description Its description */
+            description: string;
+            /** @description Its grants in the namespace, each as verbs and an address that is relative to the namespace */
+            grants: string[];
+            /** @description The groups, certificates and service accounts that hold it */
+            holders: string[];
+            /** @description The role's name */
+            name: string;
+        };
+        SetupToken: {
+            /** @description The SHA-256 of its secret */
+            digest: string;
+            /**
+             * Format: int64
+             * @description When it expires; absent if it does not
+             */
+            expiresMillis?: number;
+            /** @description The token's name */
+            name: string;
+            /** @description Those of its roles that have grants in the namespace */
+            roles: string[];
+        };
+        SetupWebhook: {
+            /** @description Its filters; empty for all events */
+            events: string[];
+            /** @description The format of its messages */
+            format: string;
+            /** @description The webhook's name */
+            name: string;
+            /** @description Its URL, or only the origin if the URL is among the credentials */
+            url: string;
+        };
         SignIn: {
             /** @description The user's name */
             name?: string;
@@ -7417,6 +7648,14 @@ export interface components {
             /** @description When it was committed */
             time: string;
         };
+        SourceCopy: {
+            /** @description The hashes of the files in its newest commit */
+            fingerprints: string;
+            /** @description The source's settings, status and unpublished changes, in an internal form */
+            progress: string;
+            /** @description The branch or tag that the namespace serves */
+            served: components["schemas"]["ServedRef"];
+        };
         SourceError: {
             /** @description The commit that could not be applied; absent if none could be read */
             commit?: components["schemas"]["SourceCommit"];
@@ -7478,6 +7717,12 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        StandbyBridge: {
+            /** @description The bridge's name */
+            bridge: string;
+            /** @description The namespace in this cluster */
+            namespace: string;
+        };
         Subscriber: {
             /** @description The client's network address */
             address: string;
@@ -7529,6 +7774,20 @@ export interface components {
              * @description The number of subscribers, including those beyond `limit`
              */
             total: number;
+        };
+        Succession: {
+            /** @description Whether it is a standby itself */
+            following: boolean;
+            /** @description The id of the last promotion of a standby that it has learned of, or empty */
+            knownPromotion: string;
+            /** @description Whether the caller may announce a promotion */
+            maySupersede: boolean;
+            /** @description Identifies the namespace that it followed until then, or is empty */
+            promotedFrom: string;
+            /** @description The id of the promotion that made the namespace the primary, or empty */
+            promotion: string;
+            /** @description Whether the namespace refuses changes, because its standby was promoted */
+            superseded: boolean;
         };
         SyncConfigured: {
             /** @description The seconds for which a claim still blocks others after its session ends without releasing it */
@@ -10465,6 +10724,44 @@ export interface operations {
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
             507: components["responses"]["Status507"];
+        };
+    };
+    checkFailover: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                bridge: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FailoverCheck"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     previewBridge: {
@@ -14309,6 +14606,116 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    getSuperseded: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegionStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    supersedeNamespace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PromotionNotice"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegionStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    resumeNamespace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegionStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     listReports: {
         parameters: {
             query?: {
@@ -16340,6 +16747,76 @@ export interface operations {
                 /** @description The prefixes of the items, one on each line; all items by default */
                 prefixes?: string;
                 /** @description Leaves out the items and schemas */
+                versionOnly?: boolean;
+            };
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConfigSnapshot"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    getLabelSnapshot: {
+        parameters: {
+            query?: {
+                /** @description The branch or tag */
+                name?: string;
+            };
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LabelSnapshot"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    getStandbySnapshot: {
+        parameters: {
+            query?: {
+                /** @description Asks for roles, token hashes and credentials */
+                access?: boolean;
+                /** @description Leaves out the items, schemas and setup */
                 versionOnly?: boolean;
             };
             header?: never;
