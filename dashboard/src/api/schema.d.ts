@@ -8009,6 +8009,8 @@ export interface components {
              * @description The number of the change request that was opened; absent in a dry run and for a publication
              */
             request?: number;
+            /** @description True if the namespace's default rollout has started for that request */
+            rollingOut?: boolean;
             /** @description The files that were ignored */
             skipped: components["schemas"]["SkippedFile"][];
             /** @description The action for each item */
