@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.bridge.follow.RegionLag;
+import dev.muster.config.controller.AutomaticRollback;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
 import dev.muster.discovery.health.InstanceStatusWriter;
 import dev.muster.discovery.health.probe.Prober;
 import dev.muster.discovery.health.runner.CheckRunner;
@@ -153,6 +156,8 @@ class StoreMetricsTest {
     BridgeMetrics.register(target, store, new RegionLag(store, new MemoryPeers("local")));
     NotificationMetrics.register(
         target, store, new Dispatcher(store, (at, webhook, delivery) -> new CompletableFuture<>()));
+    RolloutMetrics.register(
+        target, store, new AutomaticRollback(store, new Secrets(MasterKeys.NONE)));
     CheckMetrics checks = new CheckMetrics(target);
     checks.probed("http", "passing", 1);
     try (CheckRunner runner =

@@ -207,13 +207,17 @@ class RequestedRolloutsTest {
   }
 
   @Test
-  void rejectsForcedPublication() {
+  void aForcedPublicationNeedsItsApprovalsAndKeepsItsCanary() {
     long number = ((WriteResult.RequestUpdated) createRequest("x", MetadataChange.NONE)).number();
     AuditedOperation auditEvent =
         new AuditedOperation("change-request.force-publish", "x", "ann", "", "", Map.of());
-    assertRejected(
-        ErrorCode.INAPPLICABLE_CHANGE,
-        requests.publish("n", number, new Actor("ann", any -> {}), auditEvent).join());
+    Actor ann = new Actor("ann", any -> {});
+    assertRejected(ErrorCode.REVIEW_NEEDED, requests.publish("n", number, ann, auditEvent).join());
+
+    new ChangeReviews(requests).approve("n", number, 1, new Actor("bob", any -> {}), "").join();
+    requests.publish("n", number, ann, auditEvent).join();
+    assertEquals(5, plan().audience().percent());
+    assertTrue(plan().isForced());
   }
 
   /**
