@@ -3,9 +3,11 @@ package dev.muster.config.controller;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.application.process.RegisteredInstance;
-import dev.muster.config.controller.Findings.Standing;
+import dev.muster.config.controller.Attribution.LaterTrial;
+import dev.muster.config.history.Lineage;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.RolloutNotes;
 import dev.muster.config.rollout.RolloutPlan;
@@ -23,11 +25,16 @@ import dev.muster.store.namespace.Segments;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -125,16 +132,61 @@ public final class BakeMonitor implements LeaderTask {
       withNews(state).forEach((namespace, histories) -> discover(state, namespace, histories));
       scannedRevision = state.revision();
       List<CompletableFuture<?>> writes = new ArrayList<>();
-      for (Bake bake : bakes) {
-        Scheduler.runLoggingFailure(
-            () -> {
-              CompletableFuture<?> end = bake.advance(fence, state, elapsedMillis);
-              if (end != null) {
-                writes.add(end.thenRun(() -> bakes.remove(bake)));
-              }
-            });
-      }
+      bakes.stream()
+          .collect(Collectors.groupingBy(bake -> bake.namespace))
+          .values()
+          .forEach(
+              oldestFirst ->
+                  Scheduler.runLoggingFailure(
+                      () -> advance(state, oldestFirst, elapsedMillis, writes)));
       return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
+    }
+
+    /** Judges one namespace's changes, the newest first, and rolls back at most one. */
+    private void advance(
+        State state,
+        List<Bake> oldestFirst,
+        long elapsedMillis,
+        List<CompletableFuture<?>> writes) {
+      List<LaterTrial> later = new ArrayList<>();
+      for (ChangeRollout rollout : ChangeRollout.list(state, oldestFirst.get(0).namespace)) {
+        if (!rollout.first().isHalted()) {
+          later.add(read(state, Trial.of(state, rollout)));
+        }
+      }
+      Map<String, Bake> newest = new HashMap<>();
+      for (int i = oldestFirst.size() - 1; i >= 0; i--) {
+        Bake bake = oldestFirst.get(i);
+        bake.findOverwritten(state, newest.keySet());
+        if (bake.releases.isEmpty()) {
+          bakes.remove(bake);
+          continue;
+        }
+        bake.releases.keySet().forEach(item -> newest.putIfAbsent(item, bake));
+        LaterTrial own = read(state, bake.trial());
+        Decision.Halt halt = bake.observe(own.evidence(), later, elapsedMillis);
+        if (halt != null) {
+          // What has overwritten the change must be rolled back first.
+          Bake top = bake;
+          while (!top.overwritten.isEmpty()) {
+            top = Objects.requireNonNull(newest.get(top.overwritten.first()));
+          }
+          writes.add(endAfter(rollback.run(fence, top.trial(), halt), top));
+          return;
+        } else if (bake.hasEnded()) {
+          writes.add(endAfter(bake.reportUnmeasured(fence, state), bake));
+        }
+        later.add(own);
+      }
+    }
+
+    private LaterTrial read(State state, Trial trial) {
+      return new LaterTrial(
+          trial, new EvidenceReader(state, trial, registry, clock::ageMillis).read());
+    }
+
+    private CompletableFuture<?> endAfter(CompletableFuture<?> write, Bake bake) {
+      return write.thenRun(() -> bakes.remove(bake));
     }
 
     /** Starts to watch a namespace's changes that were published since the last round. */
@@ -172,8 +224,16 @@ public final class BakeMonitor implements LeaderTask {
     private final RolloutPlan plan;
     private final long publishedMillis;
 
-    /** The releases that are still their items' latest. */
+    /** The releases that have not been rolled back. */
     private final Map<String, Release> releases;
+
+    /** The items that a change which is baking too has published again. */
+    private final SortedSet<String> overwritten = new TreeSet<>();
+
+    private final Attribution attribution = new Attribution();
+    private Map<Cohort, MetricWatch.Sample> samples = Map.of();
+    private boolean isInDoubt;
+    private long overwrittenMillis;
 
     private final TrialWatch processes = new TrialWatch();
     private final MetricWatch metric = new MetricWatch(metrics);
@@ -195,40 +255,57 @@ public final class BakeMonitor implements LeaderTask {
       return clock.ageMillis(publishedMillis) >= plan.checks().bakeMillis();
     }
 
-    /** Returns null while the bake goes on, and then the write that ends it. */
-    @Nullable CompletableFuture<?> advance(Guard fence, State state, long elapsedMillis) {
-      releases.entrySet().removeIf(own -> !isLatest(state, own.getKey(), own.getValue()));
-      if (releases.isEmpty()) {
-        return CompletableFuture.completedFuture(null);
+    Trial trial() {
+      return Trial.of(namespace, plan, releases);
+    }
+
+    /**
+     * Forgets the releases that can no longer be rolled back.
+     *
+     * @param bakingLater the items of the later changes that are baking
+     */
+    void findOverwritten(State state, Set<String> bakingLater) {
+      overwritten.clear();
+      for (String item : List.copyOf(releases.keySet())) {
+        Release own = Objects.requireNonNull(releases.get(item));
+        Lineage lineage = Lineage.of(state, namespace, item);
+        boolean isOverwritten = lineage.changeAfter(own) != null;
+        if (Releases.latest(state, namespace, item) == null
+            || !lineage.includes(own)
+            || (isOverwritten && !bakingLater.contains(item))) {
+          releases.remove(item);
+        } else if (isOverwritten) {
+          overwritten.add(item);
+        }
       }
-      Trial trial = Trial.of(namespace, plan, releases);
-      Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
-      Findings findings =
+    }
+
+    /** Takes one round's evidence, and returns why the change must be rolled back, or null. */
+    Decision.@Nullable Halt observe(Evidence evidence, List<LaterTrial> later, long elapsedMillis) {
+      Findings all =
           processes.observe(
               evidence, plan, Math.min(elapsedMillis, clock.ageMillis(publishedMillis)));
-      Map<Cohort, MetricWatch.Sample> samples = metric.update(namespace, plan, findings);
-      Decision.Halt halt = Decision.halt(plan, releases.size(), findings, samples);
-      if (halt != null) {
-        return rollback.run(fence, trial, halt);
-      }
-      boolean isInDoubt = findings.cohorts().stream().anyMatch(each -> each.has(Standing.SETTLING));
-      return isOver() && !isInDoubt ? reportUnmeasured(fence, state, trial, samples) : null;
+      attribution.observe(later, all, elapsedMillis);
+      isInDoubt = attribution.isInDoubt(all);
+      overwrittenMillis =
+          overwritten.size() == releases.size() ? overwrittenMillis + elapsedMillis : 0;
+      samples = metric.update(namespace, plan, all);
+      return Decision.halt(plan, releases.size(), attribution.own(all, overwritten), samples);
     }
 
-    private boolean isLatest(State state, String item, Release own) {
-      Release latest = Releases.latest(state, namespace, item);
-      return latest != null && latest.revision() == own.revision();
+    /** A change that nobody runs any more ends early, so that frequent writes do not pile up. */
+    boolean hasEnded() {
+      return !isInDoubt && (isOver() || overwrittenMillis >= Attribution.RECOVERY_MILLIS);
     }
 
-    private CompletableFuture<?> reportUnmeasured(
-        Guard fence, State state, Trial trial, Map<Cohort, MetricWatch.Sample> samples) {
+    CompletableFuture<?> reportUnmeasured(Guard fence, State state) {
       List<Change> event =
           new TreeMap<>(samples)
               .entrySet().stream()
-                  .filter(sample -> sample.getValue().value() == null)
+                  .filter(sample -> isOver() && sample.getValue().value() == null)
                   .findFirst()
                   .map(sample -> sample.getValue().describeProblem(sample.getKey()))
-                  .map(reason -> Outbox.emit(state, RolloutEvents.unverified(trial, reason)))
+                  .map(reason -> Outbox.emit(state, RolloutEvents.unverified(trial(), reason)))
                   .orElse(List.of());
       return event.isEmpty()
           ? CompletableFuture.completedFuture(null)

@@ -23,7 +23,7 @@ final class MetricWatch {
   private static final long WINDOW_MILLIS_MIN = 30_000;
 
   /** A longer window would dilute errors that have begun recently. */
-  private static final long WINDOW_MILLIS_MAX = 300_000;
+  static final long WINDOW_MILLIS_MAX = 300_000;
 
   /**
    * The outcome of a query.

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Published changes are rolled back if they fail within their bake time. */
 class BakeTest {
@@ -83,6 +84,70 @@ class BakeTest {
     fleet.kill(fleet.pods.get(0));
     fleet.run(MINUTE);
     assertFalse(latest().isRollback());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"WRONG_PASSWORD", "KILLS", "ERRORS"})
+  void aFailedCanaryLeavesAnEarlierChangeAlone(Effect effect) {
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("application.yml", Effect.GOOD);
+    fleet.run(20_000);
+    fleet.commit(Fleet.plan("10:2m,100").withChecks(BAKE), effect, "cart.yml");
+    fleet.run(11 * MINUTE);
+
+    assertTrue(fleet.outcome().startsWith("halted"), fleet.outcome());
+    assertEquals(0, fleet.rollbacks.completed());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"WRONG_PASSWORD", "KILLS", "ERRORS"})
+  void aBadWriteLeavesAnEarlierChangeAlone(Effect effect) {
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("application.yml", Effect.GOOD);
+    fleet.run(5_000);
+    fleet.publish("cart.yml", effect);
+    fleet.run(11 * MINUTE);
+
+    assertTrue(latest().isRollback());
+    assertEquals(1, fleet.rollbacks.completed());
+  }
+
+  @Test
+  void aWriteThatCuresNothingIsRolledBackWithTheBadOne() {
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
+    fleet.run(5_000);
+    fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
+    fleet.run(2 * MINUTE);
+
+    assertEquals(1, latest().origin());
+    assertEquals(2, fleet.rollbacks.completed());
+  }
+
+  @Test
+  void aQuickFixIsNotRolledBack() {
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
+    fleet.run(5_000);
+    fleet.publish("cart.yml", Effect.GOOD);
+    fleet.run(11 * MINUTE);
+
+    assertEquals(List.of(), fleet.events());
+  }
+
+  @Test
+  void anEarlierChangeIsRolledBackIfWithdrawingTheLaterOneDoesNotHelp() {
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("application.yml", Effect.GOOD);
+    fleet.run(5_000);
+    fleet.publish("cart.yml", Effect.GOOD);
+    for (int i = 0; i < 24; i++) {
+      fleet.run(5_000);
+      fleet.pods.forEach(pod -> fleet.setHealth(pod, Health.CRITICAL));
+    }
+
+    assertTrue(latest().isRollback());
+    assertEquals(2, fleet.rollbacks.completed());
   }
 
   @Test
