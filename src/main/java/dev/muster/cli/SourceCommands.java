@@ -74,7 +74,7 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
     String fallback = wait.isRequested() ? PushWait.NEWEST : null;
     JsonNode source;
     try {
-      source = sync(reapply, pushed != null ? pushed : fallback);
+      source = trigger(reapply, pushed != null ? pushed : fallback, wait);
     } catch (CliException failure) {
       if (commit != null || pushed == null || !failure.hasCode("not-found")) {
         throw failure;
@@ -82,7 +82,7 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       terminal.note(
           "The source does not have the commit that is checked out here. Following its newest.");
       pushed = null;
-      source = sync(false, fallback);
+      source = trigger(false, fallback, wait);
     }
     if (wait.isRequested()) {
       source =
@@ -106,14 +106,25 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
     return isSynced(source) && (behind.isEmpty() || pushed != null) ? 0 : Cli.EXIT_CHECK_FAILED;
   }
 
-  private JsonNode sync(boolean reapply, @Nullable String commit) throws IOException {
-    return connection
-        .open()
-        .json(
-            connection
-                .request("POST", "source", "sync")
-                .param("reapply", reapply)
-                .param("commit", commit));
+  /** With {@code --wait}, a halt is reported in the same way however soon it has happened. */
+  private JsonNode trigger(boolean reapply, @Nullable String commit, WaitOptions wait)
+      throws IOException {
+    ApiClient api = connection.open();
+    try {
+      return api.json(
+          connection
+              .request("POST", "source", "sync")
+              .param("reapply", reapply)
+              .param("commit", commit));
+    } catch (CliException failure) {
+      if (wait.isRequested() && failure.hasCode("sync-failed")) {
+        JsonNode source = api.json(connection.request("GET", "source").param("commit", commit));
+        if (source.path("state").asText().equals("halted") && source.hasNonNull("request")) {
+          return source;
+        }
+      }
+      throw failure;
+    }
   }
 
   private static boolean isSynced(JsonNode sourceOrLabel) {

@@ -75,7 +75,7 @@ record CommitProblem(String item, String cause, String detail) {
     CommitProblem first = problems.get(0);
     String more = problems.size() == 1 ? "" : " (and " + (problems.size() - 1) + " more)";
     throw new SyncException(
-        "Nothing was published because of '%s'%s. %s".formatted(first.item, more, first.cause),
+        "A commit was not published because of '%s'%s. %s".formatted(first.item, more, first.cause),
         problems.stream().limit(CommitPlan.LISTED_MAX).map(CommitProblem::shortened).toList(),
         false);
   }

@@ -127,6 +127,20 @@ class SourceCommandsTest extends CliFixture {
   }
 
   @Test
+  void waitingReportsAnEarlierHaltLikeALaterOne() throws IOException {
+    ok("source", "set", settings(Map.of()));
+    sync();
+    ok("source", "set", settings(Map.of("rollout", Map.of("steps", "10:1h,100"))));
+    String bad = repository.commit("Shrink", "cart.yml", "size: 0");
+    exits(3, "source", "sync");
+    Await.until(
+        "the canary halts",
+        () -> given().post(api("/rollouts/cart.yml?state=halted")).statusCode() == 200);
+
+    assertContains("has halted", exits(3, "source", "sync", "--wait", "--commit", bad).out());
+  }
+
+  @Test
   void aLabelsNamespaceCanBeReadButNotEdited() throws IOException {
     String label = followLabel("cart.yml", "size: 2", "cart/banner.txt", "Size ${size}");
     String spring = "/ns/" + namespace + "/spring/cart/prod/next";

@@ -72,6 +72,7 @@ class TimelineCommandsTest extends CliFixture {
     ok("rollback", "--to", at);
     assertEquals("pool: 1", ok("config", "get", "cart.yml").out());
     assertContains("future", exits(1, "rollback", "--to", "2999-01-01T00:00:00Z").err());
+    assertContains("was created", exits(1, "rollback", "--to", "2020-01-01T00:00:00Z").err());
     assertContains("must be a revision", exits(1, "rollback", "--to", "yesterday").err());
   }
 }

@@ -166,7 +166,7 @@ public record ChangeTimeline(
         canary.modifiedRevision(),
         canary.modifiedMillis(),
         outcome,
-        RolloutEnd.describe(state, rollout, End.ABORTED));
+        RolloutEnd.describe(state, rollout, End.ABORTED, ""));
   }
 
   private Entry aborted(Node node) {

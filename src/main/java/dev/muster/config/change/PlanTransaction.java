@@ -227,7 +227,8 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
 
     private void abort(ChangeRollout rollout) {
       if (endedRollouts.add(rollout.path())) {
-        changes.addAll(RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED));
+        String cause = plan.isRollback() ? "A rollback of the same applications has ended it." : "";
+        changes.addAll(RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED, cause));
         events.add(ConfigEvents.aborted(namespace, rollout.itemNames(), changeSet.publication()));
       }
     }

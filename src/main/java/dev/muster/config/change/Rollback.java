@@ -17,6 +17,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -111,6 +112,12 @@ public final class Rollback {
         ? point.value() > state.plausibleMillis(System.currentTimeMillis())
         : point.value() > state.revision()) {
       throw MusterException.invalidParameter("to", "must not be in the future");
+    }
+    Node created = NamespaceNodes.find(state, namespace);
+    if (created != null
+        && point.precedes(created.stat().createdRevision(), created.stat().createdMillis())) {
+      throw MusterException.invalidParameter(
+          "to", "must not be before the namespace was created, which would delete every item");
     }
     SortedMap<String, FirstChange> changed = new TreeMap<>();
     Releases.changedAfter(state, namespace, point.isTime() ? 0 : point.value())

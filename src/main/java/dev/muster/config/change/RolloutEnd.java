@@ -29,12 +29,16 @@ public final class RolloutEnd {
   /** Plans the abort of a rollout, after which all clients receive the published items. */
   public static PlannedWrite abort(
       State state, ChangeRollout rollout, End end, Publication publication) {
-    return PlannedWrite.deletion(List.of(rollout.unchanged()), discard(state, rollout, end))
+    return PlannedWrite.deletion(List.of(rollout.unchanged()), discard(state, rollout, end, ""))
         .withEvent(ConfigEvents.aborted(rollout.namespace(), rollout.itemNames(), publication));
   }
 
-  /** Returns the changes that end a rollout without publishing it. */
-  static List<Change> discard(State state, ChangeRollout rollout, End end) {
+  /**
+   * Returns the changes that end a rollout without publishing it.
+   *
+   * @param cause the reason to record if the rollout has none of its own
+   */
+  static List<Change> discard(State state, ChangeRollout rollout, End end, String cause) {
     List<Change> changes = new ArrayList<>(rollout.delete());
     for (String item : rollout.itemNames()) {
       Path history = Releases.path(rollout.namespace(), item);
@@ -57,15 +61,16 @@ public final class RolloutEnd {
         }
       }
     }
-    changes.addAll(record(state, rollout, end));
+    changes.addAll(record(state, rollout, end, cause));
     return changes;
   }
 
   /** Returns the changes that store the record, and the outcome of the request if there is one. */
-  static List<Change> record(State state, ChangeRollout rollout, End end) {
+  static List<Change> record(State state, ChangeRollout rollout, End end, String cause) {
     String namespace = rollout.namespace();
     ChangeRequest request = request(state, rollout);
-    List<Change> changes = new ArrayList<>(describe(state, rollout, end).put(state, namespace));
+    List<Change> changes =
+        new ArrayList<>(describe(state, rollout, end, cause).put(state, namespace));
     if (request != null) {
       Outcome outcome =
           switch (end) {
@@ -81,11 +86,15 @@ public final class RolloutEnd {
   }
 
   /** Returns the record that a rollout leaves if it ends now. */
-  static ChangeRecord describe(State state, ChangeRollout rollout, End end) {
+  static ChangeRecord describe(State state, ChangeRollout rollout, End end, String cause) {
     Rollout first = rollout.first();
+    String reason = rollout.plan().reason();
     var canary =
         new ChangeRecord.Canary(
-            end, first.revision(), rollout.plan().reason(), List.copyOf(rollout.suspects()));
+            end,
+            first.revision(),
+            reason.isEmpty() ? cause : reason,
+            List.copyOf(rollout.suspects()));
     return new ChangeRecord(
         origin(state, rollout), first.publication(), first.request(), rollout.itemNames(), canary);
   }

@@ -246,7 +246,8 @@ public class RolloutWriter {
         .plan(state, changeSet)
         .toWrite()
         .with(List.of(), notePromotion(state, rollout))
-        .with(List.of(), RolloutEnd.record(state, rollout, wasTried ? End.PROMOTED : End.UNTRIED))
+        .with(
+            List.of(), RolloutEnd.record(state, rollout, wasTried ? End.PROMOTED : End.UNTRIED, ""))
         .withResult(done -> PlannedWrite.released(done, history));
   }
 

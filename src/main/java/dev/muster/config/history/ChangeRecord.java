@@ -47,7 +47,7 @@ public record ChangeRecord(
    * How a canary ended.
    *
    * @param revision the revision under which clients have reported on it
-   * @param reason why it was paused or halted, or empty
+   * @param reason why it was paused, halted or aborted, or empty
    * @param suspects the items that may have caused a halt
    */
   public record Canary(End end, long revision, String reason, List<String> suspects) {}

@@ -227,7 +227,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
           new Rejected(
               ErrorCode.REVIEW_NEEDED,
               ("Changes in namespace '%s' need %d approval%s. Create a change request; /import,"
-                      + " /copy, /promote, /rollback/{item} and /restore do so with review=auto.")
+                      + " /copy, /promote, /rollback and /restore do so with review=auto.")
                   .formatted(namespace, approvals, approvals == 1 ? "" : "s"),
               Map.of("approvals", approvals)));
     }

@@ -37,7 +37,7 @@ public final class SourceWarnings {
     return applications.isEmpty()
         ? List.of()
         : List.of(
-            "This rollback gives %s a mix of changes that has never run together. Roll back to a point in time instead, or check that the items fit."
+            "This rollback gives %s a mix of changes that has never run together. Check that the items fit, or roll the whole namespace back to a point in time."
                 .formatted(names(applications)));
   }
 

@@ -348,8 +348,11 @@ public class ChangeRequests {
   private static Rejected alreadyClosed(ChangeRequest request) {
     return new Rejected(
         ErrorCode.CHANGE_REQUEST_ENDED,
-        "Change request %d is already %s. Create a new one."
-            .formatted(request.number(), request.state()));
+        request.outcome() == Outcome.ROLLING_OUT
+            ? "Change request %d has a rollout. Abort that to correct the request or to try it again."
+                .formatted(request.number())
+            : "Change request %d is already %s. Create a new one."
+                .formatted(request.number(), request.state()));
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Describes the effects of a plan that its author may not expect. */
 final class PlanWarnings {
@@ -78,9 +79,16 @@ final class PlanWarnings {
     warnings.addAll(SourceWarnings.ofMix(PastStates.mixedBy(plan)));
     List<ChangeRollout> ended = plan.endedRollouts();
     if (!ended.isEmpty()) {
+      String requests =
+          ended.stream()
+              .map(rollout -> rollout.first().request())
+              .filter(number -> number != 0)
+              .limit(NAMES_MAX)
+              .map(" Change request %d can be published again."::formatted)
+              .collect(Collectors.joining());
       warnings.add(
-          "This rollback aborts %d rollout%s of the same applications. An aborted change request can be published again."
-              .formatted(ended.size(), ended.size() == 1 ? "" : "s"));
+          "This rollback aborts %d rollout%s of the same applications.%s"
+              .formatted(ended.size(), ended.size() == 1 ? "" : "s", requests));
     }
   }
 

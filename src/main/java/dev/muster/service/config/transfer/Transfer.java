@@ -82,7 +82,9 @@ public record Transfer(
       return new TransferStep(
           step.item(),
           action,
-          revision != null ? action + "d" : rejection != null ? "refused" : null,
+          revision != null
+              ? (step.action() == Plan.Action.UNCHANGED ? null : action + "d")
+              : rejection != null ? "refused" : null,
           revision,
           rejection == null ? null : rejection.detail(),
           diff,

@@ -34,6 +34,7 @@ import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
@@ -42,6 +43,7 @@ import dev.muster.store.replicated.write.Precondition;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -208,6 +210,8 @@ class RequestedRolloutsTest {
 
   @Test
   void aForcedPublicationNeedsItsApprovalsAndKeepsItsCanary() {
+    Stream.of(Feature.values())
+        .forEach(feature -> store.submit(new Command.EnableFeature(feature)).join());
     long number = ((WriteResult.RequestUpdated) createRequest("x", MetadataChange.NONE)).number();
     AuditedOperation auditEvent =
         new AuditedOperation("change-request.force-publish", "x", "ann", "", "", Map.of());

@@ -3,6 +3,7 @@ package dev.muster.config.change.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
 import dev.muster.config.WriteResult;
@@ -239,5 +240,11 @@ class RollbackTest extends PipelineFixture {
             .page(Long.MAX_VALUE, 5).entries().stream()
                 .map(at -> at.outcome().text() + " " + at.record().items())
                 .toList());
+    var aborted =
+        new ChangeTimeline(store.local(), "n", any -> true, null, null)
+            .page(Long.MAX_VALUE, 1)
+            .entries()
+            .get(0);
+    assertTrue(aborted.record().canary().reason().contains("rollback"));
   }
 }
