@@ -64,6 +64,10 @@ final class ChangeRulesChecker {
   private final Set<String> excused = new HashSet<>();
 
   private Map<String, String> published = Map.of();
+
+  /** What the source has last published of each file; null for a deletion. */
+  private final Map<String, String> fromSource = new HashMap<>();
+
   private int syncedCommit;
 
   ChangeRulesChecker(Set<Rule> rules) {
@@ -139,6 +143,8 @@ final class ChangeRulesChecker {
       Map<String, Integer> since = new HashMap<>();
       filesOf(app).stream().filter(files::contains).forEach(file -> since.put(file, syncedCommit));
       if (isRollback) {
+        // Undoing an edit by hand returns a file to the source, and rolls back none of its commits.
+        since.keySet().removeIf(file -> Objects.equals(fromSource.get(file), after.get(file)));
         stops.add(new Stop(since));
       } else {
         since.forEach((file, commit) -> stops.add(new Stop(Map.of(file, commit))));
@@ -157,6 +163,7 @@ final class ChangeRulesChecker {
   void sourcePublished(Map<String, String> after) {
     checkDelivery(after);
     editedByHand.removeAll(differences(published, after));
+    differences(published, after).forEach(file -> fromSource.put(file, after.get(file)));
     setPublished(after);
   }
 
