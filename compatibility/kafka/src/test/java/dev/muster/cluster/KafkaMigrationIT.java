@@ -78,7 +78,13 @@ class KafkaMigrationIT {
           createTopic(admin, "orders");
           zooKeeper.takeSnapshot();
           var change = new AlterConfigOp(RETENTION, AlterConfigOp.OpType.SET);
-          admin.incrementalAlterConfigs(Map.of(ORDERS, List.of(change))).all().get();
+          // The broker that gets this request may not have heard of the topic yet.
+          Await.until(
+              "the topic's retention is changed",
+              () -> {
+                admin.incrementalAlterConfigs(Map.of(ORDERS, List.of(change))).all().get();
+                return true;
+              });
           produce(brokers, "orders");
         });
     writeOtherZnodes(source);
