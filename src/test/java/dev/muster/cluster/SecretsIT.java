@@ -70,7 +70,8 @@ class SecretsIT {
           "/diff/{item}",
           "/effective/{app}",
           "/rollouts/{item}",
-          "{namespace}/snapshot");
+          "{namespace}/snapshot",
+          "{namespace}/snapshot/standby");
 
   private static final Duration SNAPSHOT_WITHIN = Duration.ofSeconds(60);
 

@@ -80,7 +80,8 @@ class KafkaMigrationIT {
           var change = new AlterConfigOp(RETENTION, AlterConfigOp.OpType.SET);
           // The broker that gets this request may not have heard of the topic yet.
           Await.until(
-              "the topic's retention is changed",
+              KafkaClients.TIMEOUT,
+              () -> "the topic's retention is changed",
               () -> {
                 admin.incrementalAlterConfigs(Map.of(ORDERS, List.of(change))).all().get();
                 return true;
