@@ -27,8 +27,8 @@ function ReapplyDialog({ namespace, onClose }: DialogProps) {
       onSubmit={() => sync.mutate(true, { onSuccess: onClose })}
       onClose={onClose}
     >
-      This overwrites the changes that were made outside Git, and retries stopped changes. If the namespace requires approvals,
-      it opens a change request.
+      This overwrites the changes that were made outside Git, and retries stopped changes. If the
+      namespace requires approvals, it opens a change request.
     </FormDialog>
   );
 }
@@ -74,11 +74,13 @@ function Actions({ namespace, source }: { namespace: string; source: Source | nu
           Sync now
         </Button>
       )}
-      {source && canSync && (source.driftCount > 0 || ["rejected", "halted", "blocked"].includes(source.state)) && (
-        <Button variant="secondary" onClick={() => setDialog("reapply")}>
-          Reapply commit
-        </Button>
-      )}
+      {source &&
+        canSync &&
+        (source.driftCount > 0 || ["rejected", "halted", "blocked"].includes(source.state)) && (
+          <Button variant="secondary" onClick={() => setDialog("reapply")}>
+            Reapply commit
+          </Button>
+        )}
       {canEdit && (
         <Button variant={source ? "secondary" : "primary"} onClick={() => setDialog("edit")}>
           {source ? "Edit" : "Connect a repository"}

@@ -28,7 +28,9 @@ export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFr
       return alert(
         "info",
         "Aborted. Nothing was published.",
-        [progress.why, isFromGit && "These files stay stopped until a commit changes them again."].filter(Boolean).join(" "),
+        [progress.why, isFromGit && "These files stay stopped until a commit changes them again."]
+          .filter(Boolean)
+          .join(" "),
       );
     case "running":
       if (rollout?.waiting) return alert("warning", "Waiting. The rollout goes on by itself.", why);

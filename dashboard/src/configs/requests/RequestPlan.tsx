@@ -23,7 +23,8 @@ function Notes({ change }: { change: RequestedItem }) {
     <>
       {moved ? (
         <Alert isInline component="p" variant="warning" title="Rebase required">
-          The item changed after this request was made. A rebase merges that change into the request.
+          The item changed after this request was made. A rebase merges that change into the
+          request.
         </Alert>
       ) : (
         problem !== undefined && (
