@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -157,11 +158,12 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
 
   /** Returns the warnings about stopped changes, followed by the recorded ones. */
   public List<String> warnings() {
+    // Version 0.3.0 recorded the former too.
     return Stream.concat(
             backlog.stopped().stream()
                 .limit(CommitPlan.LISTED_MAX)
                 .map(change -> change.reason() + REMEDY),
-            status.warnings().stream())
+            status.warnings().stream().filter(at -> !at.endsWith(REMEDY)))
         .toList();
   }
 
@@ -244,8 +246,13 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
     String namespace = source.namespace();
     var drift = source.fingerprints(head).drift(state, namespace, source.settings().prefix());
     Fingerprints published = published();
+    Map<String, String> newest = source.fingerprints(head).hashes();
     for (PendingChange change : backlog.changes()) {
       for (String item : change.stage() == Stage.ROLLED_BACK ? Set.<String>of() : change.items()) {
+        if (change.stage().isStopped()
+            && Objects.equals(published.hashes().get(item), newest.get(item))) {
+          continue; // It also differs from the commit that the status names as published.
+        }
         Release latest = Releases.latest(state, namespace, item);
         if (latest == null
             || !latest.kind().isManual()

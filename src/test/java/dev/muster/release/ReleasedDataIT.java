@@ -60,8 +60,9 @@ class ReleasedDataIT {
       assertFalse(expected.isEmpty());
       assertAll(
           expected.properties().stream()
-              // This message is computed, not stored, and its wording may change.
+              // These messages are computed, not stored, and their wording may change.
               .filter(value -> !value.getKey().endsWith("/why"))
+              .filter(value -> !value.getKey().equals("/namespaces/stopped/source /warnings/0"))
               // The upgrade enables further features.
               .filter(value -> !value.getKey().equals("/cluster/settings /features length"))
               .filter(value -> replaysWholeLog || !value.getKey().startsWith(RETAINED_COPY))

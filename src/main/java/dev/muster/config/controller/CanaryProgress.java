@@ -66,16 +66,22 @@ public record CanaryProgress(
       ChangeRollout rollout,
       RegisteredInstance.Decoder registry,
       LongUnaryOperator ageMillis) {
-    Evidence evidence =
-        new EvidenceReader(state, Trial.of(state, rollout), registry, ageMillis).read();
+    Trial trial = Trial.of(state, rollout);
+    Evidence evidence = new EvidenceReader(state, trial, registry, ageMillis).read();
+    var deliveries = new TrialDeliveries(state, trial);
+    List<Member> ofSeveral = new ArrayList<>();
     Processes processes = Processes.of(state, rollout.namespace(), registry);
     SortedMap<String, List<Member>> members = new TreeMap<>();
     evidence.applications().keySet().forEach(name -> members.put(name, new ArrayList<>()));
     Set<Cohort> tried = new HashSet<>();
     for (Member member : evidence.members()) {
-      members
-          .computeIfAbsent(member.cohort().application(), first -> new ArrayList<>())
-          .add(member);
+      if (readsFilesOfSeveral(member, evidence)) {
+        ofSeveral.add(member);
+      } else {
+        members
+            .computeIfAbsent(member.cohort().application(), first -> new ArrayList<>())
+            .add(member);
+      }
       if (member.use().isInUse()) {
         tried.add(member.cohort());
       }
@@ -86,6 +92,12 @@ public record CanaryProgress(
           Set<String> items =
               new TreeSet<>(evidence.applications().getOrDefault(name, new TreeSet<>()));
           Map<String, Result> clients = new TreeMap<>();
+          for (Member member : ofSeveral) {
+            Result result = deliveries.result(member.client(), items);
+            if (result != null) {
+              clients.put(member.client(), result);
+            }
+          }
           for (Member member : own) {
             items.addAll(member.items());
             if (member.result() != null) {
@@ -103,6 +115,18 @@ public record CanaryProgress(
         });
     SortedSet<String> untried = evidence.untried(tried);
     return new CanaryProgress(applications, untried, !tried.isEmpty() && untried.isEmpty());
+  }
+
+  /** A client that names no application is listed under the owner of each file that it has got. */
+  private static boolean readsFilesOfSeveral(Member member, Evidence evidence) {
+    return member.cohort().application().equals(Cohort.UNKNOWN_APPLICATION)
+        && member.items().stream()
+            .allMatch(
+                item ->
+                    evidence.applications().values().stream()
+                            .filter(own -> own.contains(item))
+                            .count()
+                        == 1);
   }
 
   private static int canaries(List<Member> members, Condition condition) {
