@@ -8,6 +8,8 @@ import dev.muster.config.application.HarmlessWrites;
 import dev.muster.config.change.PastStates;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollout;
@@ -60,8 +62,13 @@ public class PublishWarnings {
         .flatMap(notes -> written(call, key, writeResult, false, notes));
   }
 
+  /** Promoting the canary of a commit is no departure from Git. */
   private List<String> gitWarning(ItemKey key, boolean isRollback) {
-    return SourceWarnings.ofGit(store.local(), key.namespace(), List.of(key.name()), isRollback);
+    State state = store.local();
+    List<String> warning =
+        SourceWarnings.ofGit(state, key.namespace(), List.of(key.name()), isRollback);
+    Release latest = warning.isEmpty() ? null : Releases.latest(state, key.namespace(), key.name());
+    return latest != null && latest.kind().isSource() ? List.of() : warning;
   }
 
   Uni<Versioned<ItemWritten>> written(
