@@ -117,7 +117,7 @@ public record Transfer(
         source.origin,
         submission.opensRequest(),
         outcome == null || outcome.request() == 0 ? null : outcome.request(),
-        outcome != null && outcome.isRollingOut() ? true : null,
+        (outcome != null && outcome.isRollingOut()) ? true : null,
         Collections.frequency(actions, Plan.Action.CREATE),
         Collections.frequency(actions, Plan.Action.REPLACE),
         Collections.frequency(actions, Plan.Action.DELETE),
