@@ -54,14 +54,26 @@ ItemProperty, DiffValue, EffectiveProperty, Overridden, Place, Unresolved, User:
 
 PollBody:
   items: The items to watch, up to 3,000 from any namespaces
+  watches: Other resources to watch, up to 1,000. The poll needs at least one item or watch
   content: Includes the content of changed items; false by default
   revision: The `revision` of the previous response, so that a lagging node returns no older state
 
 PolledItem:
   revision: The item's revision that the client has; 0 or omitted if it has none
 
+PolledWatch:
+  path: The percent-encoded path below `/api/v1/`, with its query, of an effective configuration, a namespace's services, a service's instances, an election or a group
+  etag: The `ETag` that the client has, without the quotes; omit it to get the resource at once
+
+WatchResult:
+  status: The status that a GET of the path would return, such as 200, 304 or 403
+  revision: The store revision that this result reflects; absent for some errors
+  etag: The `ETag` to send in the next poll. It can advance with a 304; absent for most errors
+  body: The body that the GET would return. It is absent with 304, if it is not JSON, or if the response would exceed 4 MiB; in the last two cases, send the GET
+
 PollResult:
-  revision: The store revision that the response reflects; send it as `revision` in the next poll
+  watches: The result of each watch, in the request's order; absent if it has none
+  revision: The store revision that the items reflect; send it as `revision` in the next poll
   changed: The items that differ from the client's revisions, oldest change first; empty if the wait timed out
   more: Whether changes were left out because the response reached 4 MiB; if so, poll again at once
 

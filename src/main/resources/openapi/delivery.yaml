@@ -161,7 +161,7 @@ CanaryFailure:
   item: The item that the client could not apply
   reason: The client's error message
 
-RolloutSummary, ReportPage, ReportRecorded:
+RolloutSummary, ReportPage, ReportRecorded, ItemReport, RejectedReport:
   name: The item's name
 
 RolloutSummary:
@@ -200,8 +200,23 @@ ClientReport:
   behind: Whether the client has neither the published revision nor the canary
   earlier: The client's previous deliveries, newest first
 
-ReportRecorded:
+ReportRecorded, ItemReport, RejectedReport:
   revision: The item's revision that the client reported on
+
+ReportsBody:
+  reports: The reports, up to 1,000
+
+ItemReport:
+  failed: The reason the content could not be applied; omit it to report success
+  restart: The content is valid, but takes effect at the client's next restart
+
+ReportsRecorded:
+  recorded: The number of reports that were recorded
+  rejected: The other reports. Sending them again would not help
+
+RejectedReport:
+  code: The error code that a PUT of this report would return
+  detail: Why the report was rejected
 
 ReportPage:
   current: The item's published revision; 0 if the item does not exist

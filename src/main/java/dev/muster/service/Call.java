@@ -49,6 +49,8 @@ public final class Call {
   private volatile boolean filtered;
   private volatile Duration waited = Duration.ZERO;
   private volatile boolean leavesCutOffNode;
+  private @Nullable CallGroup group;
+  private boolean isEntry;
 
   public Call(Policy policy, Caller caller) {
     this.policy = policy;
@@ -147,6 +149,43 @@ public final class Call {
                     owner, address.segments().stream().skip(2).toArray(String[]::new))
                 : address;
     return this;
+  }
+
+  /** Returns a call of the same caller that has not performed anything yet. */
+  Call copy() {
+    Call copy = new Call(policy, caller);
+    copy.credentials = credentials;
+    copy.memory = memory;
+    copy.protocol = protocol;
+    return copy;
+  }
+
+  Call join(CallGroup newGroup, boolean asEntry) {
+    group = newGroup;
+    isEntry = asEntry;
+    return this;
+  }
+
+  /** Returns whether this call serves one entry of a request; see {@link CallGroup}. */
+  public boolean isEntry() {
+    return isEntry;
+  }
+
+  /** Runs the callback when the waits of this call's group end. Does nothing without a group. */
+  public void whenGroupWaitsEnd(Runnable callback) {
+    if (group != null) {
+      group.whenWaitsEnd(callback);
+    }
+  }
+
+  /** Takes over the marks of an entry whose result becomes part of this call's response. */
+  public void include(Call entry) {
+    if (entry.revealedSecret) {
+      revealedSecret = true;
+    }
+    if (entry.filtered) {
+      filtered = true;
+    }
   }
 
   /** Audits a request that failed before it reached a service. Does nothing if it reached one. */

@@ -19,6 +19,12 @@ public final class RequestLimits {
   /** Fits a batch poll of up to 3,000 items. */
   public static final int POLL_BODY_BYTES_MAX = 1 << 20;
 
+  /** The watches of one batch poll, besides its items. */
+  public static final int POLL_WATCHES_MAX = 1_000;
+
+  /** The delivery reports of one request. */
+  public static final int REPORTS_MAX = 1_000;
+
   /** Fits a bulk request of up to 500 instances with their metadata. */
   public static final int BULK_BODY_BYTES_MAX = 1 << 20;
 

@@ -65,7 +65,9 @@ public final class ServiceOperation {
             .<Versioned<T>>deferred(
                 () -> {
                   checkPermissions();
-                  policy.checkRateLimit(call.caller(), action, call.auditAddressOr(address()));
+                  if (!call.isEntry()) {
+                    policy.checkRateLimit(call.caller(), action, call.auditAddressOr(address()));
+                  }
                   return needsDefaultNamespace()
                       ? createDefaultNamespace().chain(work::get)
                       : work.get();

@@ -123,6 +123,11 @@ public record HttpResult(
     return with(JSON, wrap(json, LINE_END), Bytes.wrap(json));
   }
 
+  /** Sets JSON that consists of several parts, which are not copied. */
+  public HttpResult withJsonParts(List<byte[]> parts) {
+    return withBody(JSON, wrap(parts.toArray(byte[][]::new)));
+  }
+
   /** Sets a body that many responses share. It is not copied, and is compressed only once. */
   public HttpResult withSharedBody(String newContentType, byte[] bytes) {
     return with(newContentType, wrap(bytes), Bytes.wrap(bytes));

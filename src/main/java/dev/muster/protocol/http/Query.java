@@ -37,7 +37,11 @@ public final class Query {
    * @param known the parameters that the resource supports
    */
   public static Query of(RoutingContext context, Set<String> known) {
-    String raw = context.request().query();
+    return parse(context.request().query(), known);
+  }
+
+  /** Like {@link #of}, for a raw query string. */
+  public static Query parse(@Nullable String raw, Set<String> known) {
     if (raw == null || raw.isEmpty()) {
       return EMPTY;
     }

@@ -175,7 +175,7 @@ public class BatchPollService {
       checkedRevision = state.revision();
       Uni<Versioned<Batch<R>>> result =
           found.isEmpty() && !timeout.isZero() ? start(timeout) : respond(state, found);
-      if (timeout.isZero() && list.newestRevision() == Watchlist.ABSENT) {
+      if (list.size() == 0 || (timeout.isZero() && list.newestRevision() == Watchlist.ABSENT)) {
         return result; // A one-off read is not a subscription.
       }
       return Uni.createFrom()

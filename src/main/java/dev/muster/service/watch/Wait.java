@@ -91,13 +91,17 @@ public abstract class Wait<T> {
   }
 
   private void park(WaitingCalls.Ticket registration, Duration timeout) {
+    await();
+    Runnable timeOut = () -> onLoop(this::timeOut);
+    call.whenGroupWaitsEnd(timeOut);
+    if (call.isEntry()) {
+      return; // It ends with the wait of its request.
+    }
     double jitter = ThreadLocalRandom.current().nextDouble(RequestLimits.WAIT_JITTER);
     long millis = Math.max(1, (long) (timeout.toMillis() * (1 - jitter)));
     // A Vert.x timer would also be registered in maps that all event loops share.
-    timer =
-        loop.nettyEventLoop().schedule(() -> onLoop(this::timeOut), millis, TimeUnit.MILLISECONDS);
-    await();
-    registration.whenDraining(() -> onLoop(this::timeOut));
+    timer = loop.nettyEventLoop().schedule(timeOut, millis, TimeUnit.MILLISECONDS);
+    registration.whenDraining(timeOut);
   }
 
   final BlockingQueries queries() {

@@ -23,6 +23,9 @@ public class WaitingCalls {
   /** The memory of a waiting HTTP request, excluding its connection. Measured at 7 to 9 KiB. */
   public static final long CALL_BYTES = 10 << 10;
 
+  /** The memory of an entry of a request, which has no HTTP request of its own. */
+  private static final long ENTRY_BYTES = 4 << 10;
+
   /** The memory of each unit of weight after the first, which covers four more watches. */
   private static final long WEIGHT_BYTES = 2 << 10;
 
@@ -126,7 +129,7 @@ public class WaitingCalls {
 
   private void reserveMemory(Call call, int weight) {
     MemoryAccount account = call.memory();
-    if (account != null && !account.tryAdd(bytes(weight))) {
+    if (account != null && !account.tryAdd(bytes(call, weight))) {
       throw outOfMemory();
     }
   }
@@ -134,12 +137,12 @@ public class WaitingCalls {
   private static void releaseMemory(Call call, int weight) {
     MemoryAccount account = call.memory();
     if (account != null) {
-      account.release(bytes(weight));
+      account.release(bytes(call, weight));
     }
   }
 
-  private static long bytes(int weight) {
-    return CALL_BYTES + (weight - 1) * WEIGHT_BYTES;
+  private static long bytes(Call call, int weight) {
+    return (call.isEntry() ? ENTRY_BYTES : CALL_BYTES) + (weight - 1) * WEIGHT_BYTES;
   }
 
   /** Runs while the HTTP server is still open, so that every waiting call gets a response. */

@@ -43,6 +43,7 @@ final class BatchPoll {
   record Options(
       String namespace,
       CallExecutor calls,
+      Polls polls,
       Timer timer,
       RandomGenerator random,
       Executor executor,
@@ -161,7 +162,7 @@ final class BatchPoll {
   private CompletableFuture<ApiResponse> send(
       BatchPollRequest sent, BatchPollRequest whileCurrent) {
     Call call = sent.toCall();
-    CompletableFuture<ApiResponse> response = options.calls.tryEachServer(call);
+    CompletableFuture<ApiResponse> response = options.polls.send(call, sent);
     boolean isObsolete;
     synchronized (this) {
       isObsolete = current != whileCurrent;

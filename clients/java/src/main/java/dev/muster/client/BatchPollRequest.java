@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One poll for many items of a namespace.
@@ -55,25 +57,28 @@ record BatchPollRequest(
     return waitSeconds > 0;
   }
 
+  boolean includesAny(Set<String> names) {
+    return items.stream().anyMatch(item -> names.contains(item.watched().resource().item()));
+  }
+
+  /** Returns the elements of the request's {@code items} array, separated by commas. */
+  String itemsJson() {
+    String head = "{\"namespace\":" + Json.quote(namespace) + ",\"name\":";
+    return items.stream()
+        .map(
+            item ->
+                head
+                    + Json.quote(item.watched().resource().item())
+                    + ",\"revision\":"
+                    + Math.max(0, item.cursor().etag())
+                    + "}")
+        .collect(Collectors.joining(","));
+  }
+
   Call toCall() {
-    StringBuilder body =
-        new StringBuilder(64 + 64 * items.size())
-            .append("{\"content\":true,\"revision\":")
-            .append(minRevision)
-            .append(",\"items\":[");
-    String itemHead = "{\"namespace\":" + Json.quote(namespace) + ",\"name\":";
-    String separator = "";
-    for (Item item : items) {
-      body.append(separator)
-          .append(itemHead)
-          .append(Json.quote(item.watched().resource().item()))
-          .append(",\"revision\":")
-          .append(Math.max(0, item.cursor().etag()))
-          .append('}');
-      separator = ",";
-    }
-    Call call =
-        Call.batchPoll(body.append("]}").toString().getBytes(StandardCharsets.UTF_8), waitSeconds);
+    String body =
+        "{\"content\":true,\"revision\":" + minRevision + ",\"items\":[" + itemsJson() + "]}";
+    Call call = Call.batchPoll(body.getBytes(StandardCharsets.UTF_8), waitSeconds);
     return minRevision == 0 ? call : call.inCluster(cluster);
   }
 }

@@ -38,6 +38,8 @@ final class CallExecutor {
   private final RandomGenerator random;
   private final long requestTimeoutMillis;
   private final CurrentCluster cluster;
+  private final BatchSupport batches;
+  private final Turns turns;
 
   private final Set<PendingCall> pendingCalls = ConcurrentHashMap.newKeySet();
 
@@ -55,10 +57,20 @@ final class CallExecutor {
     this.random = random;
     this.requestTimeoutMillis = requestTimeoutMillis;
     this.cluster = new CurrentCluster(timer);
+    this.batches = new BatchSupport(cluster, timer);
+    this.turns = new Turns(timer);
   }
 
   CurrentCluster cluster() {
     return cluster;
+  }
+
+  BatchSupport batches() {
+    return batches;
+  }
+
+  Turns turns() {
+    return turns;
   }
 
   /**

@@ -1,16 +1,21 @@
 package dev.muster.client;
 
+import dev.muster.client.internal.codec.Json;
 import dev.muster.client.internal.codec.Texts;
 import dev.muster.client.internal.transport.ApiPaths;
+import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Call;
 import java.lang.ref.WeakReference;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +23,22 @@ import org.jspecify.annotations.Nullable;
  * a rollout. Unacknowledged reports are retried. Thread-safe.
  */
 final class ConfigReports {
+  /** Reports per request. Even with the longest names and reasons, they fit in the body limit. */
+  private static final int BATCH_MAX = 250;
+
   private record Report(
-      String cluster, long revision, @Nullable String failure, boolean needsRestart) {
+      String item, String cluster, long revision, @Nullable String failure, boolean needsRestart) {
     /** Ranks a failure above a needed restart, and that above success, which is 0. */
     int severity() {
       return failure != null ? 2 : needsRestart ? 1 : 0;
+    }
+
+    String toJson() {
+      String verdict =
+          failure != null
+              ? ",\"failed\":" + Json.quote(failure)
+              : needsRestart ? ",\"restart\":true" : "";
+      return "{\"name\":" + Json.quote(item) + ",\"revision\":" + revision + verdict + "}";
     }
   }
 
@@ -40,6 +56,7 @@ final class ConfigReports {
   private final Map<String, Report> sent = new HashMap<>();
 
   private final Set<String> sending = new HashSet<>();
+  private boolean awaitsTurn;
   private CompletableFuture<@Nullable Void> idle = CompletableFuture.completedFuture(null);
 
   ConfigReports(Muster.ClientContext context) {
@@ -109,7 +126,7 @@ final class ConfigReports {
       @Nullable String failure,
       boolean needsRestart) {
     ListenerReport before = latest.get(item);
-    Report report = new Report(cluster, revision, reason(failure), needsRestart);
+    Report report = new Report(item, cluster, revision, reason(failure), needsRestart);
     boolean anotherIsWorse =
         before != null
             && before.report.cluster.equals(cluster)
@@ -144,39 +161,72 @@ final class ConfigReports {
     send();
   }
 
-  /** Sends a few reports at a time, and those of one item in order. */
+  /** Sends the queued reports at the client's next turn. Those of one item stay in order. */
   private void send() {
-    for (var next = takeNext(); next != null; next = takeNext()) {
-      String item = next.getKey();
-      Report report = next.getValue();
-      String path =
-          ApiPaths.report(
-              context.namespace(), item, report.revision, report.failure, report.needsRestart);
-      Call call =
-          Call.write("PUT", path, null, true)
-              .inCluster(report.cluster)
-              .withHeader("Muster-Client", context.clientName());
-      var unused =
-          context
-              .calls()
-              .callWithRetries(call, context.operationTimeoutMillis())
-              .whenComplete((response, error) -> onResponse(item, report, error));
+    synchronized (this) {
+      if (unsent.isEmpty() && sending.isEmpty()) {
+        idle.complete(null);
+      }
+      if (awaitsTurn || sending.containsAll(unsent.keySet())) {
+        return;
+      }
+      awaitsTurn = true;
     }
+    var unused = context.calls().turns().take(Turns.PATIENCE_MILLIS, this::sendQueued);
   }
 
-  private synchronized Map.@Nullable Entry<String, Report> takeNext() {
-    for (Map.Entry<String, Report> each : unsent.entrySet()) {
-      if (sending.size() < Limits.REPORTS_AT_ONCE_MAX && sending.add(each.getKey())) {
-        Map.Entry<String, Report> next = Map.Entry.copyOf(each);
-        unsent.remove(next.getKey());
-        sent.put(next.getKey(), next.getValue());
-        return next;
-      }
+  private CompletableFuture<Void> sendQueued() {
+    boolean combines = context.calls().batches().isAvailable();
+    List<Report> reports = take(combines);
+    Collection<List<Report>> requests =
+        reports.stream()
+            .collect(Collectors.groupingBy(combines ? Report::cluster : Report::item))
+            .values();
+    return CompletableFuture.allOf(
+        requests.stream().map(this::sendTogether).toArray(CompletableFuture<?>[]::new));
+  }
+
+  private synchronized List<Report> take(boolean combines) {
+    awaitsTurn = false;
+    List<Report> taken =
+        unsent.values().stream()
+            .filter(report -> !sending.contains(report.item))
+            .limit(combines ? BATCH_MAX : Math.max(0, Limits.REPORTS_AT_ONCE_MAX - sending.size()))
+            .toList();
+    for (Report report : taken) {
+      sending.add(report.item);
+      unsent.remove(report.item);
+      sent.put(report.item, report);
     }
-    if (sending.isEmpty()) {
-      idle.complete(null);
+    return taken;
+  }
+
+  private CompletableFuture<ApiResponse> sendTogether(List<Report> reports) {
+    Call call =
+        toCall(reports)
+            .inCluster(reports.get(0).cluster)
+            .withHeader("Muster-Client", context.clientName());
+    return context
+        .calls()
+        .callWithRetries(call, context.operationTimeoutMillis())
+        .whenComplete((response, error) -> onResponse(reports, response, error));
+  }
+
+  private Call toCall(List<Report> reports) {
+    Report first = reports.get(0);
+    if (reports.size() == 1) {
+      String path =
+          ApiPaths.report(
+              context.namespace(), first.item, first.revision, first.failure, first.needsRestart);
+      return Call.write("PUT", path, null, true);
     }
-    return null;
+    String json =
+        reports.stream()
+            .map(Report::toJson)
+            .collect(Collectors.joining(",", "{\"reports\":[", "]}"));
+    return Call.write(
+            "POST", ApiPaths.namespace(context.namespace()) + "/reports", Texts.utf8(json), true)
+        .withHeader("Content-Type", "application/json");
   }
 
   /** Whether a retry would fail in the same way. */
@@ -185,21 +235,26 @@ final class ConfigReports {
         || failure.code().equals(MusterException.CLOSED);
   }
 
-  private void onResponse(String item, Report report, @Nullable Throwable error) {
-    if (error == null || isFinal(Futures.toMusterException(error))) {
+  private void onResponse(
+      List<Report> reports, @Nullable ApiResponse response, @Nullable Throwable error) {
+    if (reports.size() > 1 && context.calls().batches().isRefused(response, error)) {
+      retry(reports);
+    } else if (error == null || isFinal(Futures.toMusterException(error))) {
       synchronized (this) {
-        sending.remove(item);
+        reports.forEach(report -> sending.remove(report.item));
       }
       send();
     } else {
-      var unused = context.timer().after(Limits.REPORT_AGAIN_MILLIS, () -> retry(item, report));
+      var unused = context.timer().after(Limits.REPORT_AGAIN_MILLIS, () -> retry(reports));
     }
   }
 
-  private void retry(String item, Report report) {
+  private void retry(List<Report> reports) {
     synchronized (this) {
-      sending.remove(item);
-      unsent.putIfAbsent(item, report);
+      for (Report report : reports) {
+        sending.remove(report.item);
+        unsent.putIfAbsent(report.item, report);
+      }
     }
     send();
   }

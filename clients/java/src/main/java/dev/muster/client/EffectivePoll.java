@@ -97,7 +97,7 @@ final class EffectivePoll {
                 .waiting(context.pollWaitSeconds())
                 .inCluster(version.raw().cluster());
     long startMillis = context.timer().nowMillis();
-    CompletableFuture<ApiResponse> response = context.calls().tryEachServer(call);
+    CompletableFuture<ApiResponse> response = context.polls().send(call);
     pending = () -> response.cancel(true);
     var unused =
         response

@@ -49,4 +49,13 @@ final class Futures {
       throw failure;
     }
   }
+
+  /** Completes a future with the outcome of another. */
+  static <T> void complete(CompletableFuture<T> future, T value, @Nullable Throwable failure) {
+    if (failure == null) {
+      future.complete(value);
+    } else {
+      future.completeExceptionally(Failures.unwrap(failure));
+    }
+  }
 }

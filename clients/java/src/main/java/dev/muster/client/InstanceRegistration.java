@@ -142,10 +142,14 @@ final class InstanceRegistration implements Registration {
     Health sentHealth = healthState.health();
     try {
       Call call = isRenewal ? renewalCall().inCluster(cluster) : registrationCall();
+      long timeoutMillis = Math.max(Limits.LEASE_TRY_MILLIS_MIN, leaseMillis / 3);
       // The future includes the response handler, so that a deregistration waits for it too.
       inFlight =
           calls
-              .tryEachServer(call, Math.max(Limits.LEASE_TRY_MILLIS_MIN, leaseMillis / 3))
+              .turns()
+              .take(
+                  Math.min(Turns.PATIENCE_MILLIS, leaseMillis / 15),
+                  () -> calls.tryEachServer(call, timeoutMillis))
               .whenComplete(
                   (response, failure) ->
                       onResponse(isRenewal ? sentHealth : null, response, failure));

@@ -28,12 +28,12 @@ public final class Limits {
   /** Attempts to read a list that changes between its pages. */
   public static final int INSTANCE_PAGING_TRIES_MAX = 3;
 
-  /** The maximum number of watched resources per client. Each watched service uses a connection. */
+  /** The maximum number of watched resources per client. */
   public static final int FOLLOWED_MAX = 1_000;
 
   /**
-   * Items per batch poll, and so per connection. The servers have the same limit, and even with the
-   * longest names the request stays below their body limit of 1 MiB.
+   * Items per batch poll. The servers have the same limit, and even with the longest names the
+   * request stays below their body limit of 1 MiB.
    */
   public static final int BATCH_ITEMS_MAX = 500;
 
@@ -42,7 +42,7 @@ public final class Limits {
 
   public static final int ITEM_NAME_SEGMENTS_SURE = ApiPaths.SAFE_NAME_SEGMENTS_MAX;
 
-  /** In-flight delivery reports. Further reports are queued. */
+  /** In-flight delivery reports to servers that take one per request. Further ones are queued. */
   public static final int REPORTS_AT_ONCE_MAX = 8;
 
   /** The delay before retrying an unacknowledged delivery report. */

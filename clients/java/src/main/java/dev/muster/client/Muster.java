@@ -46,6 +46,7 @@ public final class Muster implements AutoCloseable {
   record ClientContext(
       String namespace,
       CallExecutor calls,
+      Polls polls,
       @Nullable DiskCache cache,
       Timer timer,
       @Nullable SystemTimer ownTimer,

@@ -309,6 +309,7 @@ public final class MusterBuilder {
         new Muster.ClientContext(
             namespace,
             calls,
+            new Polls(calls, usedTimer),
             cache,
             usedTimer,
             ownTimer,

@@ -7,14 +7,14 @@ import dev.muster.client.internal.transport.Backoff;
 import dev.muster.client.internal.transport.Call;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Watches one resource with its own long polls. Holds no thread; thread-safe. */
+/** Watches one resource with consecutive long polls. Holds no thread; thread-safe. */
 final class SinglePoll {
   private final WatchedResource watched;
   private final Resource resource;
   private final CallExecutor calls;
+  private final Polls polls;
   private final Timer timer;
   private final Backoff backoff;
   private final Executor io;
@@ -24,21 +24,15 @@ final class SinglePoll {
   private long polledMillis;
   private boolean closed;
 
-  /** Creates the poll. It resumes on {@code io} after waiting for the listeners. */
-  SinglePoll(
-      WatchedResource watched,
-      CallExecutor calls,
-      Timer timer,
-      RandomGenerator random,
-      Executor io,
-      int waitSeconds) {
+  SinglePoll(WatchedResource watched, Muster.ClientContext context) {
     this.watched = watched;
     this.resource = watched.resource();
-    this.calls = calls;
-    this.timer = timer;
-    this.backoff = new Backoff(random, Limits.BACKOFF_MAX_MILLIS);
-    this.io = io;
-    this.waitSeconds = waitSeconds;
+    this.calls = context.calls();
+    this.polls = context.polls();
+    this.timer = context.timer();
+    this.backoff = new Backoff(context.random(), Limits.BACKOFF_MAX_MILLIS);
+    this.io = context.io();
+    this.waitSeconds = context.pollWaitSeconds();
   }
 
   synchronized void close() {
@@ -60,7 +54,7 @@ final class SinglePoll {
       polledMillis = timer.nowMillis();
     }
     Call call = cursor.asOf() < 0 ? toCall(cursor) : toCall(cursor).inCluster(cluster);
-    CompletableFuture<ApiResponse> poll = calls.tryEachServer(call);
+    CompletableFuture<ApiResponse> poll = polls.send(call);
     synchronized (this) {
       inFlight = poll;
       if (closed) {
@@ -112,7 +106,9 @@ final class SinglePoll {
                   });
     } else if (response.status() == 304) {
       CallExecutor.requireNotOlder(response.revision(), cursor.asOf());
-      pollAgain(watched.confirmUnchanged(cursor.etag(), response.etag(), response), true);
+      boolean hasChanges = watched.confirmUnchanged(cursor.etag(), response.etag(), response);
+      // A shared poll also ends for the news of other watches, and then brings a newer ETag.
+      pollAgain(hasChanges || response.etag() > cursor.etag(), true);
     } else if (Resource.isUnknownNamespace(response)) {
       onSnapshot(
           cursor,

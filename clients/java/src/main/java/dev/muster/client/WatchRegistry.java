@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and watches resources for a client. Watches of the same resource share its state.
- * Configuration items share batch polls, and every other resource has its own poll. Thread-safe.
+ * Configuration items share batch polls, and every other resource has a {@link SinglePoll}.
+ * Thread-safe.
  */
 final class WatchRegistry {
   private final Muster.ClientContext context;
@@ -38,6 +39,7 @@ final class WatchRegistry {
             new BatchPoll.Options(
                 context.namespace(),
                 context.calls(),
+                context.polls(),
                 context.timer(),
                 context.random(),
                 context.io(),
@@ -238,14 +240,7 @@ final class WatchRegistry {
       batchPolls.add(watched);
       return;
     }
-    SinglePoll poll =
-        new SinglePoll(
-            watched,
-            context.calls(),
-            context.timer(),
-            context.random(),
-            context.io(),
-            context.pollWaitSeconds());
+    SinglePoll poll = new SinglePoll(watched, context);
     synchronized (this) {
       if (watched.isClosed()) { // It was closed concurrently.
         return;

@@ -1,10 +1,14 @@
 package dev.muster.protocol.rest.binding;
 
 import dev.muster.protocol.http.EntityTag;
+import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpCalls;
+import dev.muster.protocol.http.Query;
+import dev.muster.protocol.http.RequestPath;
 import dev.muster.service.Call;
 import dev.muster.store.replicated.write.Precondition;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jboss.resteasy.reactive.server.core.CurrentRequestManager;
 import org.jboss.resteasy.reactive.server.vertx.VertxResteasyReactiveRequestContext;
@@ -15,13 +19,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CurrentRequest {
   /** The request of a resource method that was called without JAX-RS. */
-  private static final ThreadLocal<@Nullable RoutingContext> DIRECT = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable Direct> DIRECT = new ThreadLocal<>();
+
+  private record Direct(RoutingContext context, @Nullable Entry entry) {}
+
+  /** A watch of a batch poll. It replaces the request's call, URL and {@code If-None-Match}. */
+  record Entry(
+      Call call,
+      RequestPath path,
+      Query query,
+      @Nullable String rawQuery,
+      List<Long> cachedRevisions) {}
 
   private CurrentRequest() {}
 
-  static <T> T during(RoutingContext context, Supplier<T> method) {
-    RoutingContext outer = DIRECT.get();
-    DIRECT.set(context);
+  static <T> T during(RoutingContext context, @Nullable Entry entry, Supplier<T> method) {
+    Direct outer = DIRECT.get();
+    DIRECT.set(new Direct(context, entry));
     try {
       return method.get();
     } finally {
@@ -29,15 +43,45 @@ public final class CurrentRequest {
     }
   }
 
+  private static @Nullable Entry entry() {
+    Direct direct = DIRECT.get();
+    return direct == null ? null : direct.entry;
+  }
+
   public static RoutingContext context() {
-    RoutingContext direct = DIRECT.get();
+    Direct direct = DIRECT.get();
     return direct != null
-        ? direct
+        ? direct.context
         : ((VertxResteasyReactiveRequestContext) CurrentRequestManager.get()).getContext();
   }
 
   public static Call call() {
-    return HttpCalls.call(context());
+    Entry entry = entry();
+    return entry != null ? entry.call : HttpCalls.call(context());
+  }
+
+  static RequestPath path() {
+    Entry entry = entry();
+    return entry != null ? entry.path : RequestPath.of(context());
+  }
+
+  static Query query() {
+    Entry entry = entry();
+    return entry != null ? entry.query : RequestBinder.query(context());
+  }
+
+  static @Nullable String rawQuery() {
+    Entry entry = entry();
+    return entry != null ? entry.rawQuery : context().request().query();
+  }
+
+  static List<Long> cachedRevisions() {
+    Entry entry = entry();
+    return entry != null ? entry.cachedRevisions : EntityTag.cachedRevisions(context());
+  }
+
+  static boolean wantsEvents() {
+    return entry() == null && Headers.wantsEvents(context());
   }
 
   /** Returns the condition in the If-Match or If-None-Match header of a write. */

@@ -1,7 +1,5 @@
 package dev.muster.protocol.rest.binding;
 
-import static dev.muster.protocol.rest.binding.CurrentRequest.context;
-
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
 import dev.muster.service.Cursor;
@@ -35,8 +33,7 @@ public record PageParams(
 
   /** Returns the cursor for a list that is filtered by name prefix. */
   public Cursor cursor(String prefix) {
-    return new Cursor(
-        listId(RequestPath.of(context()), RequestBinder.query(context())), token, prefix, limit);
+    return new Cursor(listId(CurrentRequest.path(), CurrentRequest.query()), token, prefix, limit);
   }
 
   /** Identifies the list that a cursor belongs to. Values are length-prefixed to be unambiguous. */

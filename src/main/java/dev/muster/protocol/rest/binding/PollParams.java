@@ -2,7 +2,6 @@ package dev.muster.protocol.rest.binding;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
-import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.Headers;
 import dev.muster.service.watch.ReadOptions;
 import java.time.Duration;
@@ -29,7 +28,7 @@ public record PollParams(
   private ReadOptions options(int waitSeconds) {
     return new ReadParams(consistency)
         .options()
-        .waitingFor(EntityTag.cachedRevisions(context()), Duration.ofSeconds(waitSeconds));
+        .waitingFor(CurrentRequest.cachedRevisions(), Duration.ofSeconds(waitSeconds));
   }
 
   /** Returns the read options, or fails if the long-poll timeout exceeds the maximum. */
@@ -39,7 +38,7 @@ public record PollParams(
 
   /** Returns the normalized query, which distinguishes a client's subscriptions to one resource. */
   public String normalizedQuery() {
-    String query = context().request().query();
+    String query = CurrentRequest.rawQuery();
     return query == null
         ? ""
         : Arrays.stream(query.split("&", -1))

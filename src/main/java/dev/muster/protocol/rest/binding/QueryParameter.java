@@ -4,18 +4,22 @@ import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Query;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.DefaultValue;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A declared query parameter. JAX-RS would read {@code force=yes} as false and return 404 for a
  * malformed number, so values are validated before they are bound.
  *
  * @param allowed the permitted strings, or empty for any
+ * @param omitted the value of a parameter that was not sent
  */
-record QueryParameter(Class<?> type, long min, long max, List<String> allowed) {
+record QueryParameter(
+    Class<?> type, long min, long max, List<String> allowed, @Nullable Object omitted) {
   static QueryParameter of(AnnotatedElement declaration, Class<?> type) {
     Min min = declaration.getAnnotation(Min.class);
     Max max = declaration.getAnnotation(Max.class);
@@ -26,21 +30,45 @@ record QueryParameter(Class<?> type, long min, long max, List<String> allowed) {
         boxed,
         min == null ? 0 : min.value(),
         max == null ? typeMax : max.value(),
-        schema == null ? List.of() : List.of(schema.enumeration()));
+        schema == null ? List.of() : List.of(schema.enumeration()),
+        omitted(declaration, type, boxed));
   }
 
-  /** Validates the value and returns it in the form that JAX-RS binds correctly. */
-  String normalize(Query query, String name) {
+  private static @Nullable Object omitted(
+      AnnotatedElement declaration, Class<?> type, Class<?> boxed) {
+    DefaultValue declared = declaration.getAnnotation(DefaultValue.class);
+    String text = declared != null ? declared.value() : type.isPrimitive() ? "0" : null;
+    if (text == null || boxed == String.class) {
+      return text;
+    }
+    return boxed == Boolean.class ? Boolean.valueOf(text) : number(boxed, Long.parseLong(text));
+  }
+
+  private static Object number(Class<?> type, long value) {
+    return type == Integer.class ? (Object) (int) value : (Object) value;
+  }
+
+  /** Validates the value and returns it in the parameter's type. */
+  @Nullable Object value(Query query, String name) {
+    String text = query.text(name);
+    if (text == null) {
+      return omitted;
+    }
     if (type == Boolean.class) {
-      return Boolean.toString(query.flag(name));
+      return query.flag(name);
     }
     if (type == Integer.class || type == Long.class) {
-      return Long.toString(query.number(name, 0, min, max));
+      return number(type, query.number(name, 0, min, max));
     }
-    String value = query.text(name, "");
-    if (!allowed.isEmpty() && !allowed.contains(value)) {
+    if (!allowed.isEmpty() && !allowed.contains(text)) {
       throw MusterException.invalidParameter(name, "must be one of: " + String.join(", ", allowed));
     }
-    return value.isEmpty() ? EmptyStrings.MARKER : value;
+    return text;
+  }
+
+  /** Validates a value that was sent, and returns it in the form that JAX-RS binds correctly. */
+  String normalize(Query query, String name) {
+    String text = String.valueOf(value(query, name));
+    return text.isEmpty() ? EmptyStrings.MARKER : text;
   }
 }

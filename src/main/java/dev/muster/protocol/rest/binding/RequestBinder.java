@@ -52,7 +52,7 @@ public class RequestBinder {
   public static <T> T invoke(
       Endpoint endpoint, RoutingContext context, String namespace, Supplier<T> method) {
     bindHeaders(endpoint.headers(), context, () -> namespace);
-    return CurrentRequest.during(context, method);
+    return CurrentRequest.during(context, null, method);
   }
 
   /** Returns the validated query of a routed request. */

@@ -24,7 +24,7 @@ public record StreamParams(
    * @param supported the endpoint's own parameters that apply to streams
    */
   public boolean isRequested(String... supported) {
-    boolean requested = Headers.wantsEvents(context());
+    boolean requested = CurrentRequest.wantsEvents();
     if (requested) {
       Set<String> known = new HashSet<>(Set.of(Query.CONSISTENCY, Query.FROM));
       Collections.addAll(known, supported);

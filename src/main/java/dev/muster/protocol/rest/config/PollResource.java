@@ -3,18 +3,24 @@ package dev.muster.protocol.rest.config;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.BodyBudget;
 import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.ProblemDetails;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.binding.WatchableEndpoints;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
+import dev.muster.service.CallGroup;
+import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
@@ -23,15 +29,17 @@ import dev.muster.service.config.BatchPollService.Batch;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.ReleasingFlatten;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -39,32 +47,31 @@ import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Long-polls many items, across namespaces, in one request. */
+/** Long-polls many items and other resources, across namespaces, in one request. */
 @Path("/api/v1/poll")
 @Tag(name = "Configuration")
 public class PollResource {
   private final BatchPollService polls;
+  private final WatchableEndpoints watchable;
   private final ResponseCache cache;
 
-  PollResource(BatchPollService polls, ResponseCache cache) {
+  PollResource(BatchPollService polls, WatchableEndpoints watchable, ResponseCache cache) {
     this.polls = polls;
+    this.watchable = watchable;
     this.cache = cache;
   }
-
-  /** Documents the response, which is assembled from items that are already encoded. */
-  public record PollResult(
-      long revision, List<BatchPollService.ChangedItem> changed, boolean more) {}
 
   @POST
   @Operation(
       operationId = "pollConfigs",
-      summary = "Polls multiple items for changes",
+      summary = "Polls multiple items and other resources for changes",
       description =
           "With `Prefer: wait=30`, returns as soon as an item changes, or with an empty"
               + " `changed` on timeout. A missing item has revision 0, even if its namespace is"
               + " missing too. Send the `revision` of the previous response so that no node"
               + " returns older state. If `more` is true, the response is partial: poll again"
-              + " immediately with the updated revisions.")
+              + " immediately with the updated revisions. Each of the `watches` is served like a"
+              + " long poll of its path, and the first one to end ends the request.")
   @Performs(Action.BROWSE)
   @Accepts({ApiHeader.PREFER, ApiHeader.CLIENT_NAME, ApiHeader.CLIENT_LABELS})
   @RequestBody(
@@ -72,7 +79,7 @@ public class PollResource {
       content =
           @Content(mediaType = HttpResult.JSON, schema = @Schema(implementation = PollBody.class)))
   @Produces(HttpResult.JSON)
-  @APIResponseSchema(PollResult.class)
+  @APIResponseSchema(PollResponse.PollResult.class)
   public Uni<HttpResult> poll(@BeanParam ReadParams read) {
     Call call = call();
     RoutingContext context = context();
@@ -80,35 +87,62 @@ public class PollResource {
         read.options().waitingFor(List.of(), Duration.ofSeconds(Headers.waitSeconds(context())));
     // Reads the body here: a method parameter would stay in memory for as long as the poll waits.
     return ReleasingFlatten.flatten(
-            Bodies.json(context, PollBody.class, RequestLimits.POLL_BODY_BYTES_MAX)
-                .flatMap(body -> prepare(call, body, options))
-                .invoke(() -> BodyBudget.release(context)))
-        .flatMap(
-            result ->
-                Workers.run(result.large(), () -> HttpResult.from(result, PollResource::encode)));
+        Bodies.json(context, PollBody.class, RequestLimits.POLL_BODY_BYTES_MAX)
+            .flatMap(
+                body ->
+                    Workers.run(
+                            body.itemCount() > RequestLimits.PAGE_ITEMS_DEFAULT,
+                            body::revisionsByPath)
+                        .map(known -> await(context, call, body, known, options)))
+            .invoke(() -> BodyBudget.release(context)));
   }
 
-  private Uni<Uni<Versioned<Batch<byte[]>>>> prepare(
-      Call call, PollBody body, ReadOptions options) {
-    boolean large = body.items() != null && body.items().size() > RequestLimits.PAGE_ITEMS_DEFAULT;
-    return Workers.run(large, body::revisionsByPath)
-        .map(
-            knownRevisions ->
-                polls.await(
-                    call,
-                    knownRevisions,
-                    Objects.requireNonNullElse(body.content(), false),
-                    options.atLeast(body.minRevision()),
-                    CachingRenderer.json(cache)));
-  }
-
-  private static HttpResult encode(HttpResult head, Batch<byte[]> batch) {
-    Buffer json = Buffer.buffer("{\"revision\":" + head.revision() + ",\"changed\":[");
-    String separator = "";
-    for (byte[] item : batch.changed()) {
-      json.appendString(separator).appendBytes(item);
-      separator = ",";
+  private Uni<HttpResult> await(
+      RoutingContext context,
+      Call call,
+      PollBody body,
+      SortedMap<dev.muster.store.core.Path, Long> known,
+      ReadOptions options) {
+    List<PollBody.Watch> watches = body.validWatches();
+    Uni<Versioned<Batch<byte[]>>> items =
+        polls.await(
+            call,
+            known,
+            Objects.requireNonNullElse(body.content(), false),
+            options.atLeast(body.minRevision()),
+            CachingRenderer.json(cache));
+    if (watches.isEmpty()) {
+      return items.map(batch -> PollResponse.of(batch, List.of()));
     }
-    return head.withBody(HttpResult.JSON, json.appendString("],\"more\":" + batch.more() + "}\n"));
+    // The other waits are ended instead of cancelled, because each has a result to give: a newer
+    // ETag, or content that already counts as delivered.
+    CallGroup group = new CallGroup(call);
+    List<Call> entries = Stream.generate(group::newEntry).limit(watches.size()).toList();
+    List<Uni<HttpResult>> results = new ArrayList<>();
+    for (PollBody.Watch watch : watches) {
+      results.add(watch(context, entries.get(results.size()), watch, group));
+    }
+    return Uni.combine()
+        .all()
+        .unis(items.invoke(group::endWaits), Uni.join().all(results).andFailFast())
+        .with(PollResponse::of)
+        .invoke(() -> entries.forEach(call::include));
+  }
+
+  /** Turns a failure into the watch's result, unless the client should try another node. */
+  private Uni<HttpResult> watch(
+      RoutingContext context, Call entry, PollBody.Watch watch, CallGroup group) {
+    return Uni.createFrom()
+        .deferred(() -> watchable.get(context, entry, watch.path(), watch.etag()))
+        .onItemOrFailure()
+        .transform(
+            (result, failure) -> {
+              MusterException error = failure == null ? null : Errors.of(failure);
+              if (error != null && error.code() == ErrorCode.TOO_MANY_WATCHERS) {
+                throw error;
+              }
+              group.endWaits();
+              return error == null ? result : ProblemDetails.result(error);
+            });
   }
 }

@@ -23,6 +23,7 @@ import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.binding.Watchable;
 import dev.muster.protocol.rest.coordination.CoordinationHttp.AcquireParams;
 import dev.muster.protocol.rest.coordination.CoordinationHttp.LockSettings;
 import dev.muster.protocol.rest.coordination.CoordinationHttp.ReleaseParams;
@@ -115,6 +116,7 @@ public class ElectionsResource {
   @APIResponseSchema(Election.class)
   @Events(
       "`elected`, `proclaimed`, `gone` (`session`, `term`, `proclamation`), `queued`, `left`, `settings`")
+  @Watchable
   public Uni<HttpResult> get(
       @BeanParam ElectionPath path, @BeanParam PollParams poll, @BeanParam StreamParams stream) {
     return stream.isRequested()

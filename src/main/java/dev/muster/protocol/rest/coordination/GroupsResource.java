@@ -16,6 +16,7 @@ import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.binding.Watchable;
 import dev.muster.protocol.rest.openapi.Events;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.protocol.rest.session.SessionSecrets;
@@ -84,6 +85,7 @@ public class GroupsResource {
       description = "A page contains at most 4 MiB of member data. Follow `next` for the rest.")
   @APIResponseSchema(GroupDetail.class)
   @Events("`joined`, `changed` (a `GroupMember`), `left` (`id`, `revision`)")
+  @Watchable
   public Uni<HttpResult> get(
       @BeanParam GroupPath path,
       @BeanParam PageParams page,

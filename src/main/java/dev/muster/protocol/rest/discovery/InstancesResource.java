@@ -21,6 +21,7 @@ import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.binding.Watchable;
 import dev.muster.protocol.rest.openapi.Events;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.protocol.rest.session.KeepAliveParams;
@@ -127,6 +128,7 @@ public class InstancesResource {
   @Events(
       "`created`, `changed` (a `ServiceInstance`), `deleted` (`id`, `revision`), `service`"
           + " (`revision`): the service settings changed")
+  @Watchable
   public Uni<HttpResult> list(
       @BeanParam ServicesResource.ServicePath path,
       @BeanParam InstanceFilter filter,

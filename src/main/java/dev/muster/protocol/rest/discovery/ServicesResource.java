@@ -17,6 +17,7 @@ import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.binding.Watchable;
 import dev.muster.protocol.rest.openapi.Events;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
@@ -126,6 +127,7 @@ public class ServicesResource {
   @Produces(HttpResult.JSON)
   @APIResponseSchema(ServicePage.class)
   @Events("`created`, `deleted` (`name`, `revision`)")
+  @Watchable
   public Uni<HttpResult> list(
       @RestPath String namespace,
       @BeanParam ServiceSearch search,

@@ -1,5 +1,6 @@
 package dev.muster.service.config.delivery;
 
+import dev.muster.access.permission.Verb;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
@@ -8,9 +9,14 @@ import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
+import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.CallGroup;
 import dev.muster.service.Cursor;
+import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
@@ -24,6 +30,7 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -31,6 +38,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,17 +47,34 @@ import org.jspecify.annotations.Nullable;
 /** Records and lists whether clients applied the revisions that they received. */
 @Singleton
 public class ReportService {
+  private final ReplicatedStore store;
   private final DeliveryRecorder deliveries;
   private final BlockingQueries queries;
   private final ProcessTracker processes;
 
-  ReportService(DeliveryRecorder deliveries, BlockingQueries queries, ProcessTracker processes) {
+  ReportService(
+      ReplicatedStore store,
+      DeliveryRecorder deliveries,
+      BlockingQueries queries,
+      ProcessTracker processes) {
+    this.store = store;
     this.processes = processes;
     this.deliveries = deliveries;
     this.queries = queries;
   }
 
   public record ReportRecorded(String name, String client, long revision) {}
+
+  /**
+   * A client's verdict on one revision of an item. It has a failure unless the revision is valid.
+   */
+  public record Report(
+      ItemKey key, long revision, boolean needsRestart, @Nullable String failure) {}
+
+  /** The result of several reports. Those that are not listed have been recorded. */
+  public record ReportsRecorded(int recorded, List<RejectedReport> rejected) {}
+
+  public record RejectedReport(String name, long revision, String code, String detail) {}
 
   /**
    * The status of one revision at a client: {@code received}, {@code applied}, {@code
@@ -128,25 +153,64 @@ public class ReportService {
    * Records that a client applied a revision, needs a restart to apply it or, with a reason, failed
    * to.
    */
-  public Uni<Versioned<ReportRecorded>> report(
-      Call call,
-      ItemKey key,
-      String client,
-      long revision,
-      boolean needsRestart,
-      @Nullable String failure) {
+  public Uni<Versioned<ReportRecorded>> report(Call call, String client, Report report) {
+    ItemKey key = report.key;
+    long revision = report.revision;
     key.path(); // Validates the name.
     return call.perform(Action.DELIVERY_REPORT_PUT, key.address())
         .submit(
             () ->
-                needsRestart
+                report.needsRestart
                     ? deliveries.recordNeedsRestart(key.namespace(), key.name(), client, revision)
                     : deliveries.recordReport(
-                        key.namespace(), key.name(), client, revision, failure),
+                        key.namespace(), key.name(), client, revision, report.failure),
             outcome -> {
               long written = WriteResults.written(outcome).revision();
               processes.reported(call, key, revision);
               return Versioned.at(written, new ReportRecorded(key.name(), client, revision));
+            });
+  }
+
+  /**
+   * Records each report on its own, so that a rejected one does not affect the others. Fails only
+   * if sending them again may help.
+   */
+  public Uni<Versioned<ReportsRecorded>> reportAll(
+      Call call, String namespace, String client, List<Report> reports) {
+    CallGroup group = new CallGroup(call);
+    return call.perform(Action.DELIVERY_REPORT_PUT)
+        .requiringWithin(Verb.READ, Addresses.configs(namespace))
+        .run(
+            () ->
+                Uni.join()
+                    .all(
+                        reports.stream()
+                            .map(each -> tryReport(group.newEntry(), client, each))
+                            .toList())
+                    .andFailFast()
+                    .map(
+                        results -> {
+                          var rejected = results.stream().flatMap(Optional::stream).toList();
+                          return Versioned.at(
+                              store.local().revision(),
+                              new ReportsRecorded(reports.size() - rejected.size(), rejected));
+                        }));
+  }
+
+  private Uni<Optional<RejectedReport>> tryReport(Call entry, String client, Report report) {
+    return Uni.createFrom()
+        .deferred(() -> report(entry, client, report))
+        .replaceWith(Optional.<RejectedReport>empty())
+        .onFailure()
+        .recoverWithItem(
+            failure -> {
+              MusterException error = Errors.of(failure);
+              if (error.status() >= 500 || error.code() == ErrorCode.CONTENTION) {
+                throw error;
+              }
+              return Optional.of(
+                  new RejectedReport(
+                      report.key.name(), report.revision, error.code().text(), error.detail()));
             });
   }
 

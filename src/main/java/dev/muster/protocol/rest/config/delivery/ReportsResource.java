@@ -68,6 +68,12 @@ public class ReportsResource {
       throw MusterException.invalidParameter(
           "revision", "is required. Send the content's ETag without the quotes");
     }
+    return reports.report(
+        call(), client(), new ReportService.Report(path.key(), revision, restart, failed));
+  }
+
+  /** Returns the name of the reporting client, which is required. */
+  static String client() {
     String client = call().caller().clientId();
     if (client == null) {
       String header = ApiHeader.CLIENT_NAME.headerName();
@@ -76,7 +82,7 @@ public class ReportsResource {
               "The " + header + " header is required to identify the client.")
           .with("header", header);
     }
-    return reports.report(call(), path.key(), client, revision, restart, failed);
+    return client;
   }
 
   @GET

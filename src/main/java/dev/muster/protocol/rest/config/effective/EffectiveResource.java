@@ -15,6 +15,7 @@ import dev.muster.protocol.rest.binding.MaxBytes;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.binding.Watchable;
 import dev.muster.protocol.rest.config.ConfigHttp;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
@@ -29,6 +30,7 @@ import dev.muster.service.config.effective.Configuration;
 import dev.muster.service.config.effective.EffectiveService;
 import dev.muster.service.config.effective.EffectiveService.Resolved;
 import dev.muster.service.config.effective.SpringConfiguration;
+import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
@@ -98,6 +100,7 @@ public class EffectiveResource {
         @Content(mediaType = "application/yaml", schema = @Schema(type = SchemaType.STRING))
       })
   @Statuses(422)
+  @Watchable
   public Uni<HttpResult> get(
       @BeanParam EffectiveParams params,
       @Parameter(description = "`false` returns published content only, even to a canary client")
@@ -127,12 +130,12 @@ public class EffectiveResource {
                     : encode(
                         format, prefix, merged, () -> Configuration.of(query.client(), merged)));
     Call call = call();
+    ReadOptions options = poll.options();
+    var tracking = ConfigHttp.tracking(poll);
     Function<AppQuery, Uni<Versioned<Resolved<byte[]>>>> resolve =
-        own ->
-            configs.resolve(
-                call, own, rollouts, poll.options(), ConfigHttp.tracking(poll), renderer);
+        own -> configs.resolve(call, own, rollouts, options, tracking, renderer);
     return (asApplication
-            ? applicationRules.apply(call, query, poll.options()).flatMap(resolve::apply)
+            ? applicationRules.apply(call, query, options).flatMap(resolve::apply)
             : resolve.apply(query))
         .map(
             result ->

@@ -17,11 +17,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Json {
   public static final int DEPTH_MAX = 32;
+
+  /** The depth of an object in an array of the outermost object. */
+  private static final int ENTRY_DEPTH = 3;
+
   private final String text;
+  private final @Nullable String verbatimMember;
   private int position;
 
-  private Json(String text) {
+  private Json(String text, @Nullable String verbatimMember) {
     this.text = text;
+    this.verbatimMember = verbatimMember;
   }
 
   /** The input is not valid JSON or does not have the expected structure. */
@@ -35,13 +41,23 @@ public final class Json {
 
   /** Parses one object, and rejects trailing content. */
   public static Map<String, @Nullable Object> object(byte[] utf8) throws MalformedException {
+    return envelope(utf8, null);
+  }
+
+  /**
+   * Like {@link #object}, for an object whose arrays have entries that enclose other documents.
+   *
+   * @param verbatimMember the member of those entries that becomes a string with its JSON text
+   */
+  public static Map<String, @Nullable Object> envelope(byte[] utf8, @Nullable String verbatimMember)
+      throws MalformedException {
     String text;
     try {
       text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString();
     } catch (CharacterCodingException e) {
       throw new MalformedException("not UTF-8");
     }
-    Json json = new Json(text);
+    Json json = new Json(text, verbatimMember);
     json.skipWhitespace();
     Map<String, @Nullable Object> object = json.object(1);
     json.skipWhitespace();
@@ -57,7 +73,7 @@ public final class Json {
    * @throws IllegalArgumentException if the input is not valid JSON
    */
   public static @Nullable Object value(String json) {
-    Json reader = new Json(json);
+    Json reader = new Json(json, null);
     try {
       reader.skipWhitespace();
       Object value = reader.value(1);
@@ -139,11 +155,22 @@ public final class Json {
       skipWhitespace();
       expect(':');
       skipWhitespace();
-      members.put(name, value(depth + 1));
+      members.put(
+          name,
+          depth == ENTRY_DEPTH && name.equals(verbatimMember) ? verbatimValue() : value(depth + 1));
       skipWhitespace();
     } while (skip(','));
     expect('}');
     return members;
+  }
+
+  private String verbatimValue() throws MalformedException {
+    Json enclosed = new Json(text, null);
+    enclosed.position = position;
+    enclosed.value(1);
+    String value = text.substring(position, enclosed.position);
+    position = enclosed.position;
+    return value;
   }
 
   private List<@Nullable Object> array(int depth) throws MalformedException {

@@ -3,6 +3,7 @@ package dev.muster.client.internal.transport;
 import dev.muster.client.internal.codec.Json;
 import java.net.URI;
 import java.net.http.HttpHeaders;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,8 @@ public record ApiResponse(
     byte[] body,
     boolean mayAlreadyBeApplied) {
   static final String REVISION = "Muster-Revision";
+  private static final String CUT_OFF = "Muster-Cut-Off";
+  private static final String PROBLEM_JSON = "application/problem+json";
 
   /** Returns the store revision that the response was read from, or -1 if the header is missing. */
   public long revision() {
@@ -30,12 +33,16 @@ public record ApiResponse(
 
   /** Returns whether the node has no contact with a leader, so that its data may be outdated. */
   public boolean isCutOff() {
-    return headers.firstValue("Muster-Cut-Off").isPresent();
+    return headers.firstValue(CUT_OFF).isPresent();
   }
 
   /** Returns the numeric ETag, or -1 if there is none. */
   public long etag() {
-    String tag = headers.firstValue("ETag").orElse("");
+    return parseEtag(headers.firstValue("ETag").orElse(""));
+  }
+
+  static long parseEtag(String text) {
+    String tag = text;
     if (tag.startsWith("W/")) {
       tag = tag.substring(2); // Compressing proxies make ETags weak.
     }
@@ -54,13 +61,29 @@ public record ApiResponse(
     return new ApiResponse(server, cluster, status, headers, body, true);
   }
 
+  /** Returns the response that one watch of a batch poll would have got on its own. */
+  public ApiResponse part(int ownStatus, long revision, long etag, byte[] json) {
+    Map<String, List<String>> own =
+        Map.of(
+            REVISION,
+            revision < 0 ? List.of() : List.of(Long.toString(revision)),
+            "ETag",
+            etag < 0 ? List.of() : List.of("\"" + etag + "\""),
+            "Content-Type",
+            List.of(ownStatus < 400 ? "application/json" : PROBLEM_JSON),
+            CUT_OFF,
+            headers.allValues(CUT_OFF));
+    return new ApiResponse(
+        server, cluster, ownStatus, HttpHeaders.of(own, (name, value) -> true), json, false);
+  }
+
   public boolean isSuccess() {
     return (status >= 200 && status < 300) || status == 304;
   }
 
   /** Returns the problem details of an error response, or an empty map. */
   public Map<String, @Nullable Object> problem() {
-    if (!headers.firstValue("Content-Type").orElse("").startsWith("application/problem+json")) {
+    if (!headers.firstValue("Content-Type").orElse("").startsWith(PROBLEM_JSON)) {
       return Map.of();
     }
     try {

@@ -130,6 +130,11 @@ public record Call(
     return headers.get(CLUSTER);
   }
 
+  /** Returns the numeric ETag that the call sends, or -1. */
+  public long etag() {
+    return ApiResponse.parseEtag(headers.getOrDefault("If-None-Match", ""));
+  }
+
   public Call withHeader(String name, String value) {
     Map<String, String> copy = new LinkedHashMap<>(headers);
     copy.put(name, value);

@@ -1,0 +1,141 @@
+package dev.muster.client;
+
+import dev.muster.client.CombinedPoll.Part;
+import dev.muster.client.CombinedPoll.Share;
+import dev.muster.client.internal.concurrent.Timer;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one long poll open for all watches that wait. A watch leaves when a response has news for
+ * it, and joins again with its next request. No change is missed in between, because each request
+ * names the version that the watch has. Holds no thread; thread-safe.
+ */
+final class SharedLongPoll {
+  /**
+   * How long a change to the watches may wait for others, because replacing the open poll costs a
+   * connection. For the same reason, the next poll waits this long for the watches that got news.
+   */
+  static final long GATHER_MILLIS = 200;
+
+  /** Spaces out large polls, which the server must set up anew after each change. */
+  private static final int PARTS_PER_MILLISECOND = 5;
+
+  private final Timer timer;
+  private final Function<List<Part>, CompletableFuture<List<Share>>> exchange;
+  private final Set<Part> parts = new LinkedHashSet<>();
+
+  /** Completes to end the open poll. Null if there is none. */
+  private @Nullable CompletableFuture<@Nullable Void> open;
+
+  /** The number of watches that got news and have not joined again. */
+  private int expected;
+
+  private Timer.@Nullable Task next;
+  private long nextMillis;
+
+  SharedLongPoll(Timer timer, Function<List<Part>, CompletableFuture<List<Share>>> exchange) {
+    this.timer = timer;
+    this.exchange = exchange;
+  }
+
+  void add(Part part) {
+    synchronized (this) {
+      parts.add(part);
+      expected = Math.max(0, expected - 1);
+    }
+    var unused = part.response.whenComplete((response, failure) -> withdraw(part));
+    schedule();
+  }
+
+  private void withdraw(Part part) {
+    synchronized (this) {
+      if (!parts.remove(part)) {
+        return;
+      }
+    }
+    schedule();
+  }
+
+  private void schedule() {
+    synchronized (this) {
+      boolean gathers = !parts.isEmpty() && (open != null || expected > 0);
+      long delayMillis = gathers ? GATHER_MILLIS : parts.size() / PARTS_PER_MILLISECOND;
+      if (delayMillis > 0) {
+        long dueMillis = timer.nowMillis() + delayMillis;
+        if (next == null || dueMillis - nextMillis < 0) {
+          cancelNext();
+          nextMillis = dueMillis;
+          next = timer.after(delayMillis, this::poll);
+        }
+        return;
+      }
+    }
+    poll();
+  }
+
+  private void cancelNext() {
+    if (next != null) {
+      next.cancel();
+      next = null;
+    }
+  }
+
+  /** Replaces the open poll. Sends outside the lock, because the request may fail synchronously. */
+  private void poll() {
+    List<Part> sent;
+    CompletableFuture<@Nullable Void> obsolete;
+    CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
+    synchronized (this) {
+      cancelNext();
+      expected = 0;
+      sent = List.copyOf(parts);
+      obsolete = open;
+      open = sent.isEmpty() ? null : end;
+    }
+    if (obsolete != null) {
+      obsolete.complete(null);
+    }
+    if (!sent.isEmpty()) {
+      CompletableFuture<List<Share>> response = exchange.apply(sent);
+      var unused =
+          response.whenComplete((shares, failure) -> onResponse(end, sent, shares, failure));
+      var unusedEnd = end.thenRun(() -> response.cancel(true));
+    }
+  }
+
+  private void onResponse(
+      CompletableFuture<@Nullable Void> poll,
+      List<Part> sent,
+      @Nullable List<Share> shares,
+      @Nullable Throwable failure) {
+    List<Share> due = shares == null ? List.of() : due(shares);
+    boolean hasOthers;
+    synchronized (this) {
+      if (open != poll) {
+        return;
+      }
+      open = null;
+      (shares == null ? sent : due.stream().map(Share::part).toList()).forEach(parts::remove);
+      expected = due.size();
+      hasOthers = !parts.isEmpty();
+    }
+    if (hasOthers) {
+      schedule();
+    }
+    due.forEach(Share::deliver);
+    if (failure != null) {
+      sent.forEach(part -> part.response.completeExceptionally(failure));
+    }
+  }
+
+  /** Returns the shares with news, or all if the poll has timed out. */
+  private static List<Share> due(List<Share> shares) {
+    List<Share> news = shares.stream().filter(Share::isNews).toList();
+    return news.isEmpty() ? shares : news;
+  }
+}

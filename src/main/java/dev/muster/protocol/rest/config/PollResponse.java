@@ -1,0 +1,96 @@
+package dev.muster.protocol.rest.config;
+
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.BatchPollService;
+import dev.muster.service.config.BatchPollService.Batch;
+import dev.muster.store.core.Bytes;
+import io.vertx.core.buffer.Buffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Assembles the response to a batch poll from items and bodies that are already encoded. */
+final class PollResponse {
+  /** Documents the response. */
+  public record PollResult(
+      long revision,
+      List<BatchPollService.ChangedItem> changed,
+      boolean more,
+      @Nullable List<WatchResult> watches) {}
+
+  /** Documents the result of one watch. */
+  public record WatchResult(
+      int status,
+      @Nullable Long revision,
+      @Nullable Long etag,
+      @Nullable Map<String, Object> body) {}
+
+  private final List<byte[]> parts = new ArrayList<>();
+  private final StringBuilder text = new StringBuilder();
+  private long sharedBytes;
+
+  private PollResponse() {}
+
+  static HttpResult of(Versioned<Batch<byte[]>> items, List<HttpResult> watches) {
+    return HttpResult.from(
+        items,
+        (head, batch) ->
+            head.withJsonParts(new PollResponse().write(head.revision(), batch, watches)));
+  }
+
+  private List<byte[]> write(long revision, Batch<byte[]> batch, List<HttpResult> watches) {
+    text.append("{\"revision\":").append(revision).append(",\"changed\":[");
+    String separator = "";
+    for (byte[] item : batch.changed()) {
+      text.append(separator);
+      writeShared(item);
+      separator = ",";
+    }
+    text.append("],\"more\":").append(batch.more());
+    separator = ",\"watches\":[";
+    for (HttpResult watch : watches) {
+      text.append(separator);
+      write(watch);
+      separator = ",";
+    }
+    text.append(watches.isEmpty() ? "}\n" : "]}\n");
+    flushText();
+    return parts;
+  }
+
+  /** Leaves out a body that is not JSON or does not fit. The client then reads it with a GET. */
+  private void write(HttpResult watch) {
+    text.append("{\"status\":").append(watch.status());
+    if (watch.revision() >= 0) {
+      text.append(",\"revision\":").append(watch.revision());
+    }
+    if (watch.etag() >= 0) {
+      text.append(",\"etag\":").append(watch.etag());
+    }
+    Buffer body = watch.body();
+    Bytes shared = watch.shared();
+    String type = watch.contentType();
+    if (body != null
+        && (HttpResult.JSON.equals(type) || HttpResult.PROBLEM_JSON.equals(type))
+        && sharedBytes + body.length() <= RequestLimits.CONTENTS_BYTES_MAX) {
+      text.append(",\"body\":");
+      writeShared(shared == null ? body.getBytes() : shared.array());
+    }
+    text.append('}');
+  }
+
+  private void writeShared(byte[] json) {
+    flushText();
+    parts.add(json);
+    sharedBytes += json.length;
+  }
+
+  private void flushText() {
+    parts.add(text.toString().getBytes(StandardCharsets.UTF_8));
+    text.setLength(0);
+  }
+}
