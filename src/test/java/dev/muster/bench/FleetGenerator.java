@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * all of it. It reads a command per line, and answers each with its status as JSON.
  */
 final class FleetGenerator implements AutoCloseable {
-  /** Each application has five connections, and more for a moment when it changes the node. */
-  static final int APPLICATIONS_MAX = 2_000;
+  /** Each application has two connections, and more for a moment when it changes the node. */
+  static final int APPLICATIONS_MAX = 5_000;
 
   /** The fleet starts like a rollout: a few applications of each generator at a time. */
   private static final int STARTING_MAX = 25;

@@ -2,6 +2,7 @@ package dev.muster.bench;
 
 import dev.muster.bench.HttpLoop.Response;
 import dev.muster.bench.SimulatedClient.Category;
+import dev.muster.service.Call;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * An application that is registered, and watches its effective configuration and three services. It
- * follows the Java client's {@code InstanceRegistration}, {@code EffectivePoll}, {@code
- * ConfigReports} and {@code SinglePoll} with their defaults.
+ * follows the Java client's {@code InstanceRegistration}, {@code Polls} and {@code ConfigReports}
+ * with their defaults.
  */
 final class SimulatedApplication {
   static final int INSTANCES_PER_SERVICE = 20;
@@ -29,9 +32,13 @@ final class SimulatedApplication {
   private static final double RENEWAL_JITTER = 0.1;
   private static final long BACKOFF_MILLIS_MAX = 10_000;
   private static final long IDLE_POLL_MILLIS_MIN = 1_000;
+  private static final String JSON = "Content-Type: application/json\r\n";
   private static final long OPERATION_TIMEOUT_MILLIS = 10_000;
   private static final long REPORT_AGAIN_MILLIS = 10_000;
   private static final long NO_TIMEOUT = Integer.MAX_VALUE;
+  private static final String RESULT_START = "{\"status\":";
+  private static final Pattern RESULT =
+      Pattern.compile("\\{\"status\":(\\d+),\"revision\":\\d+,\"etag\":(\\d+)");
   private static final Pattern LAYER =
       Pattern.compile("\\{\"item\":\"([^\"]+)\",\"revision\":(\\d+)");
 
@@ -51,8 +58,10 @@ final class SimulatedApplication {
   private final int number;
   private final Cohort cohort;
   private final Map<String, Long> events;
-  private final List<Watch> watches = new ArrayList<>();
+  private final List<String> paths = new ArrayList<>();
+  private final String[] etags = new String[WATCHES];
   private final Map<String, Long> layers = new HashMap<>();
+  private SimulatedClient.Call poll;
   private boolean isRegistered;
   private long renewedMillis;
   private long longestGapMillis;
@@ -82,18 +91,19 @@ final class SimulatedApplication {
   }
 
   void watch() {
-    watches.add(new Watch("/effective/" + service(0) + "?resolve=false", true));
+    String namespace = Instances.NAMESPACE.substring("/api/v1/".length());
+    paths.add(namespace + "/effective/" + service(0) + "?resolve=false");
     for (int i = 1; i <= WATCHED_SERVICES; i++) {
-      watches.add(new Watch("/services/" + service(i) + "/instances?limit=1000", false));
+      paths.add(namespace + "/services/" + service(i) + "/instances?limit=1000");
     }
-    watches.forEach(Watch::poll);
+    poll(Category.READ, 0);
   }
 
   FleetGenerator.Status status() {
     long sinceRenewal = isRegistered ? HttpLoop.nowMillis() - renewedMillis : 0;
     return new FleetGenerator.Status(
         isRegistered ? 1 : 0,
-        watches.stream().filter(watch -> watch.call.isWaitingPoll()).count(),
+        poll != null && poll.isWaitingPoll() ? WATCHES : 0,
         unsentReports,
         layers.getOrDefault(SHARED_ITEM, 0L),
         configuredEpochMillis,
@@ -112,11 +122,12 @@ final class SimulatedApplication {
 
   private void heartbeat(int failures) {
     String path = Instances.NAMESPACE + "/services/" + service(0) + "/instances/" + client.name;
-    String json = "Content-Type: application/json\r\n";
+
     SimulatedClient.Call call =
         isRegistered
-            ? client.new Call(Category.LEASE, path + "/lease", "", "")
-            : client.new Call(Category.LEASE, path, json, Instances.body(number, TTL_SECONDS));
+            ? client.new Call(Category.LEASE, "PUT " + path + "/lease", "", "")
+            : client
+            .new Call(Category.LEASE, "PUT " + path, JSON, Instances.body(number, TTL_SECONDS));
     call.send(
         RENEWAL_MILLIS,
         this::onHeartbeat,
@@ -150,9 +161,64 @@ final class SimulatedApplication {
     }
   }
 
-  /** Reports each layer that has a new revision. */
-  private void onConfiguration(Response response) {
+  /** Waits for a change. At the start and after a failure, it first reads without waiting. */
+  private void poll(Category category, int failures) {
+    String body =
+        IntStream.range(0, WATCHES)
+            .mapToObj(
+                i ->
+                    "{\"path\":\""
+                        + paths.get(i)
+                        + (etags[i] == null ? "\"}" : "\",\"etag\":" + etags[i] + "}"))
+            .collect(Collectors.joining(",", "{\"content\":true,\"items\":[],\"watches\":[", "]}"));
+    long sentMillis = HttpLoop.nowMillis();
+    poll = client.new Call(category, "POST /api/v1/poll", JSON, body);
+    poll.send(
+        NO_TIMEOUT,
+        response -> {
+          boolean isNews = onResults(response) || category == Category.READ;
+          if (isNews || HttpLoop.nowMillis() - sentMillis >= IDLE_POLL_MILLIS_MIN) {
+            poll(Category.POLL, 0);
+          } else {
+            pause(IDLE_POLL_MILLIS_MIN, Category.POLL, failures);
+          }
+        },
+        () -> {
+          etags[0] = null; // The client reads its configuration unconditionally after a failure.
+          pause(client.pauseMillis(category), Category.READ, failures);
+        });
+  }
+
+  private void pause(long atLeastMillis, Category next, int failures) {
+    loop.after(
+        atLeastMillis + client.backoffMillis(failures, BACKOFF_MILLIS_MAX),
+        () -> poll(next, failures + 1));
+  }
+
+  /** Returns whether any watch has a new ETag. */
+  private boolean onResults(Response response) {
+    requireSuccess(response);
     String text = response.text();
+    Matcher result = RESULT.matcher(text);
+    boolean isNews = false;
+    for (int i = 0, end = 0; i < WATCHES; i++, end = result.end()) {
+      if (!result.region(text.indexOf(RESULT_START, end), text.length()).lookingAt()) {
+        throw new IllegalStateException("The server refused a watch:\n" + text);
+      }
+      boolean hasBody = result.group(1).equals("200");
+      if (hasBody && i == 0) {
+        onConfiguration(text);
+      } else if (hasBody && etags[i] != null) {
+        events.merge(EXPIRIES, 1L, Long::sum);
+      }
+      isNews |= !result.group(2).equals(etags[i]);
+      etags[i] = result.group(2);
+    }
+    return isNews;
+  }
+
+  /** Reports each layer that has a new revision. */
+  private void onConfiguration(String text) {
     int start = text.indexOf("\"layers\":");
     Matcher layer = LAYER.matcher(text).region(start, text.indexOf(']', start));
     while (layer.find()) {
@@ -168,7 +234,8 @@ final class SimulatedApplication {
   private void report(String target, long startMillis, int failures) {
     long endMillis = startMillis + OPERATION_TIMEOUT_MILLIS;
     String headers = "Muster-Client: " + client.name + "\r\n";
-    client.new Call(Category.WRITE, Instances.NAMESPACE + "/reports/" + target, headers, "")
+    client
+        .new Call(Category.WRITE, "PUT " + Instances.NAMESPACE + "/reports/" + target, headers, "")
         .send(
             endMillis - HttpLoop.nowMillis(),
             response -> {
@@ -185,62 +252,5 @@ final class SimulatedApplication {
                 loop.after(REPORT_AGAIN_MILLIS, () -> report(target, HttpLoop.nowMillis(), 0));
               }
             });
-  }
-
-  /** Consecutive long polls of the configuration or of a service. */
-  private final class Watch {
-    private final String path;
-    private final boolean isConfiguration;
-    private SimulatedClient.Call call;
-    private String etag = "";
-    private boolean isStale = true;
-    private int failures;
-
-    Watch(String path, boolean isConfiguration) {
-      this.path = Instances.NAMESPACE + path;
-      this.isConfiguration = isConfiguration;
-    }
-
-    /** Waits for a change. After a failure, it first reads without waiting. */
-    void poll() {
-      Category category = isStale ? Category.READ : Category.POLL;
-      boolean isConditional = !etag.isEmpty() && !(isConfiguration && isStale);
-      long sentMillis = HttpLoop.nowMillis();
-      call =
-          client
-          .new Call(category, path, isConditional ? "If-None-Match: " + etag + "\r\n" : "", "");
-      call.send(
-          NO_TIMEOUT,
-          response -> onResponse(response, HttpLoop.nowMillis() - sentMillis),
-          () -> {
-            isStale = true;
-            pause(client.pauseMillis(category));
-          });
-    }
-
-    private void onResponse(Response response, long tookMillis) {
-      requireSuccess(response);
-      String previous = etag;
-      etag = response.header("ETag");
-      boolean isNews = isStale || !etag.equals(previous);
-      isStale = false;
-      if (response.status() == 200 && isConfiguration) {
-        onConfiguration(response);
-      } else if (response.status() == 200 && !previous.isEmpty()) {
-        events.merge(EXPIRIES, 1L, Long::sum);
-      }
-      if (!isNews && tookMillis < IDLE_POLL_MILLIS_MIN) {
-        pause(IDLE_POLL_MILLIS_MIN);
-        return;
-      }
-      if (isNews || isConfiguration) {
-        failures = 0;
-      }
-      poll();
-    }
-
-    private void pause(long atLeastMillis) {
-      loop.after(atLeastMillis + client.backoffMillis(failures++, BACKOFF_MILLIS_MAX), this::poll);
-    }
   }
 }

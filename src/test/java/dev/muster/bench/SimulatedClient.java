@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The transport of one simulated application. It follows the Java client's {@code CallExecutor},
- * {@code ServerSelector} and {@code Backoff} with their defaults, and the connection pool of the
- * JDK's HTTP client. A change to those classes belongs here too.
+ * {@code Turns}, {@code ServerSelector} and {@code Backoff} with their defaults, and the connection
+ * pool of the JDK's HTTP client. A change to those classes belongs here too.
  */
 final class SimulatedClient {
   static final long CONNECT_TIMEOUT_MILLIS = 1_000;
@@ -26,6 +26,7 @@ final class SimulatedClient {
   private static final long LEASE_TRY_MILLIS_MIN = 500;
   private static final long KEEP_ALIVE_MILLIS = 30_000;
   private static final long BACKOFF_BASE_MILLIS = 100;
+  private static final long PATIENCE_MILLIS = 1_000;
 
   /** The applications share this many loopback addresses, each with its own range of ports. */
   private static final int SOURCE_ADDRESSES = 250;
@@ -46,6 +47,8 @@ final class SimulatedClient {
   private final Map<String, Long> events;
   private final List<Deque<HttpLoop.Socket>> idle = new ArrayList<>();
   private final Map<Category, long[]> notBeforeMillis = new EnumMap<>(Category.class);
+  private final Deque<Runnable> turns = new ArrayDeque<>();
+  private int inFlight;
   private int preferred;
   private long revision;
 
@@ -79,7 +82,7 @@ final class SimulatedClient {
   /** One request, which tries each server once until it gets a final response. */
   final class Call {
     private final Category category;
-    private final String path;
+    private final String request;
     private final String headers;
     private final String body;
     private final List<Integer> order = new ArrayList<>();
@@ -87,10 +90,10 @@ final class SimulatedClient {
     private long deadlineMillis;
     private int attempts;
 
-    /** Reads and polls are GET requests, and the others PUT. Each header ends with CRLF. */
-    Call(Category category, String path, String headers, String body) {
+    /** The request is a method and a path. Each header ends with CRLF. */
+    Call(Category category, String request, String headers, String body) {
       this.category = category;
-      this.path = path;
+      this.request = request;
       this.headers = headers;
       this.body = body;
     }
@@ -101,6 +104,26 @@ final class SimulatedClient {
 
     /** Passes a final response to {@code onResponse}, or runs {@code onFailure}. */
     void send(long timeoutMillis, Consumer<HttpLoop.Response> onResponse, Runnable onFailure) {
+      if (category == Category.POLL) {
+        start(timeoutMillis, onResponse, onFailure);
+        return;
+      }
+      takeTurn(
+          () ->
+              start(
+                  timeoutMillis,
+                  response -> {
+                    endTurn();
+                    onResponse.accept(response);
+                  },
+                  () -> {
+                    endTurn();
+                    onFailure.run();
+                  }));
+    }
+
+    private void start(
+        long timeoutMillis, Consumer<HttpLoop.Response> onResponse, Runnable onFailure) {
       long now = HttpLoop.nowMillis();
       deadlineMillis = now + timeoutMillis;
       for (int node = 0; node < nodes.size(); node++) {
@@ -149,7 +172,7 @@ final class SimulatedClient {
           });
     }
 
-    /** Sends the request. The JDK repeats a GET once, at once, if its connection breaks. */
+    /** Sends the request. The client repeats a read once, at once, if its connection breaks. */
     private void exchange(
         int node, long timeoutMillis, boolean mayRepeat, Consumer<HttpLoop.Response> then) {
       long endMillis = HttpLoop.nowMillis() + timeoutMillis;
@@ -177,18 +200,40 @@ final class SimulatedClient {
     }
 
     private String encode() {
-      return (isRead() ? "GET " : "PUT ")
-          + path
+      return request
           + " HTTP/1.1\r\nHost: 127.0.0.1\r\nUser-Agent: muster-java/0.3.0\r\nAuthorization: Bearer "
           + FleetBench.TOKEN
-          + (isRead()
-              ? "\r\nMuster-Min-Revision: " + revision + "\r\nMuster-Client: " + name
-              : "\r\nContent-Length: " + body.length())
+          + (isRead() ? "\r\nMuster-Min-Revision: " + revision + "\r\nMuster-Client: " + name : "")
+          + "\r\nContent-Length: "
+          + body.length()
           + (category == Category.POLL ? "\r\nPrefer: wait=" + POLL_WAIT_SECONDS : "")
           + "\r\n"
           + headers
           + "\r\n"
           + body;
+    }
+  }
+
+  private void takeTurn(Runnable request) {
+    if (inFlight == 0) {
+      inFlight++;
+      request.run();
+      return;
+    }
+    turns.add(request);
+    loop.after(
+        PATIENCE_MILLIS,
+        () -> {
+          if (turns.remove(request)) {
+            inFlight++;
+            request.run();
+          }
+        });
+  }
+
+  private void endTurn() {
+    if (--inFlight == 0 && !turns.isEmpty()) {
+      takeTurn(turns.remove());
     }
   }
 
