@@ -22,7 +22,7 @@ public final class ClientBench {
   private static final int APPLICATIONS = Integer.getInteger("bench.applications", 200);
   private static final int PROPERTIES = 200;
   private static final int ROUNDS = Integer.getInteger("bench.rounds", 3);
-  private static final int WARM_PUBLISHES = Integer.getInteger("bench.warm-publishes", 100);
+  private static final int WARM_PUBLISHES = Integer.getInteger("bench.warm-publishes", 200);
   private static final int PUBLISHES = 20;
 
   /** One long poll, so that each watch is counted about once. */
@@ -30,6 +30,9 @@ public final class ClientBench {
 
   /** Long enough for the reports and the next polls that follow a publish. */
   private static final long PUBLISH_PAUSE_MILLIS = 300;
+
+  /** Lets the compiler finish the work that the warm-up has caused. */
+  private static final long SETTLE_MILLIS = 5_000;
 
   private static final String PEER = "nacos-client";
   private static final MusterClient ADMIN = new MusterClient(Duration.ofSeconds(30));
@@ -44,7 +47,14 @@ public final class ClientBench {
       List<Subject> subjects = List.of(nacos, muster);
       nacos.start("dev.muster.cluster.NacosApplications", "bench.nacos-classpath");
       muster.start("dev.muster.client.MusterApplications", "bench.client-classpath");
-      publish(subjects, WARM_PUBLISHES);
+      for (Subject subject : subjects) {
+        // Comes before the publishes, whose history would count too.
+        double heapKib = (subject.heapBytes() - subject.emptyHeapBytes) / 1024.0;
+        results.add(
+            Row.cost("Live heap per application, KiB"), subject.name, heapKib / APPLICATIONS);
+      }
+      publish(subjects, WARM_PUBLISHES, 0);
+      Thread.sleep(SETTLE_MILLIS);
       for (int round = 0; round < ROUNDS; round++) {
         measure(subjects, results);
       }
@@ -61,7 +71,7 @@ public final class ClientBench {
       idleMicrosPerSecond[i] = subjects.get(i).takeCpuMicros() / IDLE.toSeconds();
     }
     long startNanos = System.nanoTime();
-    publish(subjects, PUBLISHES);
+    publish(subjects, PUBLISHES, PUBLISH_PAUSE_MILLIS);
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     double[] busyMicros = subjects.stream().mapToDouble(Subject::takeCpuMicros).toArray();
     for (int i = 0; i < subjects.size(); i++) {
@@ -76,20 +86,17 @@ public final class ClientBench {
           subject.name,
           publishMicros / APPLICATIONS);
       results.add(Row.cost("Connections"), subject.name, subject.sockets() - subject.emptySockets);
-      results.add(
-          Row.cost("Live heap per application, KiB"),
-          subject.name,
-          (subject.heapBytes() - subject.emptyHeapBytes) / 1024.0 / APPLICATIONS);
     }
   }
 
-  private static void publish(List<Subject> subjects, int times) throws Exception {
+  private static void publish(List<Subject> subjects, int times, long pauseMillis)
+      throws Exception {
     for (int i = 0; i < times; i++) {
       for (Subject subject : subjects) {
         subject.publish();
         subject.awaitVersion();
       }
-      Thread.sleep(PUBLISH_PAUSE_MILLIS);
+      Thread.sleep(pauseMillis);
     }
   }
 

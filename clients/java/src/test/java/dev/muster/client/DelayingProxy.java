@@ -30,6 +30,11 @@ final class DelayingProxy implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + listening.getLocalPort());
   }
 
+  /** Returns the number of clients that are connected. */
+  long connections() {
+    return open.stream().filter(socket -> !socket.isClosed()).count() / 2;
+  }
+
   /** Closes the open connections, and forwards new ones to another server. */
   synchronized void switchTo(URI next) throws IOException {
     server = next;

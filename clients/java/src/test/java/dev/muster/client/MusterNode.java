@@ -41,6 +41,7 @@ public final class MusterNode {
   private final Path directory;
   private final int port;
   private final Map<String, String> settings = new TreeMap<>(Map.of("muster.node.name", "n1"));
+  private Path jar = jar();
   private Process process;
 
   public MusterNode(Path directory) {
@@ -106,6 +107,12 @@ public final class MusterNode {
     }
   }
 
+  /** Runs another build of the server. */
+  MusterNode withJar(Path otherJar) {
+    jar = otherJar;
+    return this;
+  }
+
   /** Changes a setting for the next start. */
   MusterNode set(String key, String value) {
     settings.put(key, value);
@@ -139,7 +146,7 @@ public final class MusterNode {
                 "-XX:+UseSerialGC",
                 "-XX:MetaspaceSize=256m",
                 // The JVM ignores a startup cache that is missing or does not fit.
-                "-XX:SharedArchiveFile=" + jar().getParent().resolveSibling("cache/server.jsa"),
+                "-XX:SharedArchiveFile=" + jar.getParent().resolveSibling("cache/server.jsa"),
                 "-Dmuster.secrets.keys=test:" + Base64.getEncoder().encodeToString(new byte[32]),
                 "-Dmuster.data.dir=" + directory.resolve("data"),
                 "-Dquarkus.http.host=127.0.0.1",
@@ -147,7 +154,7 @@ public final class MusterNode {
                 "-Dmuster.nacos.enabled=false",
                 "-Dmuster.zookeeper.port=0"));
     settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
-    command.addAll(List.of("-jar", jar().toString()));
+    command.addAll(List.of("-jar", jar.toString()));
     command.addAll(List.of(arguments));
     Process started =
         new ProcessBuilder(command)

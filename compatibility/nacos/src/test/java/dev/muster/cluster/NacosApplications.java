@@ -7,6 +7,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The applications of the server's {@code ClientBench} that use nacos-client. */
@@ -38,6 +39,10 @@ public final class NacosApplications {
       for (int j = 1; j <= WATCHED_SERVICES; j++) {
         clients.get(i).subscribe("service-" + (i + j) % SERVICES, event -> {});
       }
+      // In a real fleet the addresses differ, and the server keeps a record for each client.
+      Properties settings = new Properties();
+      settings.setProperty("serverAddr", server);
+      settings.setProperty("nacos.app.conn.labels", "muster.client=app-" + i);
       var listener =
           new AbstractListener() {
             private String version = "";
@@ -52,7 +57,7 @@ public final class NacosApplications {
             }
           };
       listener.receiveConfigInfo(
-          NacosFactory.createConfigService(server)
+          NacosFactory.createConfigService(settings)
               .getConfigAndSignListener(
                   "shop.properties", "DEFAULT_GROUP", TIMEOUT_MILLIS, listener));
     }

@@ -123,9 +123,10 @@ public final class LayerSearch {
     ParsedItemCache.Reader memoizing =
         (item, node) -> parsed.computeIfAbsent(item, first -> reader.read(item, node));
     Layers base = new LayerSearch(state, client, viewer, memoizing, List.of()).run();
-    return new LayerSearch(
-            state, client, viewer, memoizing, ActiveProfiles.of(client.profiles(), base.layers()))
-        .run();
+    List<String> profiles = ActiveProfiles.of(client.profiles(), base.layers());
+    return profiles.isEmpty()
+        ? base
+        : new LayerSearch(state, client, viewer, memoizing, profiles).run();
   }
 
   private Layers run() {

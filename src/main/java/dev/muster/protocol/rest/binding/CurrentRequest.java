@@ -1,14 +1,11 @@
 package dev.muster.protocol.rest.binding;
 
 import dev.muster.protocol.http.EntityTag;
-import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpCalls;
-import dev.muster.protocol.http.Query;
-import dev.muster.protocol.http.RequestPath;
 import dev.muster.service.Call;
+import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.replicated.write.Precondition;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jboss.resteasy.reactive.server.core.CurrentRequestManager;
 import org.jboss.resteasy.reactive.server.vertx.VertxResteasyReactiveRequestContext;
@@ -23,13 +20,12 @@ public final class CurrentRequest {
 
   private record Direct(RoutingContext context, @Nullable Entry entry) {}
 
-  /** A watch of a batch poll. It replaces the request's call, URL and {@code If-None-Match}. */
-  record Entry(
-      Call call,
-      RequestPath path,
-      Query query,
-      @Nullable String rawQuery,
-      List<Long> cachedRevisions) {}
+  /**
+   * A watch of a batch poll. It replaces the request's call, its URL and its conditions.
+   *
+   * @param listId see {@link PageParams#listId}
+   */
+  record Entry(Call call, ReadOptions options, String normalizedQuery, String listId) {}
 
   private CurrentRequest() {}
 
@@ -43,7 +39,8 @@ public final class CurrentRequest {
     }
   }
 
-  private static @Nullable Entry entry() {
+  /** Returns the watch that the resource method was called for, or null for a whole request. */
+  static @Nullable Entry entry() {
     Direct direct = DIRECT.get();
     return direct == null ? null : direct.entry;
   }
@@ -58,30 +55,6 @@ public final class CurrentRequest {
   public static Call call() {
     Entry entry = entry();
     return entry != null ? entry.call : HttpCalls.call(context());
-  }
-
-  static RequestPath path() {
-    Entry entry = entry();
-    return entry != null ? entry.path : RequestPath.of(context());
-  }
-
-  static Query query() {
-    Entry entry = entry();
-    return entry != null ? entry.query : RequestBinder.query(context());
-  }
-
-  static @Nullable String rawQuery() {
-    Entry entry = entry();
-    return entry != null ? entry.rawQuery : context().request().query();
-  }
-
-  static List<Long> cachedRevisions() {
-    Entry entry = entry();
-    return entry != null ? entry.cachedRevisions : EntityTag.cachedRevisions(context());
-  }
-
-  static boolean wantsEvents() {
-    return entry() == null && Headers.wantsEvents(context());
   }
 
   /** Returns the condition in the If-Match or If-None-Match header of a write. */

@@ -1,5 +1,7 @@
 package dev.muster.protocol.rest.binding;
 
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
 import dev.muster.service.Cursor;
@@ -33,11 +35,16 @@ public record PageParams(
 
   /** Returns the cursor for a list that is filtered by name prefix. */
   public Cursor cursor(String prefix) {
-    return new Cursor(listId(CurrentRequest.path(), CurrentRequest.query()), token, prefix, limit);
+    CurrentRequest.Entry entry = CurrentRequest.entry();
+    String id =
+        entry != null
+            ? entry.listId()
+            : listId(RequestPath.of(context()), RequestBinder.query(context()));
+    return new Cursor(id, token, prefix, limit);
   }
 
   /** Identifies the list that a cursor belongs to. Values are length-prefixed to be unambiguous. */
-  private static String listId(RequestPath path, Query query) {
+  static String listId(RequestPath path, Query query) {
     StringBuilder text = new StringBuilder(String.join("/", path.segments()));
     for (Map.Entry<String, String> parameter : new TreeMap<>(query.all()).entrySet()) {
       if (!PER_PAGE.contains(parameter.getKey())) {

@@ -24,7 +24,7 @@ public record StreamParams(
    * @param supported the endpoint's own parameters that apply to streams
    */
   public boolean isRequested(String... supported) {
-    boolean requested = CurrentRequest.wantsEvents();
+    boolean requested = CurrentRequest.entry() == null && Headers.wantsEvents(context());
     if (requested) {
       Set<String> known = new HashSet<>(Set.of(Query.CONSISTENCY, Query.FROM));
       Collections.addAll(known, supported);

@@ -1,11 +1,15 @@
 package dev.muster.protocol.rest.binding;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
 import dev.muster.service.Call;
 import dev.muster.service.Errors;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.memory.Heap;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.inject.Any;
@@ -32,8 +36,23 @@ import org.jspecify.annotations.Nullable;
 public class WatchableEndpoints {
   private static final String BASE = "/api/v1/";
 
+  /** Bounds the cached targets by the length of their text, to a few megabytes of heap. */
+  private static final int CACHED_CHARS_MAX = 256 << 10;
+
   private final Endpoints endpoints;
   private final List<Route> routes;
+
+  /** Many clients repeat the same targets with every poll. */
+  private final Cache<String, Target> targets =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .maximumWeight(Heap.scaled(CACHED_CHARS_MAX))
+          .weigher((String text, Target target) -> text.length())
+          .build();
+
+  /** A path and query that are bound to the immutable arguments of a resource method. */
+  private record Target(
+      Route route, List<@Nullable Object> arguments, String normalizedQuery, String listId) {}
 
   WatchableEndpoints(Endpoints endpoints, @Any Instance<Object> beans) {
     this.endpoints = endpoints;
@@ -47,24 +66,36 @@ public class WatchableEndpoints {
   }
 
   /**
-   * Starts one read with the headers of the enclosing request.
+   * Prepares one read. The result fails if the target is invalid.
    *
-   * @param target the percent-encoded path below {@code /api/v1/}, with the query
-   * @param etag stands for {@code If-None-Match}
-   * @throws MusterException if the target is invalid
+   * @param text the percent-encoded path below {@code /api/v1/}, with the query
    */
-  public Uni<HttpResult> get(
-      RoutingContext context, Call call, String target, @Nullable Long etag) {
+  public Uni<HttpResult> get(RoutingContext context, Call call, String text, ReadOptions options) {
+    try {
+      Target target = targets.get(text, this::bind);
+      var entry = new CurrentRequest.Entry(call, options, target.normalizedQuery, target.listId);
+      return CurrentRequest.during(context, entry, () -> target.route.invoke(target.arguments));
+    } catch (MusterException invalid) {
+      return Uni.createFrom().failure(invalid);
+    }
+  }
+
+  private Target bind(String target) {
     int mark = target.indexOf('?');
     RequestPath path = endpoints.parse(BASE + (mark < 0 ? target : target.substring(0, mark)));
     String rawQuery = mark < 0 ? null : target.substring(mark + 1);
     for (Route route : routes) {
       if (route.matches(path.segments())) {
         Query query = Query.parse(rawQuery, route.endpoint.query().keySet());
-        var entry =
-            new CurrentRequest.Entry(
-                call, path, query, rawQuery, etag == null ? List.of() : List.of(etag));
-        return CurrentRequest.during(context, entry, () -> route.invoke(entry));
+        if (query.text(Query.CONSISTENCY) != null) {
+          throw MusterException.invalidParameter(
+              Query.CONSISTENCY, "belongs in the poll's own URL");
+        }
+        return new Target(
+            route,
+            values(route.arguments, path, query),
+            PollParams.normalize(rawQuery),
+            PageParams.listId(path, query));
       }
     }
     throw MusterException.invalidField(
@@ -78,7 +109,17 @@ public class WatchableEndpoints {
   /** Computes the value of a method parameter or of a component of a parameter bean. */
   @FunctionalInterface
   private interface Argument {
-    @Nullable Object of(CurrentRequest.Entry entry) throws ReflectiveOperationException;
+    @Nullable Object of(RequestPath path, Query query);
+  }
+
+  private static List<@Nullable Object> values(
+      List<Argument> arguments, RequestPath path, Query query) {
+    return arguments.stream().<@Nullable Object>map(argument -> argument.of(path, query)).toList();
+  }
+
+  private static MusterException failure(ReflectiveOperationException e) {
+    return Errors.of(
+        e instanceof InvocationTargetException thrown ? thrown.getTargetException() : e);
   }
 
   private static final class Route {
@@ -111,22 +152,12 @@ public class WatchableEndpoints {
     }
 
     @SuppressWarnings("unchecked") // Required by Watchable.
-    Uni<HttpResult> invoke(CurrentRequest.Entry entry) {
+    Uni<HttpResult> invoke(List<@Nullable Object> values) {
       try {
-        return (Uni<HttpResult>) endpoint.method().invoke(resource, values(arguments, entry));
+        return (Uni<HttpResult>) endpoint.method().invoke(resource, values.toArray());
       } catch (ReflectiveOperationException e) {
-        throw Errors.of(
-            e instanceof InvocationTargetException thrown ? thrown.getTargetException() : e);
+        throw failure(e);
       }
-    }
-
-    private static @Nullable Object[] values(List<Argument> arguments, CurrentRequest.Entry entry)
-        throws ReflectiveOperationException {
-      @Nullable Object[] values = new Object[arguments.size()];
-      for (int i = 0; i < values.length; i++) {
-        values[i] = arguments.get(i).of(entry);
-      }
-      return values;
     }
 
     private Argument argument(AnnotatedElement declaration, String name, Class<?> type) {
@@ -134,15 +165,15 @@ public class WatchableEndpoints {
       if (named != null) {
         String key = named.value().isEmpty() ? name : named.value();
         QueryParameter parameter = QueryParameter.of(declaration, type);
-        return entry -> parameter.value(entry.query(), key);
+        return (path, query) -> parameter.value(query, key);
       }
       return declaration.isAnnotationPresent(BeanParam.class) ? bean(type) : pathVariable(name);
     }
 
     private Argument pathVariable(String name) {
       int index = Objects.checkIndex(template.indexOf("{" + name + "}"), template.size());
-      return entry -> {
-        List<String> segments = entry.path().segments();
+      return (path, query) -> {
+        List<String> segments = path.segments();
         return index < template.size() - 1
             ? segments.get(index)
             : String.join("/", segments.subList(index, segments.size()));
@@ -159,9 +190,17 @@ public class WatchableEndpoints {
           types.add(component.getType());
         }
         Constructor<?> constructor = record.getConstructor(types.toArray(Class<?>[]::new));
-        return entry -> constructor.newInstance(values(components, entry));
+        return (path, query) -> create(constructor, values(components, path, query));
       } catch (ReflectiveOperationException e) {
         throw new LinkageError(record.getName(), e);
+      }
+    }
+
+    private static Object create(Constructor<?> constructor, List<@Nullable Object> values) {
+      try {
+        return constructor.newInstance(values.toArray());
+      } catch (ReflectiveOperationException e) {
+        throw failure(e);
       }
     }
   }

@@ -27,7 +27,11 @@ public record PollBody(
 
   /** Another resource to watch, and the ETag that the client has, if any. */
   @Schema(name = "PolledWatch")
-  public record Watch(String path, @Nullable Long etag) {}
+  public record Watch(String path, @Nullable Long etag) {
+    List<Long> etags() {
+      return etag == null ? List.of() : List.of(etag);
+    }
+  }
 
   int itemCount() {
     return items == null ? 0 : items.size();

@@ -46,6 +46,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
 
 /** Long-polls many items and other resources, across namespaces, in one request. */
 @Path("/api/v1/poll")
@@ -93,7 +94,14 @@ public class PollResource {
                     Workers.run(
                             body.itemCount() > RequestLimits.PAGE_ITEMS_DEFAULT,
                             body::revisionsByPath)
-                        .map(known -> await(context, call, body, known, options)))
+                        .map(
+                            known ->
+                                await(
+                                    context,
+                                    call,
+                                    body,
+                                    known,
+                                    options.atLeast(body.minRevision()))))
             .invoke(() -> BodyBudget.release(context)));
   }
 
@@ -109,7 +117,7 @@ public class PollResource {
             call,
             known,
             Objects.requireNonNullElse(body.content(), false),
-            options.atLeast(body.minRevision()),
+            options,
             CachingRenderer.json(cache));
     if (watches.isEmpty()) {
       return items.map(batch -> PollResponse.of(batch, List.of()));
@@ -120,7 +128,13 @@ public class PollResource {
     List<Call> entries = Stream.generate(group::newEntry).limit(watches.size()).toList();
     List<Uni<HttpResult>> results = new ArrayList<>();
     for (PollBody.Watch watch : watches) {
-      results.add(watch(context, entries.get(results.size()), watch, group));
+      Call entry = entries.get(results.size());
+      ReadOptions own = options.waitingFor(watch.etags(), options.timeout());
+      results.add(
+          watchable
+              .get(context, entry, watch.path(), own)
+              .onItemOrFailure()
+              .transform((result, failure) -> onEnd(group, result, failure)));
     }
     return Uni.combine()
         .all()
@@ -130,19 +144,12 @@ public class PollResource {
   }
 
   /** Turns a failure into the watch's result, unless the client should try another node. */
-  private Uni<HttpResult> watch(
-      RoutingContext context, Call entry, PollBody.Watch watch, CallGroup group) {
-    return Uni.createFrom()
-        .deferred(() -> watchable.get(context, entry, watch.path(), watch.etag()))
-        .onItemOrFailure()
-        .transform(
-            (result, failure) -> {
-              MusterException error = failure == null ? null : Errors.of(failure);
-              if (error != null && error.code() == ErrorCode.TOO_MANY_WATCHERS) {
-                throw error;
-              }
-              group.endWaits();
-              return error == null ? result : ProblemDetails.result(error);
-            });
+  private static HttpResult onEnd(CallGroup group, HttpResult result, @Nullable Throwable failure) {
+    MusterException error = failure == null ? null : Errors.of(failure);
+    if (error != null && error.code() == ErrorCode.TOO_MANY_WATCHERS) {
+      throw error;
+    }
+    group.endWaits();
+    return error == null ? result : ProblemDetails.result(error);
   }
 }

@@ -45,7 +45,8 @@ class BatchEntriesTest extends AccessFixture {
   @Test
   void aWatchThatLosesItsPermissionWhileItWaitsGetsNoData() throws Exception {
     String role = uniqueName("role");
-    String grant = "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"/" + namespace + "/services/%s\"}]}";
+    String grant =
+        "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"/" + namespace + "/services/%s\"}]}";
     putRole(role, grant.formatted("pay")).then().statusCode(201);
     var waiting =
         Http.postAsync(

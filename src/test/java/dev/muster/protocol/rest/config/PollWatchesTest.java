@@ -157,7 +157,6 @@ class PollWatchesTest extends LongPollTestBase {
   @Test
   void aCanaryReachesOnlyItsClient() {
     given()
-        
         .body("lanes: 9")
         .put(Http.API + "/" + target("rollouts/till.yaml?clients=" + CLIENT))
         .then()
