@@ -386,6 +386,8 @@
             </goals>
             <configuration>
               <runtimeOnly>true</runtimeOnly>
+              <!-- The third-party notices take the licenses' texts from here. -->
+              <includeLicenseText>true</includeLicenseText>
               <outputFile>${project.build.directory}/muster.cdx.json</outputFile>
             </configuration>
           </execution>
@@ -465,6 +467,32 @@
             </manifest>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <!-- Writes the third-party notices for the archive and the images. It needs the SBOM. -->
+            <id>notices</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${quarkus.dependency.sbom.skip}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>src/main/notices/Notices.java</argument>
+                <argument>${settings.localRepository}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>

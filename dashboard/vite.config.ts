@@ -24,6 +24,8 @@ export default defineConfig({
     // The Content-Security-Policy allows data: URIs only for images.
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 1000,
+    // The server's build adds these licenses to its third-party notices.
+    license: { fileName: "licenses.json" },
   },
   server: { proxy: { "/api": server, "/q": server } },
   test: {

@@ -28,8 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("release")
 class ImageIT {
   private static final Path LOGS = Path.of("target", "cluster-logs", "ImageIT");
-  private static final Path PACKAGE = Path.of("target", "quarkus-app");
-  private static final String PACKAGE_IN_IMAGE = "/muster/target/quarkus-app/";
+  private static final String CHECKOUT_IN_IMAGE = "/muster/";
   private static final long TRAINED_WITHIN_MINUTES = 4;
 
   @TempDir static Path folder;
@@ -103,9 +102,10 @@ class ImageIT {
 
   private static void copy(Copy copy) throws IOException {
     Path source =
-        copy.from().isEmpty()
-            ? Path.of(copy.source())
-            : PACKAGE.resolve(copy.source().replace(PACKAGE_IN_IMAGE, ""));
+        Path.of(
+            copy.from().isEmpty()
+                ? copy.source()
+                : copy.source().substring(CHECKOUT_IN_IMAGE.length()));
     Path target = folder.resolve(copy.target());
     if (Files.isRegularFile(source)) {
       target = target.resolve(source.getFileName());

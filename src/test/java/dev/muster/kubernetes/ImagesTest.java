@@ -72,6 +72,17 @@ class ImagesTest {
     }
   }
 
+  /** {@code NoticesIT} checks the content of the notices. */
+  @ParameterizedTest
+  @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
+  void hasTheLicenseAndTheThirdPartyNotices(String file) throws IOException {
+    List<String> sources =
+        Dockerfile.of(file).image().copies().stream().map(Dockerfile.Copy::source).toList();
+    assertTrue(
+        sources.containsAll(List.of("LICENSE", "/muster/target/THIRD-PARTY-NOTICES.txt")),
+        sources::toString);
+  }
+
   /** CI must use the same options, so that a misspelled one is noticed. */
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})

@@ -89,7 +89,7 @@ class StagedReleaseIT {
     shell
         .variables()
         .put("PATH", directory.resolve(NAME).resolve("bin") + ":" + System.getenv("PATH"));
-    shell.run("tar -xzf \"$staged/" + archive + "\"");
+    shell.run("tar -xzf \"$staged/" + archive + "\"; test -s $name/THIRD-PARTY-NOTICES.txt");
     try {
       shell.run("env -u MUSTER_URL muster-cluster up");
       shell.run("echo 'pool: 8' | muster config put a.yaml -");
