@@ -20,6 +20,7 @@ import dev.muster.service.config.fallback.FallbackService.Watch;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.replicated.ClusterClock;
+import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
@@ -36,7 +37,8 @@ import java.util.stream.Stream;
 public class ApolloAdapter extends HttpAdapter {
   private static final String NAMESPACE = "{app}/{cluster}/{namespace}";
   private static final String META_SERVICE_PATH = "services/config";
-  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration POLL_TIMEOUT_MIN = Duration.ofSeconds(1);
+  private static final Duration POLL_TIMEOUT_MAX = Duration.ofSeconds(60);
 
   private final ApolloConfig config;
   private final FallbackService items;
@@ -52,6 +54,7 @@ public class ApolloAdapter extends HttpAdapter {
       AuthenticationMode authenticationMode,
       ClusterClock clock) {
     super("apollo", "/apollo/", config, support);
+    checkPollTimeout(config.pollTimeout());
     this.config = config;
     this.clock = clock;
     this.items = items;
@@ -72,6 +75,14 @@ public class ApolloAdapter extends HttpAdapter {
         .get("notifications", Action.READ, this::notificationsV1)
         // Clients do not sign this request.
         .unauthenticated(HttpMethod.GET, META_SERVICE_PATH, Action.BROWSE, this::services);
+  }
+
+  /** Fails the startup if the timeout is out of range. */
+  static void checkPollTimeout(Duration timeout) {
+    if (timeout.compareTo(POLL_TIMEOUT_MIN) < 0 || timeout.compareTo(POLL_TIMEOUT_MAX) > 0) {
+      throw new ConfigurationException(
+          "muster.apollo.poll-timeout must be 1s to 60s, but is " + timeout.toMillis() + "ms");
+    }
   }
 
   @Override
@@ -167,7 +178,7 @@ public class ApolloAdapter extends HttpAdapter {
     Map<String, Watch> watches = new LinkedHashMap<>();
     ids.forEach((name, id) -> watches.put(name, new Watch(scope.locate(name), id)));
     return items
-        .await(exchange.call(), exchange.namespace(), watches, POLL_TIMEOUT)
+        .await(exchange.call(), exchange.namespace(), watches, config.pollTimeout())
         .map(result -> result.isUnchanged() ? HttpResult.of(304) : json(body.apply(result.get())));
   }
 

@@ -4,10 +4,12 @@ import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
+import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;
@@ -16,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -238,6 +241,14 @@ class ApolloAdapterTest {
         .then()
         .statusCode(400)
         .body("message", containsString("parameter"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 999, 60_001})
+  void rejectsAPollTimeoutOutOfRange(long millis) {
+    assertThrows(
+        ConfigurationException.class,
+        () -> ApolloAdapter.checkPollTimeout(Duration.ofMillis(millis)));
   }
 
   private CompletableFuture<Long> poll(long id) {
