@@ -35,7 +35,7 @@ ClusterMember, ClusterNode:
   name: The node's name
 
 ClusterMember:
-  role: A `voter` counts towards the quorum, a `learner` does once promoted, and a `replica` never does
+  role: A `voter` counts towards the quorum, a `learner` can become a voter, and a `replica` never does
   leader: Whether the member is the leader
   reachable: Whether the responding node can reach the member
   lag: The number of the leader's log entries that the member lacks; reported only by the leader
@@ -58,6 +58,7 @@ ClusterNode:
   clockSkewMillis: How far the node's clock is ahead of the cluster's time, negative if it is behind; absent for a node of an older version
   digest: The hash of the node's state; only with `digest=true`
   missingMasterKeys: The ids of master keys that secrets need and the node cannot use; checked only with `digest=true`
+  productionGaps: What the node lacks for production, out of `authentication`, `https`, `member-tls`, `certificate-renewal`, `master-key`, `backups` and `monitoring`; only with `digest=true`, and absent for a node of an older version
 
 ClusterNodeList:
   nodes: The status of each node that responded

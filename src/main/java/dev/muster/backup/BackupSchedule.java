@@ -114,6 +114,13 @@ public final class BackupSchedule {
     return lastSuccess;
   }
 
+  /** Returns whether the newest backup is at most two intervals old, plus the time for a retry. */
+  public boolean isUpToDate() {
+    return !clock
+        .instant()
+        .isAfter(lastSuccess.plus(options.interval.multipliedBy(2)).plus(RETRY_AFTER));
+  }
+
   public long failures() {
     return failures.get();
   }

@@ -25,6 +25,7 @@ class ClusterNodesProducer {
       Peers peers,
       Digests digests,
       MasterKeys masterKeys,
+      ProductionCheck production,
       @ConfigProperty(name = "quarkus.application.version") String version) {
     var keyCheck = new MasterKeyCheck(masterKeys, Infrastructure.getDefaultWorkerPool());
     ClusterNodes nodes =
@@ -39,6 +40,7 @@ class ClusterNodesProducer {
                     .thenApply(
                         digest -> new NodeReport.Digest(digest.state().applied(), digest.sha256())),
             () -> keyCheck.findUnusableKeys(store.local()),
+            production::findGaps,
             Infrastructure.getDefaultWorkerPool());
     nodes.listen();
     return nodes;

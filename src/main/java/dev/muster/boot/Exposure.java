@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Chooses the authentication mode from the bind addresses, and rejects insecure setups. */
 final class Exposure {
   private static final String TLS_HINT =
-      "a certificate (quarkus.tls.key-store.pem.*), with"
-          + " quarkus.http.insecure-requests=disabled";
+      "a certificate: https.crt and https.key in muster.credentials.dir, or"
+          + " quarkus.tls.key-store.pem.* with quarkus.http.insecure-requests=disabled";
 
   private Exposure() {}
 

@@ -6,6 +6,12 @@ import io.quarkus.tls.TlsConfigurationRegistry;
 import io.quarkus.tls.runtime.config.TlsConfigUtils;
 import io.vertx.core.net.NetServerOptions;
 import jakarta.inject.Singleton;
+import java.security.KeyStore;
+import java.security.KeyStoreException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
@@ -24,6 +30,20 @@ record HttpsTls(Config config, TlsConfigurationRegistry registry, ClientAuthenti
       clients.customize(options);
     }
     return tls.isPresent();
+  }
+
+  /** Returns the server's certificates, without their issuers. */
+  List<X509Certificate> certificates() throws KeyStoreException {
+    List<X509Certificate> all = new ArrayList<>();
+    KeyStore store = configuration().map(TlsConfiguration::getKeyStore).orElse(null);
+    if (store != null) {
+      for (String alias : Collections.list(store.aliases())) {
+        if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate own) {
+          all.add(own);
+        }
+      }
+    }
+    return all;
   }
 
   boolean isAffectedBy(CertificateUpdatedEvent renewal) {

@@ -37,6 +37,8 @@ public interface MusterConfig {
 
   Secrets secrets();
 
+  Credentials credentials();
+
   Insecure insecure();
 
   interface Node {
@@ -162,6 +164,13 @@ public interface MusterConfig {
 
     /** The program, with its leading arguments, that holds the {@code id:command} keys. */
     Optional<String> keyCommand();
+  }
+
+  interface Credentials {
+    /**
+     * A directory with certificates and keys under fixed names. See {@link CredentialsDirectory}.
+     */
+    Optional<Path> dir();
   }
 
   /** Audit log retention. The limit that is reached first applies. */

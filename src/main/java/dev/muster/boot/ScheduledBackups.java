@@ -14,11 +14,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the backup schedule, if one is configured, and publishes its metrics. */
 @Singleton
 class ScheduledBackups {
   private final Scheduler scheduler = new Scheduler("muster-backups");
+  private volatile @Nullable BackupSchedule running;
 
   void start(
       @Observes StartupEvent event,
@@ -30,6 +32,12 @@ class ScheduledBackups {
 
   void stop(@Observes ShutdownEvent event) {
     scheduler.shutdownNow();
+  }
+
+  /** Returns whether this node has a schedule, and has kept it. */
+  boolean isUpToDate() {
+    BackupSchedule schedule = running;
+    return schedule != null && schedule.isUpToDate();
   }
 
   private static BackupSchedule open(Path directory, MusterConfig config, ReplicatedStore store) {
@@ -51,6 +59,7 @@ class ScheduledBackups {
   }
 
   private void run(BackupSchedule schedule, MeterRegistry registry) {
+    running = schedule;
     Gauge.builder(
             "muster.backup.last.success.timestamp", () -> schedule.lastSuccess().getEpochSecond())
         .baseUnit("seconds")

@@ -212,6 +212,7 @@ class StoreProducer {
               + capacityBytes);
     }
     // Rejects an insecure setup before the node joins the cluster.
+    config.credentials().dir().ifPresent(CredentialsDirectory::check);
     Exposure.authenticationMode(ConfigProvider.getConfig(), config);
     Exposure.checkClusterPort(raft, config);
     FreePorts.checkHttp(ConfigProvider.getConfig());

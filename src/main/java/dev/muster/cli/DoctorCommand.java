@@ -1,69 +1,92 @@
 package dev.muster.cli;
 
+import static dev.muster.cli.Checks.FAIL;
+import static dev.muster.cli.Checks.WARN;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
     name = "doctor",
-    description = "Check the cluster's health. Exits with 3 if a check fails.")
-record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements Callable<Integer> {
+    description =
+        "Check the cluster's health, and what it lacks for production. Exits with 3 if a check fails.")
+final class DoctorCommand implements Callable<Integer> {
   private static final long LAG_ENTRIES_MAX = 10_000;
   private static final long CLOCK_SKEW_MILLIS_MAX = 30_000;
   private static final long DISK_FREE_BYTES_MIN = 1L << 30;
 
+  @Option(
+      names = "--production",
+      description =
+          "Fail instead of warning if a step of docs/operations/production.md is missing.")
+  boolean production;
+
+  private final ConnectionOptions connection;
+  private final Terminal terminal;
+
+  DoctorCommand(ConnectionOptions connection, Terminal terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
   @Override
   public Integer call() throws IOException {
     ApiClient api = connection.open();
-    ArrayNode checks =
-        diagnose(
-            api.json(new ApiRequest("GET", "cluster")),
-            api.json(
-                new ApiRequest("GET", "cluster", "nodes")
-                    .param("digest", true)
-                    .timeout(Duration.ofMinutes(1))));
+    JsonNode cluster = api.json(new ApiRequest("GET", "cluster"));
+    JsonNode members =
+        api.json(
+            new ApiRequest("GET", "cluster", "nodes")
+                .param("digest", true)
+                .timeout(Duration.ofMinutes(1)));
+    Checks checks = diagnose(cluster, members);
     checkSources(api, checks);
     checkRejections(api, checks);
-    terminal.result(checks, Terminal.table(checks, "check", "status", "advice"));
-    return checks.findValuesAsText("status").contains("fail") ? Cli.EXIT_CHECK_FAILED : 0;
+
+    var setup = new ProductionChecks(checks, production ? FAIL : WARN);
+    boolean isEncrypted =
+        connection.servers().stream().allMatch(server -> server.getScheme().equals("https"));
+    setup.checkNodes(cluster, members.path("nodes"), isEncrypted);
+    setup.checkTokens(api, Instant.now());
+    setup.checkDefaultRollouts(api);
+
+    terminal.result(checks.rows(), Terminal.table(checks.rows(), "check", "status", "advice"));
+    return checks.hasFailure() ? Cli.EXIT_CHECK_FAILED : 0;
   }
 
-  static ArrayNode diagnose(JsonNode cluster, JsonNode members) {
-    ArrayNode checks = ApiClient.JSON.createArrayNode();
+  static Checks diagnose(JsonNode cluster, JsonNode members) {
+    var checks = new Checks();
     JsonNode nodes = members.path("nodes");
     JsonNode silent = members.path("silentNodes");
-    add(
-        checks,
+    checks.add(
         "quorum",
         cluster.path("ready").asBoolean(),
-        "fail",
+        FAIL,
         "This node has no leader or has not caught up. Start a majority of the members.");
-    add(
-        checks,
+    checks.add(
         "members",
         silent.isEmpty(),
-        "fail",
+        FAIL,
         "No response from " + silent + ". Check their logs and the network.");
-    add(
-        checks,
+    checks.add(
         "redundancy",
         cluster.path("failuresTolerated").asInt() > 0,
-        "warn",
+        WARN,
         "One more failure stops writes. Run at least three members.");
-    add(
-        checks,
+    checks.add(
         "versions",
         Set.copyOf(nodes.findValuesAsText("version")).size() <= 1,
-        "warn",
+        WARN,
         "Members run different versions. Finish the upgrade.");
     List<String> lagging = names(nodes, node -> node.path("lag").asLong() > LAG_ENTRIES_MAX);
-    add(checks, "replication", lagging.isEmpty(), "warn", "Far behind the leader: " + lagging);
+    checks.add("replication", lagging.isEmpty(), WARN, "Far behind the leader: " + lagging);
     List<String> skewed =
         nodes
             .valueStream()
@@ -75,22 +98,20 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
                             node.path("name").asText(),
                             Math.round(node.path("clockSkewMillis").asLong() / 1_000.0)))
             .toList();
-    add(
-        checks,
+    checks.add(
         "clocks",
         skewed.isEmpty(),
-        "warn",
+        WARN,
         "Clocks differ from the cluster's time: " + skewed + ". Synchronize them.");
 
     // Digests are comparable only at the same log position.
     boolean consistent =
         Set.copyOf(nodes.findValues("digest")).size()
             == Set.copyOf(nodes.findValuesAsText("applied")).size();
-    add(
-        checks,
+    checks.add(
         "consistency",
         consistent,
-        "fail",
+        FAIL,
         "Members hold different data at the same log position. See docs/operations/cluster.md.");
     List<String> full =
         names(
@@ -98,21 +119,16 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
             node ->
                 node.path("diskFreeBytes").asLong(Long.MAX_VALUE)
                     < DISK_FREE_BYTES_MIN + node.path("snapshotBytes").asLong());
-    add(
-        checks,
-        "disk",
-        full.isEmpty(),
-        "fail",
-        "Less than 1 GiB free after the next snapshot: " + full);
-    add(
-        checks,
+    checks.add(
+        "disk", full.isEmpty(), FAIL, "Less than 1 GiB free after the next snapshot: " + full);
+    checks.add(
         "data",
         cluster.path("dataBytes").asDouble()
             < 0.8
                 * cluster
                     .path("dataCapacityBytes")
                     .asDouble(cluster.path("dataBudgetBytes").asDouble()),
-        "warn",
+        WARN,
         "Over 80% of the data capacity is used. Delete data, or raise the budget and the heap.");
     List<String> keyless =
         nodes
@@ -120,11 +136,10 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
             .filter(node -> !node.path("missingMasterKeys").isEmpty())
             .map(node -> node.path("name").asText() + " " + node.path("missingMasterKeys"))
             .toList();
-    add(
-        checks,
+    checks.add(
         "secrets",
         keyless.isEmpty(),
-        "fail",
+        FAIL,
         "Missing or wrong master keys: "
             + String.join(", ", keyless)
             + ". See docs/guides/secrets.md.");
@@ -132,24 +147,23 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
   }
 
   /** Warns also if the sources cannot be listed, as with an older server or a narrow token. */
-  private static void checkSources(ApiClient api, ArrayNode checks) {
+  private static void checkSources(ApiClient api, Checks checks) {
     try {
       List<String> failed =
           api.list("sources", () -> new ApiRequest("GET", "sources").param("failed", true))
               .findValuesAsText("namespace");
-      add(
-          checks,
+      checks.add(
           "sources",
           failed.isEmpty(),
-          "warn",
+          WARN,
           "The Git sync fails in " + failed + ". GET /api/v1/sources?failed=true shows why.");
     } catch (CliException unlisted) {
-      add(checks, "sources", false, "warn", "Not checked: " + unlisted.getMessage());
+      checks.addUnchecked("sources", WARN, unlisted);
     }
   }
 
   /** Warns if the list is unavailable or incomplete, as with an older server or a narrow token. */
-  private static void checkRejections(ApiClient api, ArrayNode checks) {
+  private static void checkRejections(ApiClient api, Checks checks) {
     try {
       JsonNode list = api.json(new ApiRequest("GET", "rejections"));
       List<String> items =
@@ -158,30 +172,20 @@ record DoctorCommand(ConnectionOptions connection, Terminal terminal) implements
               .map(each -> each.path("namespace").asText() + "/" + each.path("item").asText())
               .toList();
       if (items.isEmpty() && list.path("filtered").asBoolean()) {
-        add(checks, "applications", false, "warn", "Checked only the items that you may read.");
+        checks.add("applications", false, WARN, "Checked only the items that you may read.");
       } else {
-        add(
-            checks,
+        checks.add(
             "applications",
             items.isEmpty(),
-            "fail",
+            FAIL,
             "Processes reject the published " + items + ". GET /api/v1/rejections shows why.");
       }
     } catch (CliException unlisted) {
-      add(checks, "applications", false, "warn", "Not checked: " + unlisted.getMessage());
+      checks.addUnchecked("applications", WARN, unlisted);
     }
   }
 
-  private static List<String> names(JsonNode nodes, Predicate<JsonNode> matches) {
+  static List<String> names(JsonNode nodes, Predicate<JsonNode> matches) {
     return nodes.valueStream().filter(matches).map(node -> node.path("name").asText()).toList();
-  }
-
-  private static void add(
-      ArrayNode checks, String name, boolean passed, String severity, String advice) {
-    checks
-        .addObject()
-        .put("check", name)
-        .put("status", passed ? "ok" : severity)
-        .put("advice", passed ? "" : advice);
   }
 }

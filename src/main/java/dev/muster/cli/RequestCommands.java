@@ -33,7 +33,9 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
         requests, "number", "state", "outcome", "version", "author", "modified", "message");
   }
 
-  @Command(description = "Show a request's diffs, approvals and comments, and what blocks it.")
+  @Command(
+      description =
+          "Show a request's diffs, approvals and comments, and what prevents its publication.")
   void show(@Parameters(paramLabel = "NUMBER") long number) throws IOException {
     JsonNode view = connection.open().json(request("GET", number).linearizable());
     List<String> lines = new ArrayList<>();
@@ -65,7 +67,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
       lines.add(Terminal.table(view.path("comments"), "at", "by", "action", "message"));
     }
     if (view.hasNonNull("why")) {
-      lines.add("Blocked: " + view.path("why").asText());
+      lines.add("Cannot be published yet: " + view.path("why").asText());
     }
     if (view.path("changes").valueStream().anyMatch(change -> change.path("moved").asBoolean())) {
       lines.add(
@@ -178,7 +180,7 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(
       name = "wait",
       description =
-          "Wait until all clients get a request's change. Exits with 3 if it stops before that.")
+          "Wait until all clients get a request's change. Exits with 3 if it halts, is paused or ends unpublished.")
   int await(
       @Parameters(paramLabel = "NUMBER") long number,
       @Option(names = "--timeout", paramLabel = "SECONDS", description = WaitOptions.TIMEOUT)

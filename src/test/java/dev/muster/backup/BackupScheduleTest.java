@@ -3,7 +3,9 @@ package dev.muster.backup;
 import static dev.muster.backup.BackupFixtures.CREATED_AT;
 import static dev.muster.backup.BackupFixtures.STATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.replicated.UnavailableException;
 import java.io.IOException;
@@ -50,6 +52,18 @@ class BackupScheduleTest {
     hasQuorum = true;
     runAt(61, schedule);
     assertEquals(Set.of("n1-20250101T010100Z.backup"), files());
+  }
+
+  @Test
+  void isOutOfDateAfterTwoIntervalsAndARetry() throws IOException {
+    BackupSchedule schedule = open(1);
+    assertFalse(schedule.isUpToDate());
+    runAt(0, schedule);
+    hasQuorum = false;
+    runAt(121, schedule);
+    assertTrue(schedule.isUpToDate());
+    runAt(122, schedule);
+    assertFalse(schedule.isUpToDate());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
@@ -12,6 +13,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -58,6 +61,51 @@ class AdminCommandsTest extends CliFixture {
     assertFalse(doctor().out().contains(item));
   }
 
+  @Test
+  void doctorFailsForMissingProductionStepsOnlyOnRequest() throws IOException {
+    List<String> steps = List.of("voters", "authentication", "https", "member-tls", "backups");
+    Map<String, JsonNode> usual = checks(run(new ByteArrayOutputStream(), "doctor", "--json"));
+    Map<String, JsonNode> strict = checks(exits(3, "doctor", "--production", "--json"));
+    for (String step : steps) {
+      assertEquals("warn", usual.get(step).path("status").asText(), step);
+      assertEquals("fail", strict.get(step).path("status").asText(), step);
+    }
+  }
+
+  @Test
+  void doctorNamesTokensThatExpireSoon() throws IOException {
+    ok("token", "create", namespace + "-soon", "--role", "reader", "--days", "13");
+    ok("token", "create", namespace + "-later", "--role", "reader", "--days", "15");
+    JsonNode check =
+        checks(run(new ByteArrayOutputStream(), "doctor", "--json")).get("token-expiry");
+    assertEquals("warn", check.path("status").asText());
+    assertContains(namespace + "-soon at 2", check.path("advice").asText());
+    assertFalse(check.path("advice").asText().contains(namespace + "-later"));
+  }
+
+  @Test
+  void doctorNamesNamespacesWithItemsButNoDefaultRollout() throws IOException {
+    Predicate<Run> namesIt =
+        run -> run.out().matches("(?s).*rollout +warn[^\n]*" + namespace + "\\b.*");
+    assertFalse(namesIt.test(doctor()));
+    ok("config", "put", "a.txt", file("a.txt", "8"));
+    assertTrue(namesIt.test(doctor()));
+
+    RestAssured.given()
+        .contentType("application/json")
+        .body(Map.of("rollout", Map.of("steps", "10:5m,100")))
+        .put(api(""))
+        .then()
+        .statusCode(200);
+    assertFalse(namesIt.test(doctor()));
+  }
+
+  private static Map<String, JsonNode> checks(Run run) throws IOException {
+    return run.json()
+        .valueStream()
+        .collect(Collectors.toMap(each -> each.path("check").asText(), each -> each));
+  }
+
   private Run doctor() {
     return run(new ByteArrayOutputStream(), "doctor");
   }
@@ -98,7 +146,8 @@ class AdminCommandsTest extends CliFixture {
     ok("request", "comment", "1", "--author", "bob", "-m", "Why two?");
     String shown = ok("request", "show", "1").out();
     for (String expected :
-        List.of("version: 1", "-pool: 1\n+pool: 2", "web", "Why two?", "Blocked: ")) {
+        List.of(
+            "version: 1", "-pool: 1\n+pool: 2", "web", "Why two?", "Cannot be published yet: ")) {
       assertContains(expected, shown);
     }
     exits(1, "request", "approve", "1", "--version", "2", "--author", "bob");

@@ -194,6 +194,6 @@ class CliTest extends CliFixture {
     """);
     assertEquals(
         List.of("fail", "fail", "warn", "warn", "warn", "warn", "fail", "fail", "warn", "fail"),
-        DoctorCommand.diagnose(broken, broken).findValuesAsText("status"));
+        DoctorCommand.diagnose(broken, broken).rows().findValuesAsText("status"));
   }
 }

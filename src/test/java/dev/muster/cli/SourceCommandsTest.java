@@ -235,7 +235,8 @@ class SourceCommandsTest extends CliFixture {
   }
 
   private String doctor() {
-    return run(new ByteArrayOutputStream(), "doctor").out();
+    String all = run(new ByteArrayOutputStream(), "doctor").out();
+    return all.lines().filter(line -> line.startsWith("sources ")).findFirst().orElseThrow();
   }
 
   private String cart() {

@@ -111,7 +111,8 @@ public class ClusterService {
       @Nullable Long diskBytes,
       @Nullable Long diskFreeBytes,
       @Nullable NodeDigest digest,
-      @Nullable List<String> missingMasterKeys) {}
+      @Nullable List<String> missingMasterKeys,
+      @Nullable List<String> productionGaps) {}
 
   public record ClusterNodeList(List<ClusterNode> nodes, Set<String> silentNodes) {}
 
@@ -222,6 +223,7 @@ public class ClusterService {
         disk == null ? null : disk.bytes(),
         disk == null ? null : disk.freeBytes(),
         digest == null ? null : new NodeDigest(digest.applied(), digest.sha256()),
-        node.missingMasterKeys().isEmpty() ? null : node.missingMasterKeys());
+        node.missingMasterKeys().isEmpty() ? null : node.missingMasterKeys(),
+        node.productionGaps());
   }
 }

@@ -344,6 +344,7 @@ class RaftStoreTest {
             new ClusterNodes.ProcessInfo("1.0", 0),
             CompletableFuture::new,
             CompletableFuture::new,
+            List::of,
             Runnable::run);
     clusterNodes.listen();
     return clusterNodes;

@@ -11,7 +11,6 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
@@ -109,11 +108,8 @@ final class TlsCredentials {
     return context;
   }
 
-  /** Returns whether less than a tenth of the validity period remains, so renewal is overdue. */
   boolean expiresSoon(Instant now) {
-    Instant end = certificate.getNotAfter().toInstant();
-    Duration validity = Duration.between(certificate.getNotBefore().toInstant(), end);
-    return now.isAfter(end.minus(validity.dividedBy(10)));
+    return Certificates.expiresSoon(certificate, now);
   }
 
   @Override

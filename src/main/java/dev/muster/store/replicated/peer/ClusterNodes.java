@@ -30,6 +30,7 @@ public final class ClusterNodes {
   private final ProcessInfo process;
   private final Supplier<CompletableFuture<NodeReport.Digest>> digests;
   private final Supplier<CompletableFuture<List<String>>> missingMasterKeys;
+  private final Supplier<List<String>> productionGaps;
   private final Executor executor;
 
   public record ProcessInfo(String version, long startedMillis) {}
@@ -38,7 +39,7 @@ public final class ClusterNodes {
    * Creates the collector.
    *
    * @param digests supplies the digest of this node's current state, or of a later one
-   * @param executor runs the disk usage query, which may block
+   * @param executor runs the disk usage query and {@code productionGaps}, which may block
    */
   public ClusterNodes(
       ReplicatedStore store,
@@ -46,6 +47,7 @@ public final class ClusterNodes {
       ProcessInfo process,
       Supplier<CompletableFuture<NodeReport.Digest>> digests,
       Supplier<CompletableFuture<List<String>>> missingMasterKeys,
+      Supplier<List<String>> productionGaps,
       Executor executor) {
     this.store = store;
     this.peers = peers;
@@ -53,6 +55,7 @@ public final class ClusterNodes {
     this.process = process;
     this.digests = digests;
     this.missingMasterKeys = missingMasterKeys;
+    this.productionGaps = productionGaps;
     this.executor = executor;
   }
 
@@ -64,7 +67,7 @@ public final class ClusterNodes {
   private CompletableFuture<byte[]> respond(byte[] request) {
     boolean withDigest = PeerCodec.read(VERSION, request, in -> in.readBoolean());
     CompletableFuture<NodeReport> report =
-        CompletableFuture.supplyAsync(this::localReport, executor);
+        CompletableFuture.supplyAsync(() -> localReport(withDigest), executor);
     return (withDigest ? report.thenCompose(this::withDigestAndMissingKeys) : report)
         .thenApply(result -> PeerCodec.write(VERSION, result::write));
   }
@@ -73,7 +76,7 @@ public final class ClusterNodes {
     return digests.get().thenCombine(missingMasterKeys.get(), report::with);
   }
 
-  private NodeReport localReport() {
+  private NodeReport localReport(boolean withGaps) {
     ClusterStatus status = store.status();
     return new NodeReport(
         process.version,
@@ -85,7 +88,8 @@ public final class ClusterNodes {
         status.snapshotBytes(),
         store.disk(),
         null,
-        List.of());
+        List.of(),
+        withGaps ? productionGaps.get() : null);
   }
 
   /**

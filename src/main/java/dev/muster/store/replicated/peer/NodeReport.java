@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param digest null unless it was requested
  * @param missingMasterKeys ids of keys that secrets need and the node cannot use; checked only with
  *     the digest
+ * @param productionGaps what the node lacks for production; null without the digest, and from older
+ *     nodes
  */
 public record NodeReport(
     String version,
@@ -27,7 +29,8 @@ public record NodeReport(
     long snapshotBytes,
     @Nullable DiskUsage disk,
     @Nullable Digest digest,
-    List<String> missingMasterKeys) {
+    List<String> missingMasterKeys,
+    @Nullable List<String> productionGaps) {
 
   /**
    * The hexadecimal SHA-256 of a state, which is equal on all nodes at the same log position.
@@ -47,7 +50,8 @@ public record NodeReport(
         snapshotBytes,
         disk,
         newDigest,
-        missingKeys);
+        missingKeys,
+        productionGaps);
   }
 
   void write(DataOutputStream out) throws IOException {
@@ -69,6 +73,9 @@ public record NodeReport(
       out.writeUTF(digest.sha256);
     }
     out.writeUTF(String.join(",", missingMasterKeys));
+    if (productionGaps != null) {
+      out.writeUTF(String.join(",", productionGaps));
+    }
   }
 
   static NodeReport read(DataInputStream in) throws IOException {
@@ -82,12 +89,13 @@ public record NodeReport(
         in.readLong(),
         in.readBoolean() ? new DiskUsage(in.readLong(), in.readLong()) : null,
         in.readBoolean() ? new Digest(in.readLong(), in.readUTF()) : null,
-        readKeyIds(in));
+        // Older nodes end their report before one of these fields.
+        in.available() > 0 ? readNames(in) : List.of(),
+        in.available() > 0 ? readNames(in) : null);
   }
 
-  /** Older nodes do not send this field. */
-  private static List<String> readKeyIds(DataInputStream in) throws IOException {
-    String ids = in.available() > 0 ? in.readUTF() : "";
-    return ids.isEmpty() ? List.of() : List.of(ids.split(","));
+  private static List<String> readNames(DataInputStream in) throws IOException {
+    String names = in.readUTF();
+    return names.isEmpty() ? List.of() : List.of(names.split(","));
   }
 }

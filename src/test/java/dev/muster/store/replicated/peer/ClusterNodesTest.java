@@ -52,6 +52,7 @@ class ClusterNodesTest {
             () ->
                 CompletableFuture.completedFuture(new Digest(nodeStore.local().applied(), version)),
             () -> CompletableFuture.completedFuture(List.of("a", "b")),
+            () -> List.of("https"),
             Runnable::run);
     node.listen();
     return node;
@@ -83,12 +84,18 @@ class ClusterNodesTest {
   }
 
   @Test
+  void productionGapsComeWithTheDigest() throws Exception {
+    assertEquals(List.of("https"), reportOf(collect(true), "n2").productionGaps());
+  }
+
+  @Test
   void collectsReportFromEachNode() throws Exception {
     ClusterReport reports = collect(false);
     assertEquals(Set.of("local", "n2"), reports.byNode().keySet());
     assertEquals(Set.of(), reports.unresponsive());
     assertEquals(
-        new NodeReport("1.9", 7, true, 1, 1, 0, 0, new DiskUsage(1_000, 400), null, List.of()),
+        new NodeReport(
+            "1.9", 7, true, 1, 1, 0, 0, new DiskUsage(1_000, 400), null, List.of(), null),
         reportOf(reports, "n2"));
     assertEquals(0, reports.lag(reportOf(reports, "local")));
     assertEquals(2, reports.lag(reportOf(reports, "n2")));

@@ -1,0 +1,80 @@
+package dev.muster.boot;
+
+import io.smallrye.config.ConfigSourceContext;
+import io.smallrye.config.ConfigSourceFactory;
+import io.smallrye.config.PropertiesConfigSource;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+
+/**
+ * Derives the settings for certificates and keys from the files in {@code muster.credentials.dir}.
+ * A setting that the operator has made takes precedence.
+ */
+public final class CredentialsDirectory implements ConfigSourceFactory {
+  private static final String SETTING = "muster.credentials.dir";
+
+  /** Below all sources of the operator's settings, and above the defaults. */
+  private static final int ORDINAL = 50;
+
+  private static final String HTTPS_CERTIFICATE = "quarkus.tls.key-store.pem.muster.cert";
+
+  /**
+   * Each group maps file names to settings. One file activates its whole group, so that the error
+   * about a missing key or CA names the file.
+   */
+  private static final List<Map<String, String>> GROUPS =
+      List.of(
+          Map.of(
+              "member.crt", "muster.cluster.tls.certificate",
+              "member.key", "muster.cluster.tls.key",
+              "member-ca.crt", "muster.cluster.tls.ca"),
+          Map.of(
+              "https.crt", HTTPS_CERTIFICATE, "https.key", "quarkus.tls.key-store.pem.muster.key"),
+          Map.of("master.keys", "muster.secrets.key-file"),
+          Map.of("first-token", "muster.access.first-token-file"));
+
+  @Override
+  public Iterable<ConfigSource> getConfigSources(ConfigSourceContext context) {
+    String directory = context.getValue(SETTING).getValue();
+    return directory == null || directory.isEmpty()
+        ? List.of()
+        : List.of(new PropertiesConfigSource(settings(Path.of(directory)), SETTING, ORDINAL));
+  }
+
+  /** Returns the settings for the files that exist. */
+  static Map<String, String> settings(Path directory) {
+    Map<String, String> settings = new HashMap<>();
+    for (Map<String, String> group : GROUPS) {
+      if (group.keySet().stream()
+          .anyMatch(file -> Files.exists(directory.resolve(file), LinkOption.NOFOLLOW_LINKS))) {
+        group.forEach((file, setting) -> settings.put(setting, directory.resolve(file).toString()));
+      }
+    }
+    if (settings.containsKey(HTTPS_CERTIFICATE)) {
+      settings.put("quarkus.http.insecure-requests", "disabled");
+      settings.put("quarkus.tls.reload-period", "1h");
+    }
+    return settings;
+  }
+
+  /**
+   * Checks that the directory supplies something.
+   *
+   * @throws CannotStartException if it is missing or unreadable, or has none of the files
+   */
+  static void check(Path directory) {
+    if (settings(directory).isEmpty()) {
+      throw StartFailures.invalidConfiguration(
+          "%s=%s must be a directory that this user can read, with at least one of the files %s."
+              .formatted(
+                  SETTING,
+                  directory,
+                  GROUPS.stream().flatMap(group -> group.keySet().stream()).sorted().toList()));
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package dev.muster.boot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.SmallRyeConfig;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CredentialsDirectoryTest {
+  @TempDir Path directory;
+
+  @Test
+  void filesSupplySettingsUnlessTheOperatorHasMadeThem() throws IOException {
+    for (String file : List.of("https.crt", "https.key", "master.keys")) {
+      Files.createFile(directory.resolve(file));
+    }
+    Map<String, String> environment =
+        Map.of("MUSTER_CREDENTIALS_DIR", directory.toString(), "MUSTER_SECRETS_KEY_FILE", "own");
+    SmallRyeConfig config =
+        new SmallRyeConfigBuilder()
+            .withSources(new EnvConfigSource(environment, EnvConfigSource.ORDINAL))
+            .withSources(new CredentialsDirectory())
+            .build();
+
+    assertEquals(
+        directory.resolve("https.key"),
+        config.getValue("quarkus.tls.key-store.pem.muster.key", Path.class));
+    assertEquals("disabled", config.getValue("quarkus.http.insecure-requests", String.class));
+    assertEquals("own", config.getValue("muster.secrets.key-file", String.class));
+    assertNull(config.getConfigValue("muster.access.first-token-file").getValue());
+    assertNull(config.getConfigValue("muster.cluster.tls.ca").getValue());
+  }
+
+  @Test
+  void oneFileActivatesItsGroup() throws IOException {
+    Files.createFile(directory.resolve("member.crt"));
+    assertEquals(
+        directory.resolve("member-ca.crt").toString(),
+        CredentialsDirectory.settings(directory).get("muster.cluster.tls.ca"));
+  }
+
+  @Test
+  void aMissingOrEmptyDirectoryStopsTheNode() {
+    for (Path useless : List.of(directory, directory.resolve("missing"))) {
+      var failure =
+          assertThrows(CannotStartException.class, () -> CredentialsDirectory.check(useless));
+      assertTrue(failure.getMessage().contains("muster.credentials.dir=" + useless));
+    }
+  }
+
+  /** {@code ProductionIT} runs the page's commands, but only before a release. */
+  @Test
+  void theProductionPageNamesOnlyExistingSettings() throws IOException {
+    Map<String, String> variables =
+        Pattern.compile("MUSTER_\\w+")
+            .matcher(Files.readString(Path.of("docs/operations/production.md")))
+            .results()
+            .collect(Collectors.toMap(found -> found.group(), found -> "", (first, same) -> first));
+    assertTrue(variables.containsKey("MUSTER_CREDENTIALS_DIR"));
+    assertEquals(List.of(), UnknownVariables.find(variables));
+  }
+}
