@@ -34,7 +34,7 @@ BridgeConfigBody, ConfigSettings:
   intervalSeconds: How often the leader reads the keys; 2 by default
   rollout: The canary that delivers each change of another region; without it, all clients get a change at once
   labels: Whether to follow another region's Spring labels, which needs `admin` on `/namespaces`; by default if the caller has that
-  access: Whether to follow its roles, token hashes and credentials. Storing, changing or promoting such a bridge needs `admin` on `/access`
+  access: Whether to follow its roles, token hashes and credentials. Storing, changing or cutting over such a bridge needs `admin` on `/access`
 
 BridgeProgress:
   state: "The state of the instances: `starting`, `synced`, `incomplete` (there are problems), `failing`, `paused` or `deleting`"
@@ -49,7 +49,7 @@ BridgeProgress:
   cleanup: The registries from which the bridge still has to remove its copies
   config: The result of following the configuration; absent if it is not followed
   lagMillis: Every configuration change that the followed region acknowledged longer ago than this has been published here; absent if no region is followed, or the bridge has never been complete
-  oldPrimary: The region that the bridge followed until its promotion; absent otherwise
+  oldPrimary: The region that the bridge followed until its cut-over; absent otherwise
 
 BridgeProblem:
   service: The instance's service
@@ -69,7 +69,7 @@ FollowStatus:
   problemCount: The number of keys that are not followed
   problems: The first 50 of those keys; empty without `read` on all items
   request: The change request with the pending changes
-  error: Why the sync has failed or is blocked
+  error: Why the sync has failed or is waiting
 
 KeyProblem, KeyChange:
   item: The item's name
@@ -126,7 +126,7 @@ NamespaceSetup:
   access: The roles and tokens that reach the namespace; absent without consent
   namespaces: The cluster's namespaces that have items, as far as the caller may know them
   gaps: What is left out
-  succession: The promotions that concern the namespace
+  succession: The cut-overs that concern the namespace
 
 SourceCopy:
   progress: The source's settings, status and unpublished changes, in an internal form
@@ -158,7 +158,7 @@ SetupWebhook:
 SetupAccess:
   roles: The roles that have grants in the namespace
   tokens: The tokens that have one of those roles
-  revoked: The tokens that came with the namespace's promotion, and have been deleted since
+  revoked: The tokens that came with the namespace's cut-over, and have been deleted since
   administrators: The names of the tokens that administer the cluster, which are not followed
 
 SetupRole:
@@ -174,17 +174,17 @@ SetupToken:
   expiresMillis: When it expires; absent if it does not
 
 Succession:
-  promotion: The id of the promotion that made the namespace the primary, or empty
+  promotion: The id of the cut-over that made the namespace the primary, or empty
   promotedFrom: Identifies the namespace that it followed until then, or is empty
-  knownPromotion: The id of the last promotion of a standby that it has learned of, or empty
+  knownPromotion: The id of the last cut-over of a standby that it has learned of, or empty
   following: Whether it is a standby itself
-  maySupersede: Whether the caller may announce a promotion
+  maySupersede: Whether the caller may announce a cut-over
 
 Succession, RegionStatus:
-  superseded: Whether the namespace refuses changes, because its standby was promoted
+  superseded: Whether the namespace refuses changes, because its standby has become the primary
 
 PromotionNotice:
-  promotion: The id of the promotion
+  promotion: The id of the cut-over
 
 FailoverCheck:
   ready: Whether there are no gaps

@@ -83,7 +83,7 @@ HistorySummary, RecentChange, ReleaseSummary:
   message: The reason given by the author; may be empty
 
 RecentChange, ReleaseSummary:
-  origin: The number of the release that a rollback restored; absent for other actions
+  origin: The number of the release that a rollback returned to; absent for other actions
   contentType: The media type of the release's content
   size: The size of the release's content in bytes
 
@@ -364,7 +364,7 @@ TimelineChange:
   revision: The revision that published or aborted the change, or that started its running canary
   at: When that happened
   origin: One of `direct`, `request`, `import`, `promotion`, `git`, `region` and `bridge`; `unknown` if an older version published it
-  rollback: Whether it restores earlier releases
+  rollback: Whether it returns to earlier releases
   outcome: One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `partly-rolled-back` and `rolled-back`
   untried: Whether it was published although an affected application had not tried its canary
   why: Why its canary halted or paused

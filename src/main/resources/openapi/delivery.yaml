@@ -66,7 +66,7 @@ RequestSummary, RequestWritten:
 
 RequestSummary:
   state: One of `open`, `scheduled`, `published`, `rejected` and `withdrawn`
-  outcome: "What became of the published request: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (promoted before every affected application had received it), `aborted` or `rolled-back`; absent without a rollout or rollback"
+  outcome: "What became of the published request: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (published before every affected application had received it), `aborted` or `rolled-back`; absent without a rollout or rollback"
   version: The version to pass when approving or rejecting; an edit or a rebase increases it
   makers: The identities that created or edited the request, which cannot review it
   author: The request's author; may be empty
@@ -135,7 +135,7 @@ ChangeProgress:
   number: The change request's number in its namespace
   state: The request's state or, once it has started a rollout, one of `running`, `paused`, `halted`, `aborted` and `published`
   untried: Whether the change has or had a canary that no process, or no process of an application that it affects, has used
-  untriedApplications: Those applications, during the rollout and for a week after its automatic promotion
+  untriedApplications: Those applications, during the rollout and for a week after its automatic publication
   bakeEnds: Until when the published change is rolled back if it fails (RFC 3339); absent without a bake time
   rollout: The rollout, as one of its items shows it; absent before it starts and after it ends
   applications: The affected applications, while there is a rollout

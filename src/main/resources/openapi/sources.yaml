@@ -59,7 +59,7 @@ UnpublishedChange:
 
 GitSource:
   followed: The full id of the commit that the parameter `commit` names, once a sync has found it
-  changes: The first 200 changes that clients do not get, because they are under way, held up or stopped
+  changes: The first 200 changes that clients do not get, because they are under way, waiting or halted
   servedLabels: The branches and tags that have a namespace because of `labels`
   owner: The namespace whose source has created this one for a label; absent otherwise
   hasWebhookSecret: Whether a secret for push webhooks is stored
@@ -67,7 +67,7 @@ GitSource:
   commit: The last commit that reached all clients, from any of the repositories; absent before the first one
   proposed: A later commit that is in review, is being rolled out or was rejected
   request: The number of the change request of `proposed`
-  error: Why the last sync failed or is blocked; absent if it succeeded
+  error: Why the last sync failed or is waiting; absent if it succeeded
   warnings: The files of the last applied commit that were skipped or do not parse, and the labels that are not served or lack their newest commit; at most 20 of each
   driftCount: The number of items whose content differs from `commit`
   drift: The first 200 of those items, by name

@@ -267,7 +267,7 @@ final class BridgeClient {
 
   private static void addOldPrimary(List<String> lines, JsonNode primary) {
     lines.add(
-        "Configuration: this region was promoted. The old primary "
+        "Configuration: this region has become the primary. The old primary "
             + switch (primary.path("state").asText()) {
               case "superseded" -> "refuses changes.";
               case "following" -> "is a standby.";

@@ -53,7 +53,7 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
       description = {
         "Sync the configuration a last time, and stop following it.",
         "The items stay, and instances are still copied.",
-        "For another region, this promotes the standby and prints what may be lost."
+        "For another region, this makes the standby the primary, and prints what may be lost."
       })
   int cutOver(
       @Parameters(paramLabel = "NAME") String name,
@@ -65,7 +65,7 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
       @Option(
               names = "--dry-run",
               description =
-                  "Only list what a promotion would lack. Exits with 3 unless that is nothing.")
+                  "Only list what a failover would lack. Exits with 3 unless that is nothing.")
           boolean dryRun,
       @Option(
               names = "--all",
@@ -103,11 +103,12 @@ record BridgeCommands(ConnectionOptions connection, Terminal terminal) {
 
   @Command(
       name = "resume-writes",
-      description = "Accept changes in this region again, although its standby was promoted.")
+      description =
+          "Accept changes in this region again, although its standby has become the primary.")
   void resumeWrites() throws IOException {
     terminal.result(
         connection.open().json(connection.request("DELETE", "region", "superseded")),
-        "This region accepts changes again. The promoted region does not follow them.");
+        "This region accepts changes again. The new primary does not follow them.");
   }
 
   @Command(description = "Delete a bridge and its copies of instances on both sides. Items stay.")

@@ -10,7 +10,7 @@ final class CheckOptions {
   @Option(names = "--failures", description = "Tolerate this many failed canaries.")
   @Nullable Integer failures;
 
-  @Option(names = "--service", description = "The service of clients that name no application.")
+  @Option(names = "--service", description = "The application of processes that name none.")
   @Nullable String service;
 
   @Option(

@@ -47,10 +47,10 @@ record ClusterCommand(ConnectionOptions connection, Terminal terminal)
 
   @Command(description = "Make a learner that has caught up a voter.")
   void promote(@Parameters(paramLabel = "NAME") String name) throws IOException {
-    send(member("POST", name).appendPath("promote"), "Promoted %s.");
+    send(member("POST", name).appendPath("promote"), "%s is now a voter.");
   }
 
-  @Command(description = "Promote a learner and remove the voter that it replaces.")
+  @Command(description = "Make a learner a voter, and remove the voter that it replaces.")
   void replace(
       @Parameters(paramLabel = "VOTER") String voter,
       @Parameters(paramLabel = "LEARNER") String learner)

@@ -131,7 +131,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
         Terminal.table(releases, "release", "revision", "at", "action", "author", "message"));
   }
 
-  @Command(description = "Publish an earlier release again.")
+  @Command(description = "Roll an item back to an earlier release.")
   int rollback(
       @Parameters(paramLabel = "ITEM") String item,
       @Parameters(paramLabel = "RELEASE") long release,

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "drain",
-    description = "Take an instance out of traffic and wait for its subscribers.")
+    description = "Take an instance out of traffic and wait until its clients have confirmed that.")
 final class DrainCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "SERVICE")
   String service = "";
@@ -57,7 +57,7 @@ final class DrainCommand implements Callable<Integer> {
     terminal.result(
         status,
         status.path("draining").asBoolean()
-            ? "%s is still draining. Nodes that have not confirmed: %s. Subscribers:%n%s"
+            ? "%s is still draining. Nodes that have not confirmed: %s. Clients:%n%s"
                 .formatted(
                     instance,
                     status.path("silentNodes"),

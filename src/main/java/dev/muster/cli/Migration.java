@@ -104,7 +104,7 @@ final class Migration {
       paragraphs.add("The configuration is not followed, so it was not compared.");
     }
     stepsAfterMove.add(
-        "Check each move on the dashboard's Migration page. To go back, restore the old address.");
+        "Check each move on the dashboard's Migration page. To roll back, set the old address again.");
     if (spec.hasNonNull("config")) {
       stepsAfterMove.add(
           "Keep editing the configuration on the old server. When its last reader has moved: "
@@ -299,7 +299,7 @@ final class Migration {
       compare(planner);
     }
     stepsAfterMove.add(
-        "Until all have moved, both servers need each change. To go back, restore the address.");
+        "Until all have moved, both servers need each change. To roll back, set the old address again.");
   }
 
   private boolean hasNamespace() throws IOException {

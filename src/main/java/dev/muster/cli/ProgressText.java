@@ -55,7 +55,7 @@ final class ProgressText {
                       .formatted(rollout.path("next"), rollout.path("nextAt").asText())
                   : rollout.hasNonNull("next") ? "" : " No automatic step follows.");
       case "paused" ->
-          "is paused at %s%%. Canary clients keep the change.".formatted(rollout.path("percent"));
+          "is paused at %s%%. Its canaries keep the change.".formatted(rollout.path("percent"));
       case "halted" -> "has halted. All clients get the published configuration again.";
       case "published" ->
           "is published"
@@ -114,6 +114,6 @@ final class ProgressText {
             .filter(count -> clients.path(count.getKey()).asInt() > 0)
             .map(count -> clients.path(count.getKey()) + " " + count.getValue())
             .collect(Collectors.joining(", "));
-    return counts.isEmpty() ? "no client has tried the canary" : counts;
+    return counts.isEmpty() ? "no process has tried the canary" : counts;
   }
 }

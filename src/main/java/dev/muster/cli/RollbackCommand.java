@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "rollback",
     description = {
-      "Go back to a point in the timeline, which 'muster changes' shows.",
+      "Roll back to a point in the timeline, which 'muster changes' shows.",
       "The rollback is complete or refused, and aborts the rollouts of the same applications."
     })
 final class RollbackCommand implements Callable<Integer> {

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "rollout",
-    description = "Give new content to some clients first.",
+    description = "Give new content to some processes first, as a canary.",
     footer = "%nA command on an item of a change request acts on all of the request's items.")
 record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
   /** The clients that get the canary, and when the rollout halts. */
@@ -108,7 +108,7 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
     send(targeting.applyTo(request("POST", item, attribution)), "Updated", item);
   }
 
-  @Command(description = "Take no further steps. Canary clients keep the new content.")
+  @Command(description = "Take no further steps. The canaries keep the new content.")
   void pause(@Parameters(paramLabel = "ITEM") String item, @Mixin AttributionOptions attribution)
       throws IOException {
     send(request("POST", item, attribution).param("state", "paused"), "Paused", item);
@@ -133,7 +133,7 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "Publish the canary to all clients now.")
   void promote(@Parameters(paramLabel = "ITEM") String item, @Mixin AttributionOptions attribution)
       throws IOException {
-    send(request("POST", item, attribution).param("promote", true), "Promoted", item);
+    send(request("POST", item, attribution).param("promote", true), "Published", item);
   }
 
   @Command(description = "Discard the canary.")

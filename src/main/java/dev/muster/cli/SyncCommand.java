@@ -34,7 +34,7 @@ final class SyncCommand implements Callable<Integer> {
   @Parameters(
       index = "1..*",
       paramLabel = "COMMAND",
-      description = "The reload command. If it fails, the previous files are restored.")
+      description = "The reload command. If it fails, the files are rolled back.")
   List<String> command = new ArrayList<>();
 
   @Option(
@@ -268,7 +268,7 @@ final class SyncCommand implements Callable<Integer> {
       terminal.note(failure);
     } else {
       files.write(previous);
-      terminal.note(failure + " Restored the previous files.");
+      terminal.note(failure + " Rolled the files back.");
     }
     return failure;
   }

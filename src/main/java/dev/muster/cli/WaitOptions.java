@@ -10,7 +10,8 @@ final class WaitOptions {
 
   @Option(
       names = "--wait",
-      description = "Wait until all clients get the change. Exits with 3 if it stops before that.")
+      description =
+          "Wait until all clients get the change. Exits with 3 if it halts, is paused or ends unpublished.")
   boolean isWaiting;
 
   @Option(names = "--timeout", paramLabel = "SECONDS", description = "Implies --wait. " + TIMEOUT)

@@ -125,7 +125,7 @@ record FailureReport(Source source, Throwable cause, Failure failure, boolean is
     return "Git sync of %s %s: %s"
         .formatted(
             commit == null ? source.settings().ref() : "commit " + commit.id(),
-            failure.blocked() ? "is blocked" : "failed",
+            failure.blocked() ? "is waiting" : "failed",
             failure.message());
   }
 }

@@ -213,7 +213,7 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
           leading.request() == 0 ? "" : " See change request " + leading.request() + ".";
       throw new MusterException(
           ErrorCode.SYNC_FAILED,
-          (withItems ? leading.reason() : "A change was stopped, and stays unpublished.")
+          (withItems ? leading.reason() : "A change has halted, and stays unpublished.")
               + REMEDY
               + request);
     }

@@ -112,7 +112,7 @@ public record FailoverGaps(State state, Bridge bridge) {
     for (ChangeRule.Freeze freeze : ChangeRule.of(settings.other()).freezes()) {
       if (freeze.fromMillis() <= nowMillis && nowMillis < freeze.untilMillis()) {
         String detail =
-            "The primary's freeze until %s applies here after the promotion: %s"
+            "The primary's freeze until %s applies here after the cut-over: %s"
                 .formatted(Instant.ofEpochMilli(freeze.untilMillis()), freeze.reason());
         gaps.add(new FailoverGap(FailoverGap.SETTINGS, "", DisplayText.oneLine(detail, 500)));
       }

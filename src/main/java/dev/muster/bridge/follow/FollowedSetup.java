@@ -169,7 +169,7 @@ final class FollowedSetup {
             new FailoverGap(
                 FailoverGap.OLD_PRIMARY,
                 "",
-                "It would keep accepting writes. To tell it of the promotion, the bridge's token"
+                "It would keep accepting writes. To tell it of the cut-over, the bridge's token"
                     + " needs 'admin' on /standby."));
       }
     }

@@ -72,7 +72,7 @@ public final class ItemEdits {
                         current.name(),
                         release == null
                             ? "does not exist or is no longer retained"
-                            : "is a deletion and has no content to restore"),
+                            : "is a deletion and has no content to roll back to"),
                 number)
             .toException();
       }

@@ -200,7 +200,7 @@ public class RolloutWriter {
     if (approvals > 0 && rollout.plan().approvals() > 0) {
       throw new Rejected(
               ErrorCode.REVIEW_NEEDED,
-              "An approved rollout cannot be promoted early. Wait for its remaining steps, or abort"
+              "An approved rollout cannot be published early. Wait for its remaining steps, or abort"
                   + " it and open another change request.",
               Map.of("approvals", approvals))
           .toException();

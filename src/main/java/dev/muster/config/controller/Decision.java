@@ -165,7 +165,7 @@ sealed interface Decision {
             .toList();
     String reason =
         first.cause() == Cause.REJECTED
-            ? "%d client(s) %s. %s%s: %s"
+            ? "%d process(es) %s. %s%s: %s"
                 .formatted(
                     names.size(),
                     first.cause().text,

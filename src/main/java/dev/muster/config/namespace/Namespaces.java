@@ -298,7 +298,7 @@ public class Namespaces {
     if (!force && restorable > 0) {
       throw notEmpty(
           restorable,
-          "Namespace '%s' has deleted items that can still be restored. Use ?force=true to delete their history too."
+          "Namespace '%s' has deleted items that a rollback can still bring back. Use ?force=true to delete their history too."
               .formatted(name));
     }
     long coordinationObjects = countCoordinationObjects(state.tree().find(coordination(name)));

@@ -217,7 +217,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
       return List.of(
           new Rejected(
               ErrorCode.FROZEN,
-              ("Namespace '%s' refuses changes, because its standby in another region was promoted."
+              ("Namespace '%s' refuses changes, because its standby in another region has become the primary."
                       + " Write there, or run 'muster bridge resume-writes' here.")
                   .formatted(namespace)));
     }

@@ -231,7 +231,7 @@ public final class Rollouts {
         ? null
         : new Rejected(
             ErrorCode.ROLLOUT_UNDER_WAY,
-            "A rollout of '" + item + "' is in progress. Promote or abort it first.");
+            "A rollout of '" + item + "' is in progress. Publish or abort that rollout first.");
   }
 
   /** Returns a guard that the rollout is unchanged or, for null, that the item still has none. */

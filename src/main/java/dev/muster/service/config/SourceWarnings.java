@@ -27,7 +27,7 @@ public final class SourceWarnings {
     return List.of(
         isRollback
             ? "This namespace follows Git. The rollback stays until a commit changes one of its files, and"
-                + " holds back commits that affect the same applications. Revert the change in Git too."
+                + " commits to the same applications wait until then. Revert the change in Git too."
             : "This namespace follows Git. An edit of one of its files stays, as drift, until a commit changes"
                 + " that file. Make the change in Git too.");
   }

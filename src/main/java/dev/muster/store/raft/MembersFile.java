@@ -73,7 +73,7 @@ final class MembersFile {
     if (!matches) {
       throw new IllegalStateException(
           ("muster.cluster.members lists %s, but the data in %s belongs to a cluster of %s."
-                  + " Restore the previous list. To grow the cluster, keep its members in the list,"
+                  + " Set the previous list again. To grow the cluster, keep its members in the list,"
                   + " set muster.cluster.join=true and add the new nodes through the membership API.")
               .formatted(
                   String.join(",", config.members()),

@@ -147,18 +147,19 @@ class ConfigEventsTest {
     var rollouts = new RolloutWriter(store);
     var any = new Precondition.None();
     rollouts.put("shop", "web/a", new Content("text/plain", Bytes.EMPTY), plan, 0, ANN, any).join();
-    String reason = "1 client(s) failed to apply the new content. pod-1: bad password 'hunter2'";
+    String reason = "1 process(es) failed to apply the new content. pod-1: bad password 'hunter2'";
     for (int i = 0; i < 2; i++) {
       rollouts
           .updatePlan("shop", "web/a", before -> plan.withStatus(RolloutStatus.HALTED, reason), any)
           .join();
     }
     assertEquals(
-        List.of("The rollout of web/a halted at 10%: 1 client(s) failed to apply the new content."),
+        List.of(
+            "The rollout of web/a halted at 10%: 1 process(es) failed to apply the new content."),
         summaries());
     assertEquals(
         """
-        {"item":"web/a","percent":10,"reason":"1 client(s) failed to apply the new content."}""",
+        {"item":"web/a","percent":10,"reason":"1 process(es) failed to apply the new content."}""",
         fixture.outbox("a").next().data().utf8());
   }
 

@@ -53,7 +53,7 @@ public class MembershipResource {
   @Performs(Action.CLUSTER_PROMOTE)
   public Uni<Versioned<ChangedMember>> promote(
       @RestPath String name,
-      @Parameter(description = "A voter to remove after the promotion") @RestQuery
+      @Parameter(description = "A voter to remove once the learner has become one") @RestQuery
           @Nullable String replace) {
     return membership.promote(call(), name, replace);
   }

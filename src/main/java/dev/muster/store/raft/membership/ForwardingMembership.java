@@ -59,7 +59,7 @@ public final class ForwardingMembership implements ClusterMembership {
       case VOTER ->
           CompletableFuture.failedFuture(
               new MembershipException(
-                  Reason.INVALID, "Add the member as a learner, then promote it."));
+                  Reason.INVALID, "Add the member as a learner, then make it a voter."));
     };
   }
 
@@ -90,7 +90,7 @@ public final class ForwardingMembership implements ClusterMembership {
               }
               throw new UnavailableException(
                   Outcome.UNKNOWN,
-                  "%s was promoted, but %s may still be a voter. Repeat the request. The removal failed with: %s"
+                  "%s is now a voter, but %s may still be a voter. Repeat the request. The removal failed with: %s"
                       .formatted(learner, voter, unwrap(failure).getMessage()));
             });
   }

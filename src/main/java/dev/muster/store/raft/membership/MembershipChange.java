@@ -110,7 +110,7 @@ public record MembershipChange(ChangeType kind, String name, String argument) {
     require(
         member.role() == Role.LEARNER,
         Reason.WRONG_ROLE,
-        name + " is a replica. Only learners can be promoted.");
+        name + " is a replica. Only learners can become voters.");
     require(
         current.voters().size() < votersMax,
         Reason.TOO_MANY_MEMBERS,
@@ -191,7 +191,7 @@ public record MembershipChange(ChangeType kind, String name, String argument) {
     require(
         current.voters().size() > 1,
         Reason.LAST_VOTER,
-        "The cluster has only one voter. Add and promote another member first.");
+        "The cluster has only one voter. Add another voter first.");
   }
 
   private static void requireHealthy(String name, MemberHealth health) {

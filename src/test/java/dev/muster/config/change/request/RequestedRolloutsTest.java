@@ -178,7 +178,7 @@ class RequestedRolloutsTest {
             .promote("n", "x", ANN, NONE, CanaryProgress.trialCheck(new RegisteredInstances()))
             .join();
     assertRejected(ErrorCode.REVIEW_NEEDED, promotion);
-    assertTrue(((WriteResult.Rejected) promotion).detail().contains("cannot be promoted early"));
+    assertTrue(((WriteResult.Rejected) promotion).detail().contains("cannot be published early"));
     assertEquals(5, plan().audience().percent());
   }
 

@@ -69,7 +69,7 @@ public class HistoryResource {
   @Path("/{item:.+}")
   @Operation(
       operationId = "rollBackConfig",
-      summary = "Publish an earlier release again, or restore a deleted item")
+      summary = "Roll an item back to an earlier release, even if it was deleted")
   @Performs(Action.CONFIG_RESTORE)
   @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH, ApiHeader.IF_ABSENT})
   @Statuses({201, 422})

@@ -42,7 +42,7 @@ public class RollbackResource {
       operationId = "rollBackChange",
       summary = "Go back to a point, or roll back one revision, or preview that",
       description =
-          "Restores the items in one transaction, deletes those that did not exist, and aborts the rollouts of"
+          "Rolls the items back in one transaction, deletes those that did not exist, and aborts the rollouts of"
               + " their applications. It is complete or refused. Requires `read` and `publish` permission on each of these items.")
   @Performs(
       value = Action.CONFIG_RESTORE,

@@ -42,7 +42,7 @@ public record RolloutParams(
     @Parameter(description = "Comma-separated addresses or ranges, for example `10.1.0.0/16`")
         @RestQuery
         @Nullable String addresses,
-    @Parameter(description = "Percentages with durations, such as `5:10m,25:1h,100`. 100 promotes")
+    @Parameter(description = "Percentages with durations, such as `5:10m,25:1h,100`. 100 publishes")
         @RestQuery
         @Nullable String steps,
     @Parameter(description = "How many clients may fail (default 0). One more halts the rollout")
@@ -56,7 +56,7 @@ public record RolloutParams(
     @BeanParam CheckParams checks,
     @Parameter(
             description =
-                "`paused` holds the current step; `halted` returns all clients to the published content")
+                "`paused` stays at the current step; `halted` returns all clients to the published content")
         @RestQuery
         @Schema(enumeration = {"running", "paused", "halted"})
         @Nullable String state) {

@@ -89,7 +89,7 @@ public class RolloutResource {
       operationId = "putRollout",
       summary = "Start a canary rollout of new content, or replace its content",
       description =
-          "The item cannot be published until the rollout is promoted or aborted. `If-Match`"
+          "The item cannot be changed until the rollout is published or aborted. `If-Match`"
               + " and `If-None-Match` apply to the rollout.")
   @Performs(Action.ROLLOUT_PUT)
   @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH, ApiHeader.IF_ABSENT})
@@ -112,7 +112,7 @@ public class RolloutResource {
   @Path("/{item:.+}")
   @Operation(
       operationId = "changeRollout",
-      summary = "Update or promote a rollout",
+      summary = "Update or publish a rollout",
       description = "Omitted parameters keep their values.")
   @Performs(
       value = Action.ROLLOUT_CHANGE,

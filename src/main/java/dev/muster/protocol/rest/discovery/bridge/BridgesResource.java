@@ -65,8 +65,8 @@ public class BridgesResource {
   @Path("/{bridge}/failover")
   @Operation(
       operationId = "checkFailover",
-      summary = "List what a standby would lack after its promotion",
-      description = "To promote it, store the bridge without `config`.")
+      summary = "List what a standby would lack after a cut-over",
+      description = "To make it the primary, store the bridge without `config`.")
   public Uni<Versioned<FailoverService.FailoverCheck>> checkFailover(
       @BeanParam BridgePath path, @BeanParam ReadParams read) {
     return failovers.check(call(), path.key(), read.options());

@@ -35,7 +35,8 @@ public class FailoverResource {
   @GET
   @Operation(
       operationId = "getSuperseded",
-      summary = "Get whether a namespace refuses changes, because its standby was promoted")
+      summary =
+          "Get whether a namespace refuses changes, because its standby has become the primary")
   public Uni<Versioned<RegionStatus>> get(@RestPath String namespace, @BeanParam ReadParams read) {
     return failovers.status(call(), namespace, read.options());
   }
@@ -43,9 +44,9 @@ public class FailoverResource {
   @PUT
   @Operation(
       operationId = "supersedeNamespace",
-      summary = "Refuse changes, because the standby was promoted",
+      summary = "Refuse changes, because the standby has become the primary",
       description =
-          "The promoted region's bridge sends this. A promotion that is known already has no effect."
+          "The new primary's bridge sends this. A cut-over that is known already has no effect."
               + " `admin` on the namespace can replace `admin` on `/standby`.")
   @Performs(Action.REGION_SUPERSEDE)
   public Uni<Versioned<RegionStatus>> put(@RestPath String namespace, PromotionNotice body) {
@@ -55,7 +56,7 @@ public class FailoverResource {
   @DELETE
   @Operation(
       operationId = "resumeNamespace",
-      summary = "Accept changes again, although the standby was promoted")
+      summary = "Accept changes again, although the standby has become the primary")
   @Performs(Action.REGION_RESUME)
   public Uni<Versioned<RegionStatus>> delete(@RestPath String namespace) {
     return failovers.resume(call(), namespace);
