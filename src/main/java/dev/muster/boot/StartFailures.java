@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,12 @@ final class StartFailures {
       }
       if (cause instanceof ConfigValidationException || cause instanceof ConfigurationException) {
         return invalidConfiguration(cause);
+      }
+      // Quarkus has no exception class for an HTTPS certificate or key that it cannot load.
+      if (String.valueOf(cause.getMessage()).startsWith("Invalid key/certificate pair")) {
+        return invalidConfiguration(
+            "Cannot load the HTTPS certificate and its key: "
+                + Objects.requireNonNullElse(cause.getCause(), cause).getMessage());
       }
     }
     return null;

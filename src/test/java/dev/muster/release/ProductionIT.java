@@ -148,6 +148,15 @@ class ProductionIT {
     assertEquals("000", status(3, poll, "--max-time 3 " + bearer("cart.token")));
   }
 
+  @Test
+  void aMissingKeyIsNamed() throws Exception {
+    shell.run("mkdir n4; cp n1/https.crt n4; cp n1.env n4.env");
+    try (MusterProcess node = node("n4").start()) {
+      assertEquals(78, node.awaitExit(), node::output);
+      assertTrue(node.output().contains("n4/https.key"), node::output);
+    }
+  }
+
   /** Returns the status of each check that is not {@code ok}. */
   private static Map<String, String> findings(String doctor, int exitCode) throws Exception {
     String output = shell.run("set +e; %s --json; [ $? = %d ]".formatted(doctor.strip(), exitCode));
