@@ -715,8 +715,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List what a standby would lack after its promotion
-         * @description To promote it, store the bridge without `config`.
+         * List what a standby would lack after a cut-over
+         * @description To make it the primary, store the bridge without `config`.
          */
         get: operations["checkFailover"];
         put?: never;
@@ -1248,7 +1248,7 @@ export interface paths {
         /** List or long-poll releases, newest first */
         get: operations["listReleases"];
         put?: never;
-        /** Publish an earlier release again, or restore a deleted item */
+        /** Roll an item back to an earlier release, even if it was deleted */
         post: operations["rollBackConfig"];
         /** Permanently delete an item's earlier releases, or a deleted item's history */
         delete: operations["purgeHistory"];
@@ -1601,15 +1601,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get whether a namespace refuses changes, because its standby was promoted */
+        /** Get whether a namespace refuses changes, because its standby has become the primary */
         get: operations["getSuperseded"];
         /**
-         * Refuse changes, because the standby was promoted
-         * @description The promoted region's bridge sends this. A promotion that is known already has no effect. `admin` on the namespace can replace `admin` on `/standby`.
+         * Refuse changes, because the standby has become the primary
+         * @description The new primary's bridge sends this. A cut-over that is known already has no effect. `admin` on the namespace can replace `admin` on `/standby`.
          */
         put: operations["supersedeNamespace"];
         post?: never;
-        /** Accept changes again, although the standby was promoted */
+        /** Accept changes again, although the standby has become the primary */
         delete: operations["resumeNamespace"];
         options?: never;
         head?: never;
@@ -1671,7 +1671,7 @@ export interface paths {
         put?: never;
         /**
          * Go back to a point, or roll back one revision, or preview that
-         * @description Restores the items in one transaction, deletes those that did not exist, and aborts the rollouts of their applications. It is complete or refused. Requires `read` and `publish` permission on each of these items.
+         * @description Rolls the items back in one transaction, deletes those that did not exist, and aborts the rollouts of their applications. It is complete or refused. Requires `read` and `publish` permission on each of these items.
          */
         post: operations["rollBackChange"];
         delete?: never;
@@ -1731,11 +1731,11 @@ export interface paths {
         get: operations["getRollout"];
         /**
          * Start a canary rollout of new content, or replace its content
-         * @description The item cannot be published until the rollout is promoted or aborted. `If-Match` and `If-None-Match` apply to the rollout.
+         * @description The item cannot be changed until the rollout is published or aborted. `If-Match` and `If-None-Match` apply to the rollout.
          */
         put: operations["putRollout"];
         /**
-         * Update or promote a rollout
+         * Update or publish a rollout
          * @description Omitted parameters keep their values.
          */
         post: operations["changeRollout"];
@@ -2961,7 +2961,7 @@ export interface components {
             url: string;
         };
         BridgeConfigBody: {
-            /** @description Whether to follow its roles, token hashes and credentials. Storing, changing or promoting such a bridge needs `admin` on `/access` */
+            /** @description Whether to follow its roles, token hashes and credentials. Storing, changing or cutting over such a bridge needs `admin` on `/access` */
             access?: boolean;
             /**
              * Format: int32
@@ -3027,7 +3027,7 @@ export interface components {
              * @description When a failing bridge last worked; absent if that is unknown
              */
             lastSuccessMillis?: number;
-            /** @description The region that the bridge followed until its promotion; absent otherwise */
+            /** @description The region that the bridge followed until its cut-over; absent otherwise */
             oldPrimary?: components["schemas"]["OldPrimary"];
             /** @description The first 20 instances that cannot be copied */
             problems: components["schemas"]["BridgeProblem"][];
@@ -3343,7 +3343,7 @@ export interface components {
             state: string;
             /** @description Whether the change has or had a canary that no process, or no process of an application that it affects, has used */
             untried: boolean;
-            /** @description Those applications, during the rollout and for a week after its automatic promotion */
+            /** @description Those applications, during the rollout and for a week after its automatic publication */
             untriedApplications: string[];
             /** @description Why an aborted rollout had halted or paused */
             why?: string;
@@ -3536,7 +3536,7 @@ export interface components {
             /** @description Whether the responding node can reach the member */
             reachable: boolean;
             /**
-             * @description A `voter` counts towards the quorum, a `learner` does once promoted, and a `replica` never does
+             * @description A `voter` counts towards the quorum, a `learner` can become a voter, and a `replica` never does
              * @enum {string}
              */
             role: "voter" | "learner" | "replica";
@@ -3588,6 +3588,8 @@ export interface components {
             missingMasterKeys?: string[];
             /** @description The node's name */
             name: string;
+            /** @description What the node lacks for production, out of `authentication`, `https`, `member-tls`, `certificate-renewal`, `master-key`, `backups` and `monitoring`; only with `digest=true`, and absent for a node of an older version */
+            productionGaps?: string[];
             /** @description Whether the node knows a leader and has caught up */
             ready: boolean;
             /**
@@ -3745,7 +3747,7 @@ export interface components {
             sinceMillis: number;
         };
         ConfigSettings: {
-            /** @description Whether to follow its roles, token hashes and credentials. Storing, changing or promoting such a bridge needs `admin` on `/access` */
+            /** @description Whether to follow its roles, token hashes and credentials. Storing, changing or cutting over such a bridge needs `admin` on `/access` */
             access?: boolean;
             /**
              * Format: int32
@@ -4213,7 +4215,7 @@ export interface components {
         /** @enum {string} */
         FollowState: "syncing" | "synced" | "incomplete" | "in-review" | "rolling-out" | "halted" | "rejected" | "blocked" | "failed";
         FollowStatus: {
-            /** @description Why the sync has failed or is blocked */
+            /** @description Why the sync has failed or is waiting */
             error?: string;
             /**
              * Format: int32
@@ -4290,7 +4292,7 @@ export interface components {
         GitSource: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
             caCertificate: string;
-            /** @description The first 200 changes that clients do not get, because they are under way, held up or stopped */
+            /** @description The first 200 changes that clients do not get, because they are under way, waiting or halted */
             changes: components["schemas"]["UnpublishedChange"][];
             /** @description The last commit that reached all clients, from any of the repositories; absent before the first one */
             commit?: components["schemas"]["SourceCommit"];
@@ -4301,7 +4303,7 @@ export interface components {
              * @description The number of items whose content differs from `commit`
              */
             driftCount: number;
-            /** @description Why the last sync failed or is blocked; absent if it succeeded */
+            /** @description Why the last sync failed or is waiting; absent if it succeeded */
             error?: components["schemas"]["SourceError"];
             /** @description The files to leave out, as patterns of `.gitignore`; a sync leaves their items alone */
             exclude: string[];
@@ -5682,7 +5684,7 @@ export interface components {
             };
             /** @description Its Git source; absent if it has none */
             source?: components["schemas"]["SourceCopy"];
-            /** @description The promotions that concern the namespace */
+            /** @description The cut-overs that concern the namespace */
             succession: components["schemas"]["Succession"];
             /** @description Its webhooks */
             webhooks: components["schemas"]["SetupWebhook"][];
@@ -6180,7 +6182,7 @@ export interface components {
             items: components["schemas"]["PromotedItem"][];
         };
         PromotionNotice: {
-            /** @description The id of the promotion */
+            /** @description The id of the cut-over */
             promotion: string;
         };
         PropertyChange: {
@@ -6371,7 +6373,7 @@ export interface components {
             namespace: string;
             /**
              * Format: int64
-             * @description The number of the release that a rollback restored; absent for other actions
+             * @description The number of the release that a rollback returned to; absent for other actions
              */
             origin?: number;
             /**
@@ -6446,7 +6448,7 @@ export interface components {
             service?: string;
         };
         RegionStatus: {
-            /** @description Whether the namespace refuses changes, because its standby was promoted */
+            /** @description Whether the namespace refuses changes, because its standby has become the primary */
             superseded: boolean;
         };
         Registrant: {
@@ -6529,7 +6531,7 @@ export interface components {
             message: string;
             /**
              * Format: int64
-             * @description The number of the release that a rollback restored; absent for other actions
+             * @description The number of the release that a rollback returned to; absent for other actions
              */
             origin?: number;
             /** @description The item's owner in this release; empty if it had none */
@@ -6787,7 +6789,7 @@ export interface components {
              * @description The change request's number in its namespace
              */
             number: number;
-            /** @description What became of the published request: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (promoted before every affected application had received it), `aborted` or `rolled-back`; absent without a rollout or rollback */
+            /** @description What became of the published request: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (published before every affected application had received it), `aborted` or `rolled-back`; absent without a rollout or rollback */
             outcome?: string;
             /**
              * Format: int64
@@ -7499,7 +7501,7 @@ export interface components {
         SetupAccess: {
             /** @description The names of the tokens that administer the cluster, which are not followed */
             administrators: string[];
-            /** @description The tokens that came with the namespace's promotion, and have been deleted since */
+            /** @description The tokens that came with the namespace's cut-over, and have been deleted since */
             revoked: components["schemas"]["SetupToken"][];
             /** @description The roles that have grants in the namespace */
             roles: components["schemas"]["SetupRole"][];
@@ -7778,15 +7780,15 @@ export interface components {
         Succession: {
             /** @description Whether it is a standby itself */
             following: boolean;
-            /** @description The id of the last promotion of a standby that it has learned of, or empty */
+            /** @description The id of the last cut-over of a standby that it has learned of, or empty */
             knownPromotion: string;
-            /** @description Whether the caller may announce a promotion */
+            /** @description Whether the caller may announce a cut-over */
             maySupersede: boolean;
             /** @description Identifies the namespace that it followed until then, or is empty */
             promotedFrom: string;
-            /** @description The id of the promotion that made the namespace the primary, or empty */
+            /** @description The id of the cut-over that made the namespace the primary, or empty */
             promotion: string;
-            /** @description Whether the namespace refuses changes, because its standby was promoted */
+            /** @description Whether the namespace refuses changes, because its standby has become the primary */
             superseded: boolean;
         };
         SyncConfigured: {
@@ -7913,7 +7915,7 @@ export interface components {
              * @description The revision that published or aborted the change, or that started its running canary
              */
             revision: number;
-            /** @description Whether it restores earlier releases */
+            /** @description Whether it returns to earlier releases */
             rollback: boolean;
             /** @description Whether it was published although an affected application had not tried its canary */
             untried: boolean;
@@ -9771,7 +9773,7 @@ export interface operations {
     promoteClusterMember: {
         parameters: {
             query?: {
-                /** @description A voter to remove after the promotion */
+                /** @description A voter to remove once the learner has become one */
                 replace?: string;
             };
             header?: never;
@@ -15203,9 +15205,9 @@ export interface operations {
                 percent?: number;
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description `paused` holds the current step; `halted` returns all clients to the published content */
+                /** @description `paused` stays at the current step; `halted` returns all clients to the published content */
                 state?: "running" | "paused" | "halted";
-                /** @description Percentages with durations, such as `5:10m,25:1h,100`. 100 promotes */
+                /** @description Percentages with durations, such as `5:10m,25:1h,100`. 100 publishes */
                 steps?: string;
                 /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
                 untried?: "wait" | "publish";
@@ -15300,9 +15302,9 @@ export interface operations {
                 promote?: boolean;
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
-                /** @description `paused` holds the current step; `halted` returns all clients to the published content */
+                /** @description `paused` stays at the current step; `halted` returns all clients to the published content */
                 state?: "running" | "paused" | "halted";
-                /** @description Percentages with durations, such as `5:10m,25:1h,100`. 100 promotes */
+                /** @description Percentages with durations, such as `5:10m,25:1h,100`. 100 publishes */
                 steps?: string;
                 /** @description `publish` goes on without the applications that do not use the canary yet; `wait` (default) waits for them */
                 untried?: "wait" | "publish";
