@@ -16,6 +16,8 @@ class RequestLimitsPageTest {
   private static List<String> rows() {
     return List.of(
         row("Items per batch poll", number(Watchlist.ITEMS_MAX)),
+        row("Watches per batch poll", number(RequestLimits.POLL_WATCHES_MAX)),
+        row("Delivery reports per request", number(RequestLimits.REPORTS_MAX)),
         row("Batch poll body", mebibytes(RequestLimits.POLL_BODY_BYTES_MAX)),
         row("Bulk instance request body", mebibytes(RequestLimits.BULK_BODY_BYTES_MAX)),
         row("Push event from a Git host", mebibytes(RequestLimits.PUSH_EVENT_BYTES_MAX)),

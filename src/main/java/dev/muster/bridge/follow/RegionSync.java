@@ -18,6 +18,7 @@ import dev.muster.config.change.source.PendingChange.Stage;
 import dev.muster.config.change.source.Reconciler;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.history.Origin.GitCommit;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
@@ -30,8 +31,10 @@ import dev.muster.error.MusterException;
 import dev.muster.outbound.RemoteException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -336,9 +339,14 @@ final class RegionSync {
       return target.publication();
     }
 
+    /** An empty standby has no earlier content to protect, and is of no use until it is filled. */
     @Override
     public @Nullable RolloutPlan canary(State at) {
-      return DefaultRollout.resolve(at, namespace, target.canary());
+      Node items = at.tree().find(NamespaceNodes.configs(namespace));
+      boolean isFirstCopy =
+          record.progress().submittedRevision() == 0
+              && (items == null || Configs.count(items) == 0);
+      return isFirstCopy ? null : DefaultRollout.resolve(at, namespace, target.canary());
     }
 
     /** Without a review or canary nothing waits, and one change keeps the order of all writes. */

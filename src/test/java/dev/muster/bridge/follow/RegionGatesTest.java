@@ -106,6 +106,17 @@ class RegionGatesTest extends RegionFixture {
   }
 
   @Test
+  void theFirstCopyIntoAnEmptyNamespaceTakesNoCanary() {
+    Region fresh = new Region("c", 0);
+    fresh.follow(primary, CANARY);
+    assertStatus("synced", fresh.poll());
+    assertEquals("1 1", fresh.contents("a", "b"));
+
+    primary.publish("a", "2");
+    assertStatus("rolling-out", fresh.poll());
+  }
+
+  @Test
   void independentChangesAreInTheirCanariesAtTheSameTime() {
     standby.follow(primary, CANARY);
     primary.publish("a", "2", "b", null);

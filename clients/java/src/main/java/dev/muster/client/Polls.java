@@ -127,7 +127,12 @@ final class Polls {
     var unused =
         calls
             .turns()
-            .take(Turns.PATIENCE_MILLIS, () -> calls.tryEachServer(part.call.immediate()))
+            .take(
+                Turns.PATIENCE_MILLIS,
+                () ->
+                    part.response.isDone()
+                        ? part.response
+                        : calls.tryEachServer(part.call.immediate()))
             .whenComplete(
                 (response, failure) -> Futures.complete(part.response, response, failure));
   }
