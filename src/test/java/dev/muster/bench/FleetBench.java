@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
 /**
  * Grows a fleet of {@link SimulatedApplication}s on three nodes, to 1,000 and then 10,000 by
  * default, and measures it at each size. The leader is killed last, because a restarted JVM is
- * slow. Fails if a lease expires, or if a cost per application grows clearly with the fleet. See
- * {@code docs/reference/performance.md}.
+ * slow. Fails if a lease expires, if a request gets 429, or if a cost per application grows clearly
+ * with the fleet. See {@code docs/reference/performance.md}.
  */
 public final class FleetBench {
   /** The whole fleet shares one token, so that the default rate limits apply to all of it. */
@@ -262,6 +262,9 @@ public final class FleetBench {
     Status status = send(Command.END_PHASE);
     if (status.events().containsKey(SimulatedApplication.EXPIRIES)) {
       failures.add("Leases expired with %d applications: %s".formatted(size, name));
+    }
+    if (status.events().keySet().stream().anyMatch(event -> event.endsWith(" 429"))) {
+      failures.add("Requests got 429 with %d applications: %s".formatted(size, name));
     }
     print(
         "  (%s: at most %.1f s between renewals; %s)",

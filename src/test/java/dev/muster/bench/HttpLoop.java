@@ -57,7 +57,7 @@ final class HttpLoop implements Executor {
     static final Response UNREACHABLE = new Response(-1, "");
     static final Response BROKEN = new Response(-2, "");
     static final Response TIMED_OUT = new Response(-3, "");
-    private static final int TEXT_BYTES_MAX = 2_048;
+    private static final int TEXT_BYTES_MAX = 64 << 10;
 
     static String describe(int status) {
       return status > 0

@@ -46,7 +46,7 @@ class InstanceTest extends ClientFixture {
 
   private void advanceToTask(long millis) throws InterruptedException {
     Await.until("a heartbeat is due in " + millis, () -> timer.delays().contains(millis));
-    timer.advance(millis);
+    timer.advanceScheduled(millis);
   }
 
   private static String list(String instance) {

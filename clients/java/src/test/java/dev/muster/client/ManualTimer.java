@@ -4,6 +4,7 @@ import dev.muster.client.internal.concurrent.Timer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A timer that the test advances. Tasks run on the advancing thread. */
 final class ManualTimer implements Timer {
@@ -40,6 +41,22 @@ final class ManualTimer implements Timer {
 
   /** Advances the clock and runs the tasks that become due, in order. */
   void advance(long millis) {
+    advance(millis, task -> true);
+  }
+
+  /**
+   * Like {@link #advance}, but leaves the tasks that are scheduled meanwhile. Whether a response
+   * arrives in time to schedule one is a race.
+   */
+  void advanceScheduled(long millis) {
+    List<ScheduledTask> before;
+    synchronized (this) {
+      before = List.copyOf(scheduled);
+    }
+    advance(millis, before::contains);
+  }
+
+  private void advance(long millis, Predicate<ScheduledTask> runs) {
     long end;
     synchronized (this) {
       end = nowMillis + millis;
@@ -49,7 +66,7 @@ final class ManualTimer implements Timer {
       synchronized (this) {
         due =
             scheduled.stream()
-                .filter(w -> w.atMillis <= end)
+                .filter(w -> w.atMillis <= end && runs.test(w))
                 .min(Comparator.comparingLong(ScheduledTask::atMillis))
                 .orElse(null);
         if (due == null) {
