@@ -2,24 +2,41 @@ package dev.muster.protocol.rest;
 
 import static io.restassured.RestAssured.given;
 import static java.util.stream.Collectors.toSet;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quarkus.smallrye.openapi.runtime.OpenApiConstants;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class ApiDocumentTest {
   private static final Set<String> METHODS =
       Set.of("get", "head", "put", "post", "delete", "patch");
+
+  /** Quarkus' own service would parse the document at every start, and reorder its fields. */
+  @ParameterizedTest
+  @ValueSource(strings = {"JSON", "YAML"})
+  void theDocumentIsServedAsTheBuildWroteIt(String format) throws IOException {
+    String resource = "/" + OpenApiConstants.BASE_NAME + "." + format;
+    try (InputStream built = getClass().getResourceAsStream(resource)) {
+      assertArrayEquals(
+          built.readAllBytes(), given().get("/q/openapi?format=" + format).asByteArray());
+    }
+  }
 
   @Test
   void everyOperationIsDocumentedWithItsProblems() {
