@@ -41,6 +41,7 @@ final class Workload {
       GET ~/services/payment/instances?health=passing
       PUT /v1/kv/keys/# text/plain third
       PUT /v1/kv/keys/# text/plain fourth
+      GET /v1/kv/keys/#
       GET /v1/kv/keys/#?index=1
       GET /v1/kv/keys/#?stale
       PUT /v1/catalog/register application/json \
