@@ -30,7 +30,8 @@ public sealed interface ObservedRead {
   record Item(String name) implements ObservedRead {
     @Override
     public Bytes encode() {
-      return lines(List.of(List.of("item"), List.of(name)));
+      // Every read of an item encodes this, so it does without the streams of the general case.
+      return Bytes.utf8("item\n" + URLEncoder.encode(name, UTF_8) + "\n");
     }
   }
 

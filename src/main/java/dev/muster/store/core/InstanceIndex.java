@@ -1,6 +1,5 @@
 package dev.muster.store.core;
 
-import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.pcollections.PSortedSet;
@@ -16,11 +15,16 @@ public record InstanceIndex(PSortedSet<Path> paths) {
   private static final int DEPTH = 4;
 
   private static final InstanceIndex EMPTY =
-      new InstanceIndex(
-          TreePSet.empty(
-              Comparator.comparing((Path path) -> path.segment(1))
-                  .thenComparing(Path::name)
-                  .thenComparing(path -> path.parent().name())));
+      new InstanceIndex(TreePSet.empty(InstanceIndex::compare));
+
+  /** Orders by namespace, id and service. Every registration runs this dozens of times. */
+  private static int compare(Path left, Path right) {
+    int order = left.parent().parent().name().compareTo(right.parent().parent().name());
+    if (order == 0) {
+      order = left.name().compareTo(right.name());
+    }
+    return order != 0 ? order : left.parent().name().compareTo(right.parent().name());
+  }
 
   static InstanceIndex of(Node root) {
     Node services = root.child(SERVICES.name());

@@ -46,6 +46,7 @@ public class AgentService {
 
   private static final Duration OUTPUT_PERIOD = Duration.ofMinutes(5);
   private static final int COUNTED_CHECKS_MAX = 50_000;
+  private static final Set<Verb> LOCATING_VERBS = Set.of(Verb.READ, Verb.REGISTER);
 
   /**
    * Counts the changes of output alone. A fleet with a timestamp in its output would otherwise
@@ -122,6 +123,12 @@ public class AgentService {
     return node != null && node.stat().modifiedRevision() == entry.stat().modifiedRevision();
   }
 
+  /** Applies {@link NodeView#isAlone} to this server's replica, after the caller's write. */
+  public boolean isAlone(Call call, String node, InstanceKey written) {
+    var view = new NamespaceView(store.local(), written.namespace(), call, LOCATING_VERBS);
+    return NodeView.isAlone(view, node, written);
+  }
+
   public boolean mayRegisterNodes(Call call, String namespace) {
     return call.isAllowed(Verb.REGISTER, Addresses.service(namespace, AgentOptions.NODES_SERVICE));
   }
@@ -149,7 +156,7 @@ public class AgentService {
                 poll(
                     call,
                     namespace,
-                    Set.of(Verb.READ, Verb.REGISTER),
+                    LOCATING_VERBS,
                     options,
                     view ->
                         Observation.of(view.version(), () -> search.apply(view))

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -205,16 +206,21 @@ final class InstanceJoin {
             .map(RegisteredInstance::service)
             .collect(Collectors.toCollection(HashSet::new));
     if (services.size() > 1) {
-      services.removeIf(name -> process.items().noneMatch(item -> isNamedAfter(item, name)));
+      services.retainAll(
+          process.items().flatMap(InstanceJoin::namesakesOf).collect(Collectors.toSet()));
     }
     return services.size() == 1
         ? inService(instances.stream(), services.iterator().next())
         : List.of();
   }
 
-  /** Returns whether an item's file or one of its folders is named after an application. */
-  private static boolean isNamedAfter(String item, String application) {
-    return Stream.of("/", ".", ",", "-", "+")
-        .anyMatch(end -> ("/" + item + "/").contains("/" + application + end));
+  /** Returns the applications that an item's file or one of its folders can be named after. */
+  private static Stream<String> namesakesOf(String item) {
+    return Stream.of(item.split("/", -1))
+        .flatMap(
+            name ->
+                IntStream.rangeClosed(1, name.length())
+                    .filter(end -> end == name.length() || ".,-+".indexOf(name.charAt(end)) >= 0)
+                    .mapToObj(end -> name.substring(0, end)));
   }
 }

@@ -238,15 +238,13 @@ final class NodeAgent {
   /** Replaces an instance's standalone checks, and returns whether it was alone before that. */
   private Uni<Boolean> replaceRecords(
       InstanceKey key, String id, boolean created, CheckBatch checks) {
-    return reader
-        .locate(ReadOptions.LOCAL, id, view -> NodeView.isAlone(view, node, key))
-        .call(
-            alone ->
-                alone && checks.byId().isEmpty()
-                    ? Uni.createFrom().voidItem()
-                    : reader
-                        .localView(id)
-                        .chain(view -> records.replaceChecks(view, key, created, checks)));
+    boolean alone = dependencies.agents.isAlone(call, node, key);
+    return alone && checks.byId().isEmpty()
+        ? Uni.createFrom().item(true)
+        : reader
+            .localView(id)
+            .chain(view -> records.replaceChecks(view, key, created, checks))
+            .replaceWith(alone);
   }
 
   /**

@@ -83,6 +83,26 @@ class ProcessesTest extends ProcessFixture {
     assertEquals(List.of(client + " cart [c1]"), rows(), description);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "cart, cart [c1]",
+    "config/cart/data, cart [c1]",
+    "'config/cart,prod/data', cart [c1]",
+    "cart-prod.yml, cart [c1]",
+    "cart+prod, cart [c1]",
+    "gift-card.yml, gift-card [g1]",
+    "carts.yml, null []",
+    "my-cart.yml, null []",
+    "cart/gift-card, null []"
+  })
+  void theItemsNameChoosesAmongTheServicesAtAnAddress(String item, String expected) {
+    register(CART, AT_FIRST_HOST, Health.PASSING, null);
+    register(new InstanceKey("n", "gift-card", "g1"), AT_FIRST_HOST, Health.PASSING, null);
+    publish("n", item, "pool: 1");
+    read("10.0.0.1", "", "10.0.0.1", Kind.FOREIGN, item);
+    assertEquals(List.of("10.0.0.1 " + expected), rows());
+  }
+
   @Test
   void anAddressThatTwoOwnClientsShareProvesNothing() {
     register(CART, AT_FIRST_HOST, Health.PASSING, null);
