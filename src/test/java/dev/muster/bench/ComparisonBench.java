@@ -23,11 +23,11 @@ public final class ComparisonBench {
   private static final int JVM_WARM_SECONDS =
       Integer.getInteger("bench.workload-warm-seconds", 1 + WARM_SECONDS / 7);
   private static final int ROUNDS = Integer.getInteger("bench.rounds", 3);
-  private static final String NATIVE = System.getProperty("bench.native");
+  static final String NATIVE = System.getProperty("bench.native");
   private static final Duration SET_DURATION = Duration.ofSeconds(2);
 
   /** Starts a cluster in the directory, measures it and stops it. */
-  private interface Subject {
+  interface Subject {
     void measure(Path directory, Results results) throws Exception;
   }
 
@@ -83,7 +83,7 @@ public final class ComparisonBench {
   }
 
   /** Starts each round with another subject, so that a drift in the machine's speed favors none. */
-  private static void compare(String peer, List<Subject> subjects) throws Exception {
+  static void compare(String peer, List<Subject> subjects) throws Exception {
     Results results = new Results(peer);
     for (int round = 0; round < ROUNDS; round++) {
       System.err.printf("Round %d of %d beside %s%n", round + 1, ROUNDS, peer);
@@ -96,7 +96,7 @@ public final class ComparisonBench {
     results.print();
   }
 
-  private static MusterCluster nodes(Path directory) {
+  static MusterCluster nodes(Path directory) {
     return new MusterCluster(3, directory, directory).jvm(JVM);
   }
 

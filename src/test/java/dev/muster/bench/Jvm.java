@@ -25,12 +25,21 @@ final class Jvm {
 
   /** Returns the resident set size. Linux only. */
   static long residentBytes(long pid) throws IOException {
+    return statusBytes(pid, "VmRSS");
+  }
+
+  /** Returns the resident memory that no file backs, so the kernel cannot share or drop it. */
+  static long anonymousBytes(long pid) throws IOException {
+    return statusBytes(pid, "RssAnon");
+  }
+
+  private static long statusBytes(long pid, String field) throws IOException {
     for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
-      if (line.startsWith("VmRSS:")) {
+      if (line.startsWith(field + ":")) {
         return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
       }
     }
-    throw new IOException("no VmRSS of " + pid);
+    throw new IOException("no " + field + " of " + pid);
   }
 
   /** Returns the total CPU time that the processes have used. */
