@@ -21,6 +21,7 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -49,6 +50,7 @@ public final class Call {
   private volatile boolean filtered;
   private volatile Duration waited = Duration.ZERO;
   private volatile boolean leavesCutOffNode;
+  private volatile @Nullable Long wokenWithCrowdNanos;
   private @Nullable CallGroup group;
   private boolean isEntry;
 
@@ -185,6 +187,9 @@ public final class Call {
     }
     if (entry.filtered) {
       filtered = true;
+    }
+    if (entry.wokenWithCrowdNanos != null) {
+      wokenWithCrowdNanos = entry.wokenWithCrowdNanos;
     }
   }
 
@@ -390,6 +395,20 @@ public final class Call {
 
   public void markWaited(Duration timeout) {
     waited = timeout;
+  }
+
+  /** Records when a change ended this call's wait while many others were waiting too. */
+  public void markWokenWithCrowd(long nanoTime) {
+    wokenWithCrowdNanos = nanoTime;
+  }
+
+  /** Returns how long the caller should wait before its next requests; see {@link Backpressure}. */
+  public long pauseMillis() {
+    Long woken = wokenWithCrowdNanos;
+    return woken == null
+        ? 0
+        : Backpressure.pauseMillis(
+            (System.nanoTime() - woken) / 1_000_000, ThreadLocalRandom.current());
   }
 
   /** Records that the caller wants a poll or stream to end when this node is cut off. */

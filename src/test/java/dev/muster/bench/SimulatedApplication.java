@@ -36,6 +36,7 @@ final class SimulatedApplication {
   private static final long OPERATION_TIMEOUT_MILLIS = 10_000;
   private static final long REPORT_AGAIN_MILLIS = 10_000;
   private static final long NO_TIMEOUT = Integer.MAX_VALUE;
+  private static final String PAUSE = "Muster-Pause-Millis";
   private static final String RESULT_START = "{\"status\":";
   private static final Pattern RESULT =
       Pattern.compile("\\{\"status\":(\\d+),\"revision\":\\d+,\"etag\":(\\d+)");
@@ -178,7 +179,7 @@ final class SimulatedApplication {
         response -> {
           boolean isNews = onResults(response) || category == Category.READ;
           if (isNews || HttpLoop.nowMillis() - sentMillis >= IDLE_POLL_MILLIS_MIN) {
-            poll(Category.POLL, 0);
+            loop.after(response.number(PAUSE), () -> poll(Category.POLL, 0));
           } else {
             pause(IDLE_POLL_MILLIS_MIN, Category.POLL, failures);
           }
@@ -207,7 +208,7 @@ final class SimulatedApplication {
       }
       boolean hasBody = result.group(1).equals("200");
       if (hasBody && i == 0) {
-        onConfiguration(text);
+        onConfiguration(text, response.number(PAUSE));
       } else if (hasBody && etags[i] != null) {
         events.merge(EXPIRIES, 1L, Long::sum);
       }
@@ -218,7 +219,7 @@ final class SimulatedApplication {
   }
 
   /** Reports each layer that has a new revision. */
-  private void onConfiguration(String text) {
+  private void onConfiguration(String text, long pauseMillis) {
     int start = text.indexOf("\"layers\":");
     Matcher layer = LAYER.matcher(text).region(start, text.indexOf(']', start));
     while (layer.find()) {
@@ -226,7 +227,8 @@ final class SimulatedApplication {
       if (!revision.equals(layers.put(layer.group(1), revision))) {
         configuredEpochMillis = System.currentTimeMillis();
         unsentReports++;
-        report(layer.group(1) + "?revision=" + revision, HttpLoop.nowMillis(), 0);
+        String target = layer.group(1) + "?revision=" + revision;
+        loop.after(pauseMillis, () -> report(target, HttpLoop.nowMillis(), 0));
       }
     }
   }

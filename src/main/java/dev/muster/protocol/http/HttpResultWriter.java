@@ -332,6 +332,11 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     if (call != null && !call.waited().isZero()) {
       response.putHeader(PREFERENCE_APPLIED, "wait=" + call.waited().toSeconds());
     }
+    long pauseMillis =
+        call != null && call.protocol().equals(Protocols.REST) ? call.pauseMillis() : 0;
+    if (pauseMillis > 0) {
+      response.putHeader("Muster-Pause-Millis", Long.toString(pauseMillis));
+    }
     if (result.revision() >= 0) {
       response.putHeader(REVISION_NAME, Long.toString(result.revision()));
     }

@@ -1,5 +1,6 @@
 package dev.muster.service.watch;
 
+import dev.muster.service.Backpressure;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
 import dev.muster.store.core.State;
@@ -36,6 +37,9 @@ public abstract class Wait<T> {
   private @Nullable Future<?> timer;
   private long sessionTimer = -1;
   private boolean ended;
+
+  /** When the change that is being handled arrived, if a crowd was waiting at that time. */
+  private @Nullable Long wokenWithCrowdNanos;
 
   protected Wait(BlockingQueries queries, Call call) {
     this.queries = queries;
@@ -116,19 +120,24 @@ public abstract class Wait<T> {
     CompletableFuture<Changes> watch =
         queries.store().changes(point.scope(), point.path(), afterRevision);
     watches.add(watch);
+    wokenWithCrowdNanos = null;
     // Unlike whenComplete, handle creates no exception for a cancelled watch.
     var unused =
         watch.handle(
             (changes, error) -> {
               if (!watch.isCancelled()) {
-                onLoop(() -> fired(point, watch));
+                Long nanos =
+                    queries.waiting().count() < Backpressure.CROWD_MIN ? null : System.nanoTime();
+                onLoop(() -> fired(point, watch, nanos));
               }
               return changes;
             });
   }
 
-  private void fired(WatchPoint point, CompletableFuture<Changes> watch) {
+  private void fired(
+      WatchPoint point, CompletableFuture<Changes> watch, @Nullable Long crowdNanos) {
     if (watches.removeIf(each -> each == watch)) {
+      wokenWithCrowdNanos = crowdNanos;
       changed(point, watch.join());
     }
   }
@@ -170,6 +179,9 @@ public abstract class Wait<T> {
   private void complete(Consumer<UniEmitter<? super T>> deliver) {
     if (!ended) {
       end();
+      if (wokenWithCrowdNanos != null) {
+        call.markWokenWithCrowd(wokenWithCrowdNanos);
+      }
       UniEmitter<? super T> emitter = Objects.requireNonNull(result);
       try {
         call.reauthorize();

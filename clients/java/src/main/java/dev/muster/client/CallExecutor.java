@@ -43,6 +43,7 @@ final class CallExecutor {
 
   private final Set<PendingCall> pendingCalls = ConcurrentHashMap.newKeySet();
 
+  private volatile long pausedUntilMillis;
   private volatile boolean closed;
 
   CallExecutor(
@@ -59,6 +60,7 @@ final class CallExecutor {
     this.cluster = new CurrentCluster(timer);
     this.batches = new BatchSupport(cluster, timer);
     this.turns = new Turns(timer);
+    this.pausedUntilMillis = timer.nowMillis();
   }
 
   CurrentCluster cluster() {
@@ -71,6 +73,11 @@ final class CallExecutor {
 
   Turns turns() {
     return turns;
+  }
+
+  /** Returns what is left of the pause that a server has asked for while it notifies a fleet. */
+  long pauseLeftMillis() {
+    return Math.max(0, pausedUntilMillis - timer.nowMillis());
   }
 
   /**
@@ -252,6 +259,9 @@ final class CallExecutor {
     private void accept(ApiResponse response) {
       servers.markResponsive(response.server());
       cluster.observe(response.cluster(), response.revision());
+      if (response.pauseMillis() > 0) {
+        pausedUntilMillis = timer.nowMillis() + response.pauseMillis();
+      }
       complete(response);
     }
 

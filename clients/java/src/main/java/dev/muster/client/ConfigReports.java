@@ -161,13 +161,21 @@ final class ConfigReports {
     send();
   }
 
-  /** Sends the queued reports at the client's next turn. Those of one item stay in order. */
+  /**
+   * Sends the queued reports at the client's next turn. Those of one item stay in order. Only a
+   * failure ignores a pause that the server has asked for.
+   */
   private void send() {
     synchronized (this) {
       if (unsent.isEmpty() && sending.isEmpty()) {
         idle.complete(null);
       }
       if (awaitsTurn || sending.containsAll(unsent.keySet())) {
+        return;
+      }
+      long pauseMillis = context.calls().pauseLeftMillis();
+      if (pauseMillis > 0 && unsent.values().stream().allMatch(report -> report.failure == null)) {
+        var unused = context.timer().after(pauseMillis, this::send);
         return;
       }
       awaitsTurn = true;

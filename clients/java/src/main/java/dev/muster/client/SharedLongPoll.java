@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ final class SharedLongPoll {
   private static final int PARTS_PER_MILLISECOND = 5;
 
   private final Timer timer;
+  private final LongSupplier pauseLeftMillis;
   private final Function<List<Part>, CompletableFuture<List<Share>>> exchange;
   private final Set<Part> parts = new LinkedHashSet<>();
 
@@ -38,8 +40,12 @@ final class SharedLongPoll {
   private Timer.@Nullable Task next;
   private long nextMillis;
 
-  SharedLongPoll(Timer timer, Function<List<Part>, CompletableFuture<List<Share>>> exchange) {
+  SharedLongPoll(
+      Timer timer,
+      LongSupplier pauseLeftMillis,
+      Function<List<Part>, CompletableFuture<List<Share>>> exchange) {
     this.timer = timer;
+    this.pauseLeftMillis = pauseLeftMillis;
     this.exchange = exchange;
   }
 
@@ -63,9 +69,12 @@ final class SharedLongPoll {
 
   private void schedule() {
     synchronized (this) {
-      boolean gathers = !parts.isEmpty() && (open != null || expected > 0);
-      long delayMillis = gathers ? GATHER_MILLIS : parts.size() / PARTS_PER_MILLISECOND;
-      if (delayMillis > 0) {
+      boolean gathers = open != null || expected > 0;
+      long delayMillis =
+          Math.max(
+              pauseLeftMillis.getAsLong(),
+              gathers ? GATHER_MILLIS : parts.size() / PARTS_PER_MILLISECOND);
+      if (delayMillis > 0 && !parts.isEmpty()) {
         long dueMillis = timer.nowMillis() + delayMillis;
         if (next == null || dueMillis - nextMillis < 0) {
           cancelNext();

@@ -1,10 +1,15 @@
 package dev.muster.client;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.FakeServer.Request;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -48,6 +53,44 @@ class ConfigReportsTest {
           "the last report for revision 9");
       server.always(ACKNOWLEDGED);
     }
+  }
+
+  @Test
+  void aPauseDelaysSuccessesUntilAFailureTakesThemAlong() throws Exception {
+    ManualTimer timer = new ManualTimer();
+    try (FakeServer server = new FakeServer();
+        Muster client =
+            Muster.builder().with(timer, new FixedRandom(0)).server(server.uri()).build()) {
+      CountDownLatch isPaused = new CountDownLatch(1);
+      client.listen("a", config -> {});
+      client.listen(
+          "b",
+          config -> {
+            assertDoesNotThrow(() -> isPaused.await());
+            throw new IllegalStateException("no pool");
+          });
+      server.respondTo(
+          Request::isBatch, busy(FakeServer.batch(7, FakeServer.changed("a", 7, "x"))));
+      server.respondTo(
+          Request::isBatch, busy(FakeServer.batch(7, FakeServer.changed("b", 7, "x"))));
+      Await.until(
+          "the success and the poll wait",
+          () -> Collections.frequency(timer.delays(), 3_000L) >= 2);
+      assertTrue(server.requests().stream().allMatch(Request::isBatch));
+
+      isPaused.countDown();
+      Predicate<Request> isReports = request -> request.path().endsWith("/reports");
+      server.respondTo(isReports, ACKNOWLEDGED);
+      assertEquals(
+          """
+          {"reports":[{"name":"a","revision":7},\
+          {"name":"b","revision":7,"failed":"java.lang.IllegalStateException: no pool"}]}""",
+          server.requests().stream().filter(isReports).findAny().orElseThrow().body());
+    }
+  }
+
+  private static FakeServer.Response busy(FakeServer.Response response) {
+    return response.with("Muster-Cluster", "0123456789abcdef").with("Muster-Pause-Millis", "3000");
   }
 
   @Test

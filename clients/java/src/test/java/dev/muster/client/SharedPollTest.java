@@ -54,6 +54,23 @@ class SharedPollTest extends ClientFixture {
   }
 
   @Test
+  void pausesTheNextPollForABusyServer() throws InterruptedException {
+    String changed = "{\"status\":200,\"revision\":9,\"etag\":8,\"body\":" + list(8) + "}";
+    int requests = server.requests().size();
+    respond(Request::isBatch, results(UNCHANGED, changed).with("Muster-Pause-Millis", "3000"));
+    Await.until("the change is delivered at once", () -> seen.equals(List.of("pay@8")));
+    assertTrue(timer.delays().contains(3_000L), timer.delays()::toString);
+    assertEquals(requests, server.requests().size());
+
+    Await.until(
+        "the next poll",
+        () -> {
+          timer.advance(SharedLongPoll.GATHER_MILLIS);
+          return last().body().contains("\"etag\":8");
+        });
+  }
+
+  @Test
   void anErrorAffectsOnlyItsWatch() throws InterruptedException {
     respond(
         Request::isBatch,

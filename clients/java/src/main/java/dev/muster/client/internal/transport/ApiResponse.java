@@ -57,6 +57,12 @@ public record ApiResponse(
     return seconds <= 0 ? 0 : Math.min(seconds * 1_000, Backoff.RETRY_AFTER_MILLIS_MAX);
   }
 
+  /** Returns how long a busy server asks the client to delay its next poll and reports, or 0. */
+  public long pauseMillis() {
+    long millis = parseNumber(headers.firstValue("Muster-Pause-Millis").orElse(""));
+    return Math.max(0, Math.min(millis, Backoff.RETRY_AFTER_MILLIS_MAX));
+  }
+
   public ApiResponse withUncertainEarlierAttempt() {
     return new ApiResponse(server, cluster, status, headers, body, true);
   }
