@@ -2586,6 +2586,8 @@ export interface components {
             name: string;
             /** @description The profiles that its files distinguish or its processes request */
             profiles: string[];
+            /** @description One item of each rollout that affects it. `GET .../rollouts/{item}` has the details */
+            rollouts: string[];
             /** @description The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes */
             status: string;
         };
@@ -2639,6 +2641,8 @@ export interface components {
              * @description The revision of this result, which is also its ETag
              */
             revision: number;
+            /** @description One item of each rollout that affects it. `GET .../rollouts/{item}` has the details */
+            rollouts: string[];
             /** @description The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes */
             status: string;
             /** @description Whether the search stopped at a limit, so that results may be missing */
@@ -6212,7 +6216,7 @@ export interface components {
              * @description The item's revision that the change is based on; the current one if omitted
              */
             base?: number;
-            /** @description The new text; send exactly one of `content`, `contentBase64`, `property` and `delete` */
+            /** @description The new text; send exactly one of `content`, `contentBase64`, `property` and `delete`, or `properties` */
             content?: string;
             /** @description The new content in base64, for binary items */
             contentBase64?: string;
@@ -6230,6 +6234,8 @@ export interface components {
             };
             /** @description The item's new owner; keeps its value if omitted */
             owner?: string;
+            /** @description Edits several properties of `content` or, without it, of the existing item. Their lines refer to the text before any of these edits */
+            properties?: components["schemas"]["PropertyChange"][];
             /** @description Edits one property of an existing item and preserves the rest of its text */
             property?: components["schemas"]["PropertyChange"];
             /** @description The rollout that publishing starts; without it, all clients get the change at once */
@@ -8034,6 +8040,11 @@ export interface components {
         TransferStep: {
             /** @description The planned action: `create`, `replace`, `delete` or `unchanged` */
             action: string;
+            /**
+             * Format: int64
+             * @description The revision of the item that the plan is based on; absent if the item does not exist
+             */
+            base?: number;
             /** @description True if the new content starts as a canary; otherwise absent */
             canary?: boolean;
             /** @description The metadata fields that change; absent if none does */

@@ -187,6 +187,7 @@ MetadataDiff:
   after: The new value; absent if it is removed
 
 TransferStep:
+  base: The revision of the item that the plan is based on; absent if the item does not exist
   metadata: The metadata fields that change; absent if none does
   canary: True if the new content starts as a canary; otherwise absent
   action: "The planned action: `create`, `replace`, `delete` or `unchanged`"
@@ -284,6 +285,7 @@ Application, ApplicationDetail:
   profiles: The profiles that its files distinguish or its processes request
   items: The names of the application's own items
   counts: The number of its processes with each status
+  rollouts: One item of each rollout that affects it. `GET .../rollouts/{item}` has the details
 
 ApplicationDetail:
   files: All items that it reads with any profile or label, including shared and imported ones

@@ -10,7 +10,7 @@ ProposedChange, RequestedItem:
 
 ProposedChange:
   contentType: The content's media type; inferred from the name if omitted
-  content: The new text; send exactly one of `content`, `contentBase64`, `property` and `delete`
+  content: The new text; send exactly one of `content`, `contentBase64`, `property` and `delete`, or `properties`
   contentBase64: The new content in base64, for binary items
   delete: Deletes the item
   owner: The item's new owner; keeps its value if omitted
@@ -19,6 +19,7 @@ ProposedChange:
   secret: Makes the item a secret; an existing secret stays one
   base: The item's revision that the change is based on; the current one if omitted
   property: Edits one property of an existing item and preserves the rest of its text
+  properties: Edits several properties of `content` or, without it, of the existing item. Their lines refer to the text before any of these edits
 
 PropertyChange:
   key: The property's dotted key

@@ -106,6 +106,34 @@ public final class ItemEdits {
   }
 
   public static ItemEdit setProperty(String key, String value, int line) {
+    return propertyEdit(key, value, line);
+  }
+
+  public static ItemEdit removeProperty(String key, int line) {
+    return propertyEdit(key, null, line);
+  }
+
+  /**
+   * Returns an item's content with one property set, or removed if the value is null.
+   *
+   * <p>Fails if the content cannot be edited in this way.
+   */
+  public static Content withProperty(
+      String item, Content content, String key, @Nullable String value, int line) {
+    return content.withText(propertyEdit(key, value, line).patch(item, content).text());
+  }
+
+  private static PartialEdit propertyEdit(String key, @Nullable String value, int line) {
+    if (value == null) {
+      return new PartialEdit(
+          0,
+          Format::isEditable,
+          documents ->
+              documents
+                  .forKey(key, line)
+                  .flatMap(document -> SingleProperty.remove(document, key))
+                  .flatMap(ItemEdits::inPlace));
+    }
     return new PartialEdit(
         value.length(),
         Format::isEditable,
@@ -113,17 +141,6 @@ public final class ItemEdits {
           Document target = documents.forKey(key, line).orElseGet(() -> documents.at(line));
           return inPlace(SingleProperty.set(target, key, value));
         });
-  }
-
-  public static ItemEdit removeProperty(String key, int line) {
-    return new PartialEdit(
-        0,
-        Format::isEditable,
-        documents ->
-            documents
-                .forKey(key, line)
-                .flatMap(document -> SingleProperty.remove(document, key))
-                .flatMap(ItemEdits::inPlace));
   }
 
   private static Optional<MergePatch.Patched> inPlace(String text) {
@@ -223,8 +240,17 @@ public final class ItemEdits {
 
     @Override
     public ItemVersion apply(CurrentItem current) {
-      String name = current.name();
       Content before = current.plaintext();
+      MergePatch.Patched after = patch(current.name(), before);
+      return new ItemVersion(
+          before.withText(after.text()),
+          current.metadata(),
+          0,
+          Validation.SCHEMAS,
+          after.inPlace());
+    }
+
+    MergePatch.Patched patch(String name, Content before) {
       Format format = before.format(name);
       if (!supportsFormat.test(format)) {
         throw new Rejected(
@@ -242,12 +268,7 @@ public final class ItemEdits {
                   ErrorCode.UNKNOWN_PROPERTY, "Item '" + name + "' has no property with this key.")
               .toException();
         }
-        return new ItemVersion(
-            before.withText(after.text()),
-            current.metadata(),
-            0,
-            Validation.SCHEMAS,
-            after.inPlace());
+        return after;
       } catch (FormatException invalid) {
         throw new Rejected(
                 ErrorCode.INAPPLICABLE_CHANGE,

@@ -3,7 +3,6 @@ package dev.muster.config.change.request;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.CurrentItem;
 import dev.muster.config.change.ItemChange;
-import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.ItemVersion.Validation;
@@ -12,21 +11,22 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.RolloutPlan;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A change to one item, as the author of a change request specifies it. With neither content nor
- * property, it deletes the item.
+ * properties, it deletes the item.
  *
  * @param base the revision that the change is based on; null for the current one
  * @param plan the rollout to start; null to publish to all clients at once
- * @param property derives the content from the current item
+ * @param properties edit the content or, without it, the current item
  */
 public record Proposal(
     String item,
@@ -34,7 +34,7 @@ public record Proposal(
     MetadataChange metadata,
     @Nullable Long base,
     @Nullable RolloutPlan plan,
-    @Nullable PropertyEdit property) {
+    List<PropertyEdit> properties) {
 
   /**
    * Sets or removes one property.
@@ -51,17 +51,20 @@ public record Proposal(
       MetadataChange metadata,
       @Nullable Long base,
       @Nullable RolloutPlan plan) {
-    this(item, content, metadata, base, plan, null);
+    this(item, content, metadata, base, plan, List.of());
   }
 
   public Proposal withPlan(@Nullable RolloutPlan other) {
-    return new Proposal(item, content, metadata, base, other, property);
+    return new Proposal(item, content, metadata, base, other, properties);
   }
 
   static ChangeSet changeSet(String namespace, List<Proposal> proposals, Publication publication) {
     Set<String> readable =
         proposals.stream()
-            .filter(each -> each.property != null && each.property.mayReveal)
+            .filter(
+                each ->
+                    each.content == null
+                        && each.properties.stream().anyMatch(PropertyEdit::mayReveal))
             .map(Proposal::item)
             .collect(Collectors.toSet());
     List<ItemChange> changes =
@@ -86,9 +89,9 @@ public record Proposal(
 
   private @Nullable ItemVersion apply(CurrentItem current) {
     if (content != null) {
-      return ItemEdits.put(content, metadata, Validation.STRICT).apply(current);
+      return ItemEdits.put(edited(content), metadata, Validation.STRICT).apply(current);
     }
-    if (property == null) {
+    if (properties.isEmpty()) {
       if (base == null) {
         current.requireNode();
       }
@@ -97,11 +100,17 @@ public record Proposal(
     if (base != null && base != current.requireNode().stat().modifiedRevision()) {
       throw RequestContents.baseMoved(current, "revision " + base + ". Reload it.");
     }
-    ItemEdit edit =
-        property.value == null
-            ? ItemEdits.removeProperty(property.key, property.line)
-            : ItemEdits.setProperty(property.key, property.value, property.line);
-    ItemVersion edited = Objects.requireNonNull(edit.apply(current));
-    return edited.withMetadata(metadata.applyTo(edited.metadata()));
+    return ItemEdits.put(edited(current.plaintext()), metadata, Validation.SCHEMAS).apply(current);
+  }
+
+  /** Edits from the last line upwards, so that no edit moves the line of another. */
+  private Content edited(Content original) {
+    List<PropertyEdit> edits = new ArrayList<>(properties);
+    edits.sort(Comparator.comparingInt(PropertyEdit::line).reversed());
+    Content edited = original;
+    for (PropertyEdit edit : edits) {
+      edited = ItemEdits.withProperty(item, edited, edit.key, edit.value, edit.line);
+    }
+    return edited;
   }
 }

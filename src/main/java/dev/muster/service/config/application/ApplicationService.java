@@ -45,7 +45,8 @@ public class ApplicationService {
       String loader,
       List<String> profiles,
       List<String> items,
-      ProcessCounts counts) {}
+      ProcessCounts counts,
+      List<String> rollouts) {}
 
   public record ApplicationList(
       List<Application> applications,
@@ -62,6 +63,7 @@ public class ApplicationService {
       List<String> items,
       List<String> files,
       ProcessCounts counts,
+      List<String> rollouts,
       List<ApplicationProcess> processes,
       boolean truncated,
       long revision,

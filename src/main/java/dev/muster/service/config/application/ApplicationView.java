@@ -6,7 +6,9 @@ import dev.muster.config.application.process.ProcessLimits;
 import dev.muster.config.application.process.ProcessStatuses;
 import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
 import dev.muster.config.application.process.Processes;
+import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Visibility;
@@ -14,9 +16,12 @@ import dev.muster.service.config.application.ApplicationService.ApplicationDetai
 import dev.muster.service.config.application.ApplicationService.ApplicationList;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.State;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +36,9 @@ final class ApplicationView {
   private final ApplicationIndex index;
   private final ProcessStatuses statuses;
 
+  /** One visible item of each rollout, by the applications that the rollout affects. */
+  private final Map<String, List<String>> rollouts = new HashMap<>();
+
   ApplicationView(Call call, State state, String namespace, EffectiveConfigs configs) {
     this.namespace = namespace;
     this.items = call.visibility(Addresses.configs(namespace));
@@ -38,6 +46,16 @@ final class ApplicationView {
     this.index = ApplicationIndex.of(state, namespace);
     Processes processes = Processes.of(state, namespace, new RegisteredInstances());
     this.statuses = new ProcessStatuses(state, namespace, processes, configs);
+    ChangeRollout.list(state, namespace).forEach(rollout -> addRollout(state, rollout));
+  }
+
+  private void addRollout(State state, ChangeRollout rollout) {
+    List<String> visible = visibleItems(rollout.itemNames());
+    if (!visible.isEmpty()) {
+      for (String name : PlanReaders.of(state, rollout)) {
+        rollouts.computeIfAbsent(name, first -> new ArrayList<>()).add(visible.get(0));
+      }
+    }
   }
 
   ApplicationList list(long revision) {
@@ -57,7 +75,8 @@ final class ApplicationView {
         loader(application),
         profiles(application, visible),
         visibleItems(application.items()),
-        ProcessCounts.of(visible));
+        ProcessCounts.of(visible),
+        rollouts.getOrDefault(application.name(), List.of()));
   }
 
   /** Returns null if there is no such application, or if the caller may not see it. */
@@ -76,6 +95,7 @@ final class ApplicationView {
         visibleItems(application.items()),
         visibleItems(application.files()),
         ProcessCounts.of(visible),
+        rollouts.getOrDefault(name, List.of()),
         visible.stream()
             .sorted(Comparator.comparing(ProcessStatus::status).reversed())
             .limit(ProcessLimits.LISTED_MAX)

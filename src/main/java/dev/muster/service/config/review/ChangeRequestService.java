@@ -272,15 +272,17 @@ public class ChangeRequestService {
   private static Proposal authorize(Call call, String namespace, Proposal change) {
     Address address = TreeAddresses.of(Configs.path(namespace, change.item()).segments());
     call.require(Verb.PUBLISH, address);
-    var edit = change.property();
-    if (edit == null) {
+    if (change.properties().isEmpty() || change.content() != null) {
       return change;
     }
     call.require(Verb.READ, address); // Errors can quote the current content.
-    edit =
-        new Proposal.PropertyEdit(
-            edit.key(), edit.value(), edit.line(), call.isAllowed(Verb.REVEAL, address));
+    boolean mayReveal = call.isAllowed(Verb.REVEAL, address);
+    List<Proposal.PropertyEdit> edits =
+        change.properties().stream()
+            .map(
+                edit -> new Proposal.PropertyEdit(edit.key(), edit.value(), edit.line(), mayReveal))
+            .toList();
     return new Proposal(
-        change.item(), change.content(), change.metadata(), change.base(), change.plan(), edit);
+        change.item(), null, change.metadata(), change.base(), change.plan(), edits);
   }
 }

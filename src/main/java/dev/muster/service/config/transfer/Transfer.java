@@ -15,6 +15,7 @@ import dev.muster.error.MusterException;
 import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.config.impact.Impact;
+import dev.muster.store.core.Node;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -60,6 +61,7 @@ public record Transfer(
   public record TransferStep(
       String name,
       String action,
+      @Nullable Long base,
       @Nullable String result,
       @Nullable Long revision,
       @Nullable String problem,
@@ -74,14 +76,16 @@ public record Transfer(
           outcome == null || revision != null || step.action() == Plan.Action.UNCHANGED
               ? null
               : outcome.rejection();
+      Node before = step.before();
       ItemVersion after = step.after();
       List<MetadataDiff> metadata =
           after == null
               ? List.of()
-              : MetadataDiff.between(step.before(), after.content(), after.metadata());
+              : MetadataDiff.between(before, after.content(), after.metadata());
       return new TransferStep(
           step.item(),
           action,
+          before == null ? null : before.stat().modifiedRevision(),
           revision != null
               ? (step.action() == Plan.Action.UNCHANGED ? null : action + "d")
               : rejection != null ? "refused" : null,

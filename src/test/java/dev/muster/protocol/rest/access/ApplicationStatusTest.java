@@ -127,6 +127,19 @@ class ApplicationStatusTest extends AccessFixture {
   }
 
   @Test
+  void anApplicationNamesTheRolloutsThatTheCallerMayRead() {
+    write("/configs/other/application.yml", "a: 1");
+    write("/rollouts/" + IMPORTED + "?clients=host-1", "pool: 2");
+    write("/rollouts/other/application.yml?clients=host-1", "a: 2");
+    as(admin)
+        .get(base + "/applications")
+        .then()
+        .body("applications.find { it.name == 'till' }.rollouts", contains(IMPORTED));
+    String team = tokenWithGrant("read", "/namespaces/" + namespace + "/configs/till");
+    as(team).get(base + "/applications/till").then().body("rollouts", empty());
+  }
+
+  @Test
   void aSpringCloudConfigClientStaysCurrentWhenItsCanaryIsPromoted() {
     write("/configs/gate.yml", "pool: 1");
     register("gate", as(admin));

@@ -11,6 +11,7 @@ import dev.muster.protocol.rest.config.ItemChanges;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,13 @@ public record ChangeRequestBody(
     @Schema(minItems = 1, maxItems = ConfigLimits.REQUEST_ITEMS_MAX)
         List<@Nullable ProposedChange> changes) {
 
-  /** A change to one item: exactly one of content, contentBase64, property and delete. */
+  /** Each edit parses its item again. */
+  private static final int PROPERTIES_MAX = 100;
+
+  /**
+   * A change to one item: exactly one of content, contentBase64, property and delete, or properties
+   * with or without a content.
+   */
   public record ProposedChange(
       String item,
       @Nullable String contentType,
@@ -38,7 +45,9 @@ public record ChangeRequestBody(
       @Nullable Boolean secret,
       @Nullable Long base,
       @Nullable PlannedRollout rollout,
-      @Nullable PropertyChange property) {}
+      @Nullable PropertyChange property,
+      @Schema(minItems = 1, maxItems = PROPERTIES_MAX)
+          @Nullable List<@Nullable PropertyChange> properties) {}
 
   /** Sets or deletes one property of an existing item, preserving the rest of its text. */
   @Schema(requiredProperties = "key")
@@ -83,6 +92,15 @@ public record ChangeRequestBody(
           .with("field", ItemChanges.FIELD);
     }
     Limits.requireAtMost("request.items", changes.size(), ConfigLimits.REQUEST_ITEMS_MAX, "items");
+    int edits =
+        changes.stream()
+            .mapToInt(each -> each == null || each.properties == null ? 0 : each.properties.size())
+            .sum();
+    if (edits > ConfigLimits.REQUEST_ITEMS_MAX) {
+      throw MusterException.invalidField(
+          ItemChanges.FIELD,
+          "must have at most " + ConfigLimits.REQUEST_ITEMS_MAX + " 'properties' in all");
+    }
     return ItemChanges.read(
         changes,
         ProposedChange::item,
@@ -93,7 +111,32 @@ public record ChangeRequestBody(
                 metadata(change),
                 change.base,
                 plan(change, field),
-                change.property == null ? null : change.property.edit(field + ".property")));
+                edits(change, field)));
+  }
+
+  private static List<Proposal.PropertyEdit> edits(ProposedChange change, String field) {
+    if (change.properties == null) {
+      return change.property == null
+          ? List.of()
+          : List.of(change.property.edit(field + ".property"));
+    }
+    if (change.property != null || Boolean.TRUE.equals(change.delete)) {
+      throw MusterException.invalidField(
+          field + ".properties", "cannot be combined with 'property' or 'delete'");
+    }
+    if (change.properties.isEmpty() || change.properties.size() > PROPERTIES_MAX) {
+      throw MusterException.invalidField(
+          field + ".properties", "must have 1 to " + PROPERTIES_MAX + " entries");
+    }
+    List<Proposal.PropertyEdit> edits = new ArrayList<>();
+    for (PropertyChange property : change.properties) {
+      String path = field + ".properties[" + edits.size() + "]";
+      if (property == null) {
+        throw MusterException.invalidField(path, "must be an object");
+      }
+      edits.add(property.edit(path));
+    }
+    return edits;
   }
 
   private static @Nullable Content content(String item, ProposedChange change, String field) {
@@ -106,9 +149,11 @@ public record ChangeRequestBody(
         Stream.of(change.content, change.contentBase64, change.property)
             .filter(Objects::nonNull)
             .count();
-    if (given != (delete ? 0 : 1)) {
+    boolean editsCurrent = given == 0 && change.properties != null;
+    if (!editsCurrent && given != (delete ? 0 : 1)) {
       throw MusterException.invalidField(
-          field, "needs exactly one of 'content', 'contentBase64', 'property' and 'delete': true");
+          field,
+          "needs exactly one of 'content', 'contentBase64', 'property' and 'delete': true, or 'properties'");
     }
     if (change.content != null) {
       return ItemChanges.text(item, change.contentType, change.content);

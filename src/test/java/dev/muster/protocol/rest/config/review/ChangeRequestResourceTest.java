@@ -192,6 +192,45 @@ class ChangeRequestResourceTest extends ReviewFixture {
     assertEquals("max: 8", read("web/limits.yaml"));
   }
 
+  private ValidatableResponse request(String query, String change) {
+    return as(ann)
+        .contentType(ContentType.JSON)
+        .body(("{'changes': [{" + change + "}]}").replace('\'', '"'))
+        .post(requests + query)
+        .then();
+  }
+
+  @Test
+  void theLinesOfSeveralPropertiesReferToTheOriginalText() {
+    publishDirectly("web/limits.yaml", "a: 1\n---\nb: 1\n---\nb: 2\n");
+    String change =
+        "'item': 'web/limits.yaml', 'properties': [{'key': 'x.z', 'value': '1', 'line': 1},"
+            + " {'key': 'b', 'value': '3', 'line': 5}]";
+    int base = request("?dryRun=true", change).statusCode(200).extract().path("steps[0].base");
+    request("", change + ", 'base': " + base).statusCode(201);
+    as(ann)
+        .get(requests + "/1")
+        .then()
+        .body("changes[0].content", equalTo("a: 1\nx:\n  z: 1\n---\nb: 1\n---\nb: 3\n"));
+
+    request("", change + ", 'delete': true").body("field", equalTo("changes[0].properties"));
+    request("", "'item': 'web/limits.yaml', 'properties': []")
+        .body("field", equalTo("changes[0].properties"));
+    request("", "'item': 'web/limits.yaml', 'properties': [{'key': 'a'}]")
+        .body("field", equalTo("changes[0].properties[0]"));
+    publishDirectly("web/limits.yaml?secret=true", "a: 7");
+    request("", change).statusCode(403);
+  }
+
+  @Test
+  void propertiesEditTheContentOfANewItemInItsFormat() {
+    String edit = ", 'properties': [{'key': 'db.pool', 'value': '2'}]";
+    request("", "'item': 'web/new.yaml', 'content': ''" + edit).statusCode(201);
+    request("", "'item': 'web/new.properties', 'content': ''" + edit).statusCode(201);
+    as(ann).get(requests + "/1").then().body("changes[0].content", equalTo("db:\n  pool: 2\n"));
+    as(ann).get(requests + "/2").then().body("changes[0].content", equalTo("db.pool=2\n"));
+  }
+
   @Test
   void auditsDisablingReviews() {
     setReviewPolicy("{\"approvals\": 0}").statusCode(200);
