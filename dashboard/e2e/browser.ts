@@ -5,7 +5,7 @@ import { chromium, type Browser, type Page } from "playwright-core";
 import { expect } from "vitest";
 
 const SCREENSHOTS = resolve(import.meta.dirname, "../build/screenshots");
-export const WIDE = { width: 1440, height: 900 };
+export const WIDE = { width: Number(process.env.WIDTH ?? 1440), height: 900 };
 export const NARROW = { width: 390, height: 844 };
 
 /** Finds the Chromium executable: `CHROMIUM` if it is set, otherwise the first one on the PATH. */
@@ -84,14 +84,23 @@ export class BrowserWindow {
       await this.page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
       await this.settle();
       if (process.env.SCREENSHOTS) {
-        await this.page.screenshot({
-          path: join(SCREENSHOTS, `${name}-${size}-${colorScheme}.png`),
-        });
+        await this.screenshot(`${name}-${size}-${colorScheme}.png`);
       }
       const found = await this.violations(colorScheme === "dark" ? "color-contrast" : undefined);
       expect(found, `${name}, ${size}, ${colorScheme}`).toEqual([]);
     }
     await this.page.emulateMedia({ colorScheme: "light" });
+  }
+
+  /** Saves a screenshot without the notices, which would cover a part of the page. */
+  private async screenshot(file: string): Promise<void> {
+    const setNotices = (visibility: string) =>
+      this.page.locator(".pf-m-toast").evaluateAll((groups, value) => {
+        for (const group of groups) group.style.visibility = value;
+      }, visibility);
+    await setNotices("hidden");
+    await this.page.screenshot({ path: join(SCREENSHOTS, file) });
+    await setNotices("");
   }
 
   /** Identifies the page by its route without names, its tab, and whether a dialog covers it. */
@@ -103,7 +112,7 @@ export class BrowserWindow {
   }
 
   /** Waits until loading has finished and all animations have ended. */
-  private async settle(): Promise<void> {
+  async settle(): Promise<void> {
     await expect.poll(() => this.page.locator(".pf-v6-c-skeleton").count()).toBe(0);
     await this.page.evaluate(async () => {
       const frame = () => new Promise((done) => requestAnimationFrame(done));

@@ -89,7 +89,7 @@ test("a killed node is shown as unreachable until it restarts", async () => {
   await env.muster.node(2).kill();
   await page.getByText("n3 is unreachable").waitFor();
   await page.getByText(/One more failure stops all writes/).waitFor();
-  await page.getByRole("heading", { name: "Services: no alerts" }).waitFor();
+  await page.getByRole("heading", { name: "Applications: none needs attention" }).waitFor();
   await browser.checkAccessibility("overview-node-lost");
 
   await page

@@ -15,3 +15,14 @@ export async function confirmDialog(page: Page, action: string, message?: string
   await dialog.getByRole("button", { name: action }).click();
   await dialog.waitFor({ state: "detached" });
 }
+
+/** Waits until the dialog of a change has its plan, so that a key can confirm it. */
+export function awaitPlan(page: Page): Promise<void> {
+  return page.getByRole("dialog").getByRole("status").waitFor();
+}
+
+/** Opens the dialog of a cell of an application's values, and enters a value. */
+export async function editValue(page: Page, cell: string, value: string): Promise<void> {
+  await page.getByRole("button", { name: `Edit ${cell}` }).click();
+  await page.getByRole("dialog").getByLabel("Value").fill(value);
+}

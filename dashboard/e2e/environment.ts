@@ -1,5 +1,5 @@
 import type { Browser } from "playwright-core";
-import { afterAll, afterEach, beforeAll } from "vitest";
+import { afterAll, afterEach, beforeAll, describe } from "vitest";
 import { launch, BrowserWindow } from "./browser";
 import { Muster } from "./muster";
 
@@ -10,6 +10,8 @@ const POLICY =
 
 /** The cluster and browser that the tests of one file share. */
 export class TestEnvironment {
+  private static current: TestEnvironment | undefined;
+
   private running: Muster | undefined;
   private browser: Browser | undefined;
   private address = "";
@@ -34,6 +36,31 @@ export class TestEnvironment {
     afterEach(() => env.closeWindows());
     afterAll(() => env.close());
     return env;
+  }
+
+  /**
+   * Runs suites one after another against one server, which saves a start for each. A suite begins
+   * without namespaces. One that needs other settings, or injects a fault, gets its own file.
+   */
+  static share(suites: Readonly<Record<string, () => Promise<unknown>>>): void {
+    const env = TestEnvironment.create(
+      1,
+      `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`,
+      "-Dmuster.outbound.allow=127.0.0.1/32",
+    );
+    for (const [name, load] of Object.entries(suites)) {
+      describe(name, async () => {
+        TestEnvironment.current = env;
+        afterAll(() => env.deleteNamespaces());
+        await load();
+      });
+    }
+  }
+
+  /** Returns the environment of a suite that {@link share} is loading. */
+  static shared(): TestEnvironment {
+    if (TestEnvironment.current === undefined) throw new Error("run the suite's .e2e.ts file");
+    return TestEnvironment.current;
   }
 
   get muster(): Muster {
@@ -78,6 +105,15 @@ export class TestEnvironment {
     const address = server.httpServer.address();
     if (address === null || typeof address === "string") throw new Error("no port");
     this.address = `http://127.0.0.1:${address.port}`;
+  }
+
+  private async deleteNamespaces(): Promise<void> {
+    const { namespaces } = await this.muster.call("GET", "namespaces");
+    for (const { name } of namespaces as { name: string }[]) {
+      const path = `namespaces/${encodeURIComponent(name)}`;
+      await this.muster.call("PUT", path, { approvals: 0, freezes: [] });
+      await this.muster.call("DELETE", `${path}?force=true`);
+    }
   }
 
   private async closeWindows(): Promise<void> {

@@ -39,6 +39,7 @@ test("a token signs in, shows only permitted pages and stops working when delete
   const links = menu.getByRole("link", { includeHidden: true });
   await expect.poll(() => links.filter({ hasText: "Members" }).count()).toBe(0);
   expect(await links.allTextContents()).toEqual([
+    "Overview",
     "Inbox",
     "Search",
     "Namespaces",
@@ -46,7 +47,6 @@ test("a token signs in, shows only permitted pages and stops working when delete
     "Configs",
     "Change requests",
     "Git source",
-    "Effective",
     "Services",
     "Migration",
     "Regions",
@@ -90,8 +90,8 @@ test("a user who can read configs but not services can search configs", async ()
 
   await page.goto(`${env.url}/#/`);
   await page.reload();
-  await page.getByRole("heading", { level: 1, name: "Namespaces" }).waitFor();
-  await page.getByRole("link", { name: "depot", exact: true }).waitFor();
+  await page.getByRole("heading", { level: 1, name: "Overview" }).waitFor();
+  await page.getByRole("heading", { name: "Applications in depot" }).waitFor();
 });
 
 test("a user without the reveal permission cannot see a secret's content", async () => {

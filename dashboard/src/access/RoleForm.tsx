@@ -14,7 +14,8 @@ import { NameField } from "../ui/NameField";
 import { Hint } from "../ui/Hint";
 import { notify } from "../ui/notices";
 import { showWarnings } from "../ui/warnings";
-import { saveRole, useRoles, VERBS, type Role } from "./api";
+import { useRoles } from "../api/roles";
+import { saveRole, VERBS, type Role } from "./api";
 
 interface GrantDraft {
   readonly verbs: readonly string[];

@@ -1,6 +1,6 @@
 import { Checkbox, FormGroup } from "@patternfly/react-core";
 import { Loaded } from "../ui/Loaded";
-import { useRoles } from "./api";
+import { useRoles } from "../api/roles";
 
 /** A checkbox for each role. */
 export function RolePicker({

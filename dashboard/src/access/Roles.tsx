@@ -5,7 +5,8 @@ import { ConfirmByName } from "../ui/ConfirmByName";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { RowActions } from "../ui/RowActions";
-import { deleteRole, useRoles, type Role } from "./api";
+import { useRoles } from "../api/roles";
+import { deleteRole, type Role } from "./api";
 import { RoleForm } from "./RoleForm";
 
 type OpenDialog =

@@ -37,14 +37,6 @@ export function useUsers() {
   });
 }
 
-export function useRoles() {
-  return useQuery({
-    queryKey: ["access", "roles"],
-    queryFn: async ({ signal }) => (await get("access/roles", { signal })).roles,
-    meta: { watches: ["/muster/access/roles"] },
-  });
-}
-
 export async function createToken(body: Schemas["TokenBody"]) {
   return (await call("POST", "access/tokens", { body })).data;
 }

@@ -109,7 +109,12 @@ function recordCluster(response: Response): void {
 
 /** Returns the revision to watch from, so that no loaded data misses a change. */
 export async function watchStartRevision(): Promise<number> {
-  return oldestRevision ?? (await call("GET", "cluster")).revision;
+  return oldestRevision ?? currentRevision();
+}
+
+/** Returns the serving node's revision, with a read that every role may make. */
+export async function currentRevision(signal?: AbortSignal): Promise<number> {
+  return (await call("GET", "namespaces", { query: { limit: 1 }, signal })).revision;
 }
 
 /** Resets the watch start revision. Call it before reloading all queries. */

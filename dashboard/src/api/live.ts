@@ -112,7 +112,7 @@ export class LiveStream {
     this.close();
     const attempt = ++this.attempt;
     // An EventSource cannot name its cluster, so a plain read detects that it has changed.
-    if (this.lastRevision > 0) call("GET", "cluster").catch(() => undefined);
+    if (this.lastRevision > 0) call("GET", "ping").catch(() => undefined);
     const from = this.lastRevision > 0 ? Promise.resolve(this.lastRevision) : watchStartRevision();
     from.then(
       (revision) => {

@@ -39,3 +39,9 @@ export function useDefaultRollout(namespace: string) {
   const rollout = useNamespaces().data?.find(({ name }) => name === namespace)?.rollout;
   return rollout?.steps === "none" ? undefined : rollout;
 }
+
+export function currentFreeze({ freezes }: Namespace, nowMillis: number) {
+  return freezes.find(
+    ({ from, until }) => Date.parse(from) <= nowMillis && nowMillis < Date.parse(until),
+  );
+}

@@ -1,53 +1,95 @@
+import { Label } from "@patternfly/react-core";
 import { useParams } from "react-router";
-import { useApplications } from "./effective/api";
+import { Allowed } from "../ui/Allowed";
+import { ConfigStatus } from "../ui/ConfigStatus";
 import { Loaded } from "../ui/Loaded";
+import { NamespaceStatus } from "../ui/NamespaceStatus";
+import { formatNumber } from "../ui/numbers";
 import { Screen } from "../ui/Screen";
 import { UrlTabs } from "../ui/UrlTabs";
 import { useRouteName } from "../ui/useRouteName";
+import { useApplication } from "./api";
 import "./applications.css";
-import { InstancesTab } from "./InstancesTab";
-import { PropertiesTab } from "./PropertiesTab";
+import { ProcessesTab } from "./ProcessesTab";
+import { Rejection } from "./Rejection";
+import { Rollouts } from "./Rollouts";
+import { TeamAccess } from "./TeamAccess";
+import { TimelineTab } from "./TimelineTab";
+import { ValuesTab } from "./values/ValuesTab";
 
-/** One application: its properties across profiles and namespaces, and its instances. */
+/** One application: its status and rollouts, its values, its processes and its timeline. */
 export function ApplicationPage() {
   const { namespace = "" } = useParams();
   const name = useRouteName("ns/:namespace/applications");
-  const query = useApplications(namespace);
+  const query = useApplication(namespace, name);
+  const found = query.data;
+  const unhealthy = found?.processes.filter(({ health }) => health === "critical").length ?? 0;
   return (
     <Screen
       title={name}
       breadcrumbs={[["Applications", `/ns/${encodeURIComponent(namespace)}/applications`]]}
+      labels={
+        <span className="application-labels">
+          {found && <ConfigStatus status={found.status} />}
+          {unhealthy > 0 && (
+            <Label isCompact color="orange">
+              {formatNumber(unhealthy)} unhealthy
+            </Label>
+          )}
+          <NamespaceStatus name={namespace} />
+        </span>
+      }
+      actions={
+        found && (
+          <Allowed verb="admin" on="/access">
+            <TeamAccess namespace={namespace} application={found} />
+          </Allowed>
+        )
+      }
     >
       <Loaded query={query}>
-        {({ applications }) => {
-          // An application without items of its own still gets the namespace's defaults.
-          const application = applications.find((each) => each.name === name) ?? {
-            name,
-            profiles: [],
-            items: [],
-            files: [],
-            loader: "UNKNOWN" as const,
-          };
-          const props = { namespace, application };
-          return (
+        {(application) => (
+          <div className="application-page" key={`${namespace}/${name}`}>
+            {application && <Rejection namespace={namespace} application={application} />}
+            {application && <Rollouts namespace={namespace} application={application} />}
             <UrlTabs
-              key={`${namespace}/${name}`}
               label="Application"
               tabs={[
                 {
-                  key: "properties",
-                  title: "Properties",
-                  content: () => <PropertiesTab {...props} />,
+                  key: "values",
+                  title: "Values",
+                  // An unknown application would still get the namespace's defaults.
+                  content: () => (
+                    <ValuesTab namespace={namespace} app={name} application={application} />
+                  ),
                 },
-                {
-                  key: "instances",
-                  title: "Instances",
-                  content: () => <InstancesTab {...props} />,
-                },
+                ...(application === null
+                  ? []
+                  : [
+                      {
+                        key: "instances",
+                        title: (
+                          <>
+                            Processes{" "}
+                            <Label isCompact>{formatNumber(application.counts.total)}</Label>
+                          </>
+                        ),
+                        content: () => (
+                          <ProcessesTab namespace={namespace} application={application} />
+                        ),
+                      },
+                      {
+                        key: "timeline",
+                        title: "Timeline",
+                        content: () => (
+                          <TimelineTab namespace={namespace} application={application} />
+                        ),
+                      },
+                    ]),
               ]}
             />
-          );
-        }}
+          </div>
+        )}
       </Loaded>
     </Screen>
   );

@@ -1,18 +1,21 @@
 import { Alert } from "@patternfly/react-core";
+import { useQuery } from "@tanstack/react-query";
 import { Link, useParams } from "react-router";
 import { encodePath, type Schemas } from "../api/http";
-import { useApplications } from "./effective/api";
+import { applicationsQuery } from "../api/applications";
+import { resourceIn } from "../api/permissions";
 import { SearchField } from "../ui/SearchField";
 import { Loaded } from "../ui/Loaded";
 import { Screen } from "../ui/Screen";
 import { EmptyHelp } from "../ui/EmptyHelp";
 import { useUrlState } from "../ui/useUrlState";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
-import { StatusLabel } from "./StatusLabel";
+import { byStatus, ConfigStatus } from "../ui/ConfigStatus";
+import { KeyPanel } from "./values/KeyPanel";
 
 const COLUMNS: readonly Column<Schemas["Application"]>[] = [
   { name: "Application", cell: ({ name }) => <Link to={encodePath(name)}>{name}</Link> },
-  { name: "Status", width: "8rem", cell: ({ status }) => <StatusLabel status={status} /> },
+  { name: "Status", width: "8rem", cell: ({ status }) => <ConfigStatus status={status} /> },
   { name: "Processes", width: "7rem", wideOnly: true, cell: ({ counts }) => counts.total },
   { name: "Profiles", cell: ({ profiles }) => profiles.join(", ") },
   {
@@ -23,14 +26,16 @@ const COLUMNS: readonly Column<Schemas["Application"]>[] = [
   },
 ];
 
-/** The applications that have configuration items in a namespace. */
+/** The applications that have configuration items in a namespace, the worst status first. */
 export function ApplicationsPage() {
   const { namespace = "" } = useParams();
   const [search, setSearch] = useUrlState("search");
-  const query = useApplications(namespace);
+  const [key, setKey] = useUrlState("key");
+  const query = useQuery(applicationsQuery(namespace));
   return (
     <Screen
       title="Applications"
+      lists={resourceIn(namespace, "configs")}
       actions={<SearchField label="Filter applications" value={search} onChange={setSearch} />}
     >
       {query.data?.truncated && (
@@ -41,11 +46,14 @@ export function ApplicationsPage() {
           title="The namespace is too large to list all applications and profiles."
         />
       )}
+      {key !== "" && (
+        <KeyPanel namespace={namespace} name={key} columns={[]} onClose={() => setKey("")} />
+      )}
       <Loaded query={query}>
         {({ applications }) => {
-          const rows = applications.filter(({ name }) =>
-            name.toLowerCase().includes(search.toLowerCase()),
-          );
+          const rows = applications
+            .filter(({ name }) => name.toLowerCase().includes(search.toLowerCase()))
+            .sort(byStatus);
           return rows.length === 0 ? (
             <EmptyHelp
               title={search ? "No matching applications" : "No applications"}

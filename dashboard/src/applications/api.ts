@@ -1,98 +1,65 @@
-import { useQueries, useQuery, useQueryClient } from "@tanstack/react-query";
-import { call, get, type Schemas } from "../api/http";
-import { itemPath } from "../api/items";
-import { useProposeChange } from "../ui/changeRequests";
-import { showWarnings } from "../ui/warnings";
-import { getEffective } from "./effective/api";
-import { notify } from "../ui/notices";
-import { AUTHOR } from "../ui/stored";
-import { propertiesLine, type Target } from "./targets";
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import { ApiProblem, get, type Schemas } from "../api/http";
+import { pollEvery } from "../api/queries";
 
-export type Application = Pick<Schemas["Application"], "name" | "profiles" | "items">;
+export type Application = Schemas["ApplicationDetail"];
 export type Process = Schemas["ApplicationProcess"];
+export type Change = Schemas["TimelineChange"];
 
-/** One configuration of an application. An empty profile means that none is requested. */
-export interface Scope {
-  readonly namespace: string;
-  readonly profile: string;
-}
+/** A user who may not read the cluster's state receives no events for processes. */
+const POLL_MILLIS = 5_000;
+const CHANGES_PER_PAGE = 20;
 
-const PROPERTY = "namespaces/{namespace}/properties/{item}";
-
-export function profileName(profile = ""): string {
-  return profile || "no profile";
-}
-
-/** The effective configuration of each scope. */
-export function useConfigurations(app: string, scopes: readonly Scope[]) {
-  return useQueries({
-    queries: scopes.map(({ namespace, profile }) => ({
-      queryKey: ["effective", namespace, { app, profile, labels: "" }],
-      queryFn: ({ signal }: { signal: AbortSignal }) =>
-        getEffective(namespace, { app, profile }, signal),
-      meta: { watches: [`/config/${namespace}`, `/muster/namespaces/${namespace}`] },
-    })),
-  });
-}
-
-/** An application's processes and what they run. */
+/** An application's files, processes and status. The data is null if Muster does not know it. */
 export function useApplication(namespace: string, app: string) {
   return useQuery({
     queryKey: ["applications", "detail", namespace, app],
-    queryFn: ({ signal }) =>
-      get("namespaces/{namespace}/applications/{app}", { path: { namespace, app }, signal }),
+    queryFn: async ({ signal }) => {
+      try {
+        const path = { namespace, app };
+        return await get("namespaces/{namespace}/applications/{app}", { path, signal });
+      } catch (problem) {
+        if (problem instanceof ApiProblem && problem.code === "unknown-application") return null;
+        throw problem;
+      }
+    },
+    refetchInterval: pollEvery(POLL_MILLIS),
     meta: {
       watches: [
-        "/config",
-        "/services",
-        "/muster/reads",
-        "/muster/processes",
-        "/muster/deliveries",
-        "/muster/rollouts",
-      ].map((branch) => `${branch}/${namespace}`),
+        `/services/${namespace}/${app}`,
+        ...["/config", "/muster/deliveries", "/muster/rollouts"].map(
+          (branch) => `${branch}/${namespace}`,
+        ),
+      ],
     },
   });
 }
 
-/**
- * Returns a function that sets a property, or removes it if the value is undefined. It never overwrites a
- * newer revision of the target.
- */
-export function usePropertyWrite(
-  namespace: string,
-  target: Target | undefined,
-  asRequest: boolean,
-) {
-  const id = { namespace, name: target?.item ?? "" };
-  const request = useProposeChange(id);
-  const client = useQueryClient();
-  return async (value: string | undefined, message: string) => {
-    if (target === undefined) return;
-    const { key, line, revision } = target;
-    const content = revision === 0 ? propertiesLine(key, value ?? "") : undefined;
-    if (asRequest) {
-      const property = { key, line, value, delete: value === undefined };
-      return request({ base: revision, ...(content ? { content } : { property }) }, message);
-    }
-    const query = { author: AUTHOR.get(), message };
-    const item = { path: itemPath(id), query, ifRevision: revision };
-    const property = { ...item, query: { ...query, key, line } };
-    const send = () => {
-      if (value === undefined) return call("DELETE", PROPERTY, property);
-      if (content === undefined) {
-        const headers = { "Content-Type": "text/plain" };
-        return call("PUT", PROPERTY, { ...property, headers, body: value });
-      }
-      const headers = { "Content-Type": "text/x-java-properties" };
-      return call("PUT", "namespaces/{namespace}/configs/{item}", {
-        ...item,
-        headers,
-        body: content,
-      });
-    };
-    const { data } = await send();
-    notify(`Published ${id.name}`);
-    showWarnings(data);
-    await client.invalidateQueries({ queryKey: ["effective"] });
-  };
+/** The changes of the files that an application reads, newest first, with their diffs. */
+export function useTimeline(namespace: string, app: string) {
+  return useInfiniteQuery({
+    queryKey: ["applications", "timeline", namespace, app],
+    queryFn: ({ pageParam, signal }) =>
+      get("namespaces/{namespace}/changes", {
+        path: { namespace },
+        query: { app, diff: true, limit: CHANGES_PER_PAGE, cursor: pageParam },
+        signal,
+      }),
+    initialPageParam: undefined as string | undefined,
+    getNextPageParam: (page) => page.next,
+    meta: { watches: [`/history/${namespace}`, `/muster/rollouts/${namespace}`] },
+  });
+}
+
+export function nameOf({ instance, client }: Process): string {
+  return instance ?? client ?? "";
+}
+
+export function keyOf({ client, service, instance }: Process): string {
+  return [client, service, instance].join("/");
+}
+
+/** Leaves out the last line of a release's message, if that only names its change request. */
+export function subjectOf(message: string): string {
+  return message.replace(/(^|\n)change request \d+$/, "");
 }

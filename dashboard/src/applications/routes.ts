@@ -11,6 +11,6 @@ export const routes: RouteObject[] = [
   },
   {
     path: "ns/:namespace/effective",
-    lazy: async () => ({ Component: (await import("./effective/EffectivePage")).EffectivePage }),
+    lazy: async () => ({ Component: (await import("./EffectiveRedirect")).EffectiveRedirect }),
   },
 ];

@@ -2,7 +2,7 @@ import { Label } from "@patternfly/react-core";
 import { Link } from "react-router";
 import { rolloutAddress } from "../ui/addresses";
 import { formatCount, formatNumber } from "../ui/numbers";
-import { useRollouts, type RolloutSummary } from "./api";
+import { useRollouts, type RolloutSummary } from "../api/rollouts";
 import { prefixOf } from "./names";
 
 /** A label with a rollout's state and percentage. */

@@ -6,7 +6,7 @@ import {
   useQueryClient,
 } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
-import { ApiProblem, call, get, getAll, type Schemas } from "../api/http";
+import { call, get, getAll, type Schemas } from "../api/http";
 import { useLiveStream } from "../ui/live";
 import { AUTHOR } from "../ui/stored";
 import { withItem, type ItemPages } from "./pages";
@@ -15,7 +15,6 @@ import { showWarnings } from "../ui/warnings";
 export type { Item } from "./pages";
 export type Release = Schemas["ReleaseSummary"];
 export type DeletedItem = Schemas["HistorySummary"];
-export type RolloutSummary = Schemas["RolloutSummary"];
 
 const PAGE_SIZE = 1_000;
 /** If more items than this change at once, the whole list is refetched instead of each item. */
@@ -168,28 +167,6 @@ export function useLatestRelease(
     staleTime: Infinity,
     placeholderData: keepPreviousData,
   });
-}
-
-const ROLLOUTS_MAX = 10_000;
-
-/** The prefix of the keys of all queries about a namespace's rollouts. */
-export function rolloutsKey(namespace: string) {
-  return ["configs", "rollouts", namespace] as const;
-}
-
-/** Returns the rollouts of a namespace by item name, or undefined while they load. */
-export function useRollouts(namespace: string): ReadonlyMap<string, RolloutSummary> | undefined {
-  return useQuery({
-    queryKey: rolloutsKey(namespace),
-    queryFn: async ({ signal }) => {
-      const options = { path: { namespace }, signal, max: ROLLOUTS_MAX };
-      const found = await getAll("namespaces/{namespace}/rollouts", "rollouts", options);
-      return new Map(found.entries.map((rollout) => [rollout.name, rollout]));
-    },
-    meta: { watches: [`/muster/rollouts/${namespace}`] },
-    // Every row mounts this query, so a 403 must not be retried for each one.
-    retryOnMount: ({ state }) => !(state.error instanceof ApiProblem && state.error.status === 403),
-  }).data;
 }
 
 /** Lists the deleted items whose history is retained. */

@@ -1,5 +1,5 @@
 import { useEffect, useState, useSyncExternalStore } from "react";
-import { get } from "../api/http";
+import { currentRevision } from "../api/http";
 import { replay } from "../api/replay";
 import { useLiveStream } from "../ui/live";
 import { toEntries } from "./entries";
@@ -10,7 +10,7 @@ const REPLAY_REVISIONS = [1_000, 50] as const;
 const REPLAYED_EVENTS_MAX = 10_000;
 
 async function backfill(tail: Tail, signal: AbortSignal): Promise<void> {
-  const { revision } = await get("cluster", { signal });
+  const revision = await currentRevision(signal);
   for (const count of REPLAY_REVISIONS) {
     const from = Math.max(0, revision - count);
     const events = await replay(from, revision, REPLAYED_EVENTS_MAX, signal);

@@ -1,99 +1,99 @@
 import { Navigate } from "react-router";
 import { quorumOf, useCluster, type ClusterStatus } from "../api/cluster";
 import { useNamespaces } from "../api/namespaces";
-import { useCan, usePermissions } from "../api/permissions";
-import { Allowed } from "../ui/Allowed";
+import { resourceIn, usePermissions } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
 import { formatCount } from "../ui/numbers";
 import { Screen } from "../ui/Screen";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { AlertPanel } from "./AlertPanel";
 import { clusterAlerts, configAlerts, serviceAlerts } from "./alerts";
-import {
-  useFailedSources,
-  useFailingServices,
-  useHosts,
-  useMissedRequests,
-  useRejectedItems,
-  useStalledRollouts,
-  useZones,
-} from "./api";
+import { useFailedSources, useFailingServices, useHosts, useMissedRequests, useZones } from "./api";
+import { Applications } from "./Applications";
+import { Attention } from "./Attention";
 import { Changes } from "./Changes";
 import { OverviewStats } from "./OverviewStats";
 import "./overview.css";
-import { Unhealthy } from "./Unhealthy";
 import { Welcome } from "./Welcome";
 
-/** The start page. Users without access to the cluster status start at their namespaces. */
+/** The start page: the applications that need attention, and then the cluster. */
 export function OverviewPage() {
-  return useCan("read", "/cluster") ? <Overview /> : <Navigate to="/namespaces" replace />;
-}
-
-function Overview() {
-  const cluster = useCluster();
+  const { can, canWithin } = usePermissions();
+  const isEmpty = useNamespaces().data?.length === 0;
+  const [seesNamespaces, seesCluster] = [canWithin("read", "/namespaces"), can("read", "/cluster")];
+  if (!seesNamespaces && !seesCluster) return <Navigate to="/namespaces" replace />;
+  const isNew = isEmpty && canWithin("admin", "/namespaces");
   return (
     <Screen title="Overview">
-      <Loaded query={cluster}>
-        {(status) => (
-          <div className="overview">
-            {/* A stale status must not be reported as healthy. */}
-            {!cluster.isError && (
-              <AlertPanel
-                title="Cluster"
-                note={faultTolerance(status)}
-                detected={clusterAlerts(status)}
-              />
-            )}
-            <OverviewStats status={status} />
-            <Allowed verb="read" on="/namespaces">
-              <AllNamespaces isStale={cluster.isError} />
-            </Allowed>
-          </div>
-        )}
-      </Loaded>
+      <div className="overview">
+        {isNew ? <Welcome /> : seesNamespaces && <Attention />}
+        {seesNamespaces && <OtherAlerts />}
+        {seesCluster && <ClusterAlerts />}
+        {seesNamespaces && !isNew && <Lists />}
+        {seesCluster && <ClusterStats />}
+      </div>
     </Screen>
   );
 }
 
-function AllNamespaces({ isStale }: { isStale: boolean }) {
+function ClusterAlerts() {
+  const cluster = useCluster();
+  return (
+    <Loaded query={cluster}>
+      {(status) =>
+        // A stale status must not be reported as healthy.
+        !cluster.isError && (
+          <AlertPanel
+            title="Cluster"
+            note={faultTolerance(status)}
+            detected={clusterAlerts(status)}
+          />
+        )
+      }
+    </Loaded>
+  );
+}
+
+function ClusterStats() {
+  const status = useCluster().data;
+  return status && <OverviewStats status={status} />;
+}
+
+function OtherAlerts() {
   const services = useFailingServices();
   const zones = useZones();
   const hosts = useHosts();
-  const rollouts = useStalledRollouts();
   const requests = useMissedRequests();
   const gitSources = useFailedSources();
-  const rejections = useRejectedItems();
   const namespace = useDefaultNamespace();
-  const isEmpty = useNamespaces().data?.length === 0;
-  const { canWithin } = usePermissions();
   return (
     <>
       <AlertPanel
         title="Services"
         detected={serviceAlerts(services.data?.services, zones.data, hosts.data, namespace)}
-        sources={{ services, zones, hosts }}
-        hideIfEmpty={isStale}
+        sources={{ zones, hosts }}
+        hideIfEmpty
       />
       <AlertPanel
         title="Configuration"
-        detected={configAlerts(rollouts.data, requests.data, gitSources.data, rejections.data)}
-        sources={{
-          rollouts,
-          "change requests": requests,
-          "Git sources": gitSources,
-          "rejected items": rejections,
-        }}
+        detected={configAlerts(requests.data, gitSources.data)}
+        sources={{ "change requests": requests, "Git sources": gitSources }}
         hideIfEmpty
       />
-      {isEmpty && canWithin("admin", "/namespaces") ? (
-        <Welcome />
-      ) : (
-        <div className="overview-lists">
-          <Unhealthy query={services} />
-          <Changes />
-        </div>
-      )}
     </>
+  );
+}
+
+function Lists() {
+  const namespace = useDefaultNamespace();
+  const { canWithin } = usePermissions();
+  return (
+    <div className="overview-lists">
+      {namespace !== "" && canWithin("read", resourceIn(namespace, "configs")) && (
+        <Applications namespace={namespace} />
+      )}
+      <Changes />
+    </div>
   );
 }
 

@@ -1,32 +1,42 @@
-import { Button, Title } from "@patternfly/react-core";
+import { Button, Title, ToggleGroup, ToggleGroupItem } from "@patternfly/react-core";
+import { useState } from "react";
 import { Link } from "react-router";
+import { API } from "../api/http";
 import { CurlLine } from "../ui/EmptyHelp";
 
-const STEPS = [
-  [
-    "Create a namespace",
-    "A namespace groups configs and services, typically for one team or environment.",
-    "curl -X PUT $api/namespaces/shop",
-  ],
-  [
-    "Publish a configuration",
-    "Watching applications receive it immediately. Each change is recorded as a release.",
-    "curl -X PUT $api/namespaces/shop/configs/checkout/application.yaml --data-binary 'payment: card'",
-  ],
-  [
-    "Register a service",
-    "Clients can discover the instance for as long as it sends heartbeats.",
-    `curl -X PUT $api/namespaces/shop/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '{"address":"10.0.0.1","port":8080}'`,
-  ],
-] as const;
+const SERVER = new URL("../..", API).href.replace(/\/$/, "");
 
-/** Shows the first steps for an empty cluster. */
+/** For each kind of client, what to do and the settings or command for it. */
+const CLIENTS = {
+  "Spring Boot": [
+    "Add dev.muster:muster-spring-boot-starter, and these lines to application.properties.",
+    `spring.application.name=cart\nspring.config.import=muster:\nmuster.url=${SERVER}\nmuster.namespace=shop`,
+  ],
+  Quarkus: [
+    "Add dev.muster:muster-quarkus, and these lines to application.properties.",
+    `muster.url=${SERVER}\nmuster.namespace=shop\nmuster.app=cart`,
+  ],
+  "Spring Cloud Config": [
+    "Keep the client, and change its address. The label is the namespace.",
+    `spring.application.name=cart\nspring.config.import=configserver:${SERVER}/spring\nspring.cloud.config.label=shop`,
+  ],
+  HTTP: [
+    "Any program can read its merged configuration. The header names the process.",
+    `curl -H 'Muster-Client: cart-1' '${API.href}namespaces/shop/effective/cart?as=flat'`,
+  ],
+} as const;
+
+type Client = keyof typeof CLIENTS;
+
+/** Shows how to connect the first application to an empty cluster. */
 export function Welcome() {
+  const [client, setClient] = useState<Client>("Spring Boot");
+  const [instruction, settings] = CLIENTS[client];
   return (
     <section className="overview-welcome">
       <div className="overview-title">
         <Title headingLevel="h2" size="xl">
-          Welcome to Muster
+          Connect your first application
         </Title>
         <Button
           variant="primary"
@@ -35,15 +45,38 @@ export function Welcome() {
           Create namespace
         </Button>
       </div>
-      <p className="muster-subtle">The cluster is ready. Get started in three steps:</p>
       <ol>
-        {STEPS.map(([title, reason, command]) => (
-          <li key={title}>
-            <strong>{title}</strong>
-            <p className="muster-subtle">{reason}</p>
-            <CurlLine command={command} />
-          </li>
-        ))}
+        <li>
+          <strong>Create a namespace</strong>
+          <p className="muster-subtle">It holds the applications of one environment.</p>
+          <CurlLine command="curl -X PUT $api/namespaces/shop" />
+        </li>
+        <li>
+          <strong>Publish the application's configuration</strong>
+          <p className="muster-subtle">Name the file after the application.</p>
+          <CurlLine command="curl -X PUT $api/namespaces/shop/configs/cart.yaml --data-binary 'pool: 8'" />
+        </li>
+        <li>
+          <strong>Start the application</strong>
+          <p className="muster-subtle">
+            It then appears here with its processes and status. With access control, it also needs a
+            token.
+          </p>
+          <ToggleGroup aria-label="Client" isCompact>
+            {(Object.keys(CLIENTS) as Client[]).map((name) => (
+              <ToggleGroupItem
+                key={name}
+                text={name}
+                isSelected={name === client}
+                onChange={() => setClient(name)}
+              />
+            ))}
+          </ToggleGroup>
+          <pre className="muster-mono">
+            <span className="muster-subtle"># {instruction}</span>
+            {`\n${settings}`}
+          </pre>
+        </li>
       </ol>
     </section>
   );

@@ -126,98 +126,31 @@ test("warns before the data budget or a disk is full", () => {
   expect(titles(cluster([], { all }))).toEqual(["Low disk space on n3: 5.0 GiB free"]);
 });
 
-test("a fully drained service is not a failure", () => {
-  const services = [service("all", 0, 3), service("rest-fails", 0, 2)];
-  const alerts = serviceAlerts(services);
-  expect(alerts.map(({ severity, title }) => [severity, title])).toEqual([
-    ["danger", "shop/rest-fails: no healthy instances"],
-    ["info", "shop/all: all instances drained"],
-  ]);
-  expect(headline(serviceAlerts([service("all", 0, 3)]), [])).toBe("no alerts, 1 notice");
+test("a fully drained service is a notice", () => {
+  const alerts = serviceAlerts([service("all", 0, 3), service("rest-fails", 0, 2)]);
+  expect(alerts.map(({ title }) => title)).toEqual(["shop/all: all instances drained"]);
+  expect(headline(alerts, [])).toBe("no alerts, 1 notice");
 });
 
-test("sorts by severity and summarizes many services in one alert", () => {
-  const services = [service("cart", 2), ...["a", "b", "c", "d"].map((name) => service(name, 0))];
-  const alerts = serviceAlerts(services);
-  expect(alerts.map(({ severity }) => severity)).toEqual(["danger", "warning"]);
-  expect(alerts.map(({ title }) => title)).toEqual([
-    "4 services: no healthy instances",
-    "shop/cart: 1 of 3 instances unhealthy",
-  ]);
-  expect(headline(alerts, [])).toBe("2 alerts");
-  expect(alerts.at(-1)?.link?.to).toBe("/ns/shop/services/cart");
-});
-
-function rolloutOf(name: string, state: string, why?: string) {
-  const rollout = {
-    ...{ name, state, revision: 3, percent: 25, where: "", clients: [], addresses: [] },
-    ...{ failures: 0, author: "ann", message: "", contentType: "text/plain", size: 1 },
-    ...{ begun: "2026-01-01T00:00:00Z", modified: "2026-01-01T00:00:00Z" },
-    ...(why !== undefined && { why }),
-  };
-  return { namespace: "shop", rollout };
-}
-
-test("links to stalled rollouts and missed change requests", () => {
-  const request = {
-    itemCount: 1,
-    ...{ number: 7, state: "open", version: 1, makers: [], approvals: [], items: ["a.yaml"] },
-    ...{ author: "ann", message: "", revision: 3, missed: "it has 1 of 2 approvals" },
-    ...{ created: "2026-01-01T00:00:00Z", modified: "2026-01-01T00:00:00Z" },
-  };
-  const alerts = configAlerts(
-    [
-      rolloutOf("web/limits.yaml", "halted", "1 could not apply it. cart-1: no pool"),
-      rolloutOf("web/pools.yaml", "paused", "shop is frozen"),
-    ],
-    [{ namespace: "store", request }],
-  );
-  expect(alerts.map(({ title, link }) => [title, link?.to])).toEqual([
-    ["shop/web/limits.yaml: rollout halted", "/ns/shop/configs/web/limits.yaml?tab=rollout"],
-    ["Change request 7 in store missed its schedule", "/ns/store/changes/7"],
-    ["shop/web/pools.yaml: rollout paused", "/ns/shop/configs/web/pools.yaml?tab=rollout"],
-  ]);
-  expect(alerts.map(({ advice }) => advice.split("Reason: ")[1])).toEqual([
-    "1 could not apply it. cart-1: no pool",
-    "it has 1 of 2 approvals",
-    "shop is frozen",
-  ]);
-});
-
-test("reports a halted change once, and links to its request", () => {
-  const items = ["a.yaml", "b.yaml"].map((name) => ({
-    namespace: "shop",
-    rollout: { ...rolloutOf(name, "halted").rollout, request: 7 },
-  }));
-  expect(configAlerts(items).map(({ title, link }) => [title, link?.to])).toEqual([
-    ["Change request 7 in shop: rollout halted", "/ns/shop/changes/7"],
-  ]);
-});
-
-test("lists the first halted rollouts and counts the rest", () => {
-  const rollouts = ["a", "b", "c", "d", "e"].map((name) => rolloutOf(name, "halted"));
-  const alertTitles = configAlerts(rollouts).map(({ title }) => title);
-  expect(alertTitles).toHaveLength(4);
-  expect(alertTitles.at(-1)).toBe("2 more halted rollouts");
+test("links the first missed change requests with their reasons, and counts the rest", () => {
+  const missed = (number: number) => ({
+    namespace: "store",
+    request: {
+      itemCount: 1,
+      ...{ number, state: "open", version: 1, makers: [], approvals: [], items: ["a.yaml"] },
+      ...{ author: "ann", message: "", revision: 3, missed: "it has 1 of 2 approvals" },
+      ...{ created: "2026-01-01T00:00:00Z", modified: "2026-01-01T00:00:00Z" },
+    },
+  });
+  const alerts = configAlerts([7, 8, 9, 10, 11].map(missed));
+  expect(alerts[0]?.link?.to).toBe("/ns/store/changes/7");
+  expect(alerts[0]?.advice).toContain("it has 1 of 2 approvals");
+  expect(alerts.map(({ title }) => title).slice(3)).toEqual(["2 more overdue change requests"]);
 });
 
 test("links a failed Git source and gives the reason", () => {
   const source = { namespace: "shop", url: "git://127.0.0.1/a", ref: "main", failure: "no branch" };
-  const [alert] = configAlerts([], [], [source]);
+  const [alert] = configAlerts([], [source]);
   expect(alert).toMatchObject({ severity: "warning", link: { to: "/ns/shop/source" } });
   expect(alert?.advice).toContain("no branch");
-});
-
-test("links a rejected item and gives the reason", () => {
-  const rejected = {
-    ...{ namespace: "shop", item: "db.yml", revision: 7, applications: ["cart"] },
-    ...{ processCount: 2, client: "cart@1", failure: "no pool" },
-  };
-  const [alert] = configAlerts([], [], [], [rejected]);
-  expect(alert).toMatchObject({
-    severity: "danger",
-    title: "shop/db.yml: rejected by 2 clients",
-    link: { to: "/ns/shop/configs/db.yml?tab=delivery" },
-  });
-  expect(alert?.advice).toContain("cart@1: no pool");
 });

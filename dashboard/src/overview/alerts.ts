@@ -1,14 +1,8 @@
 import { LAG_MAX, quorumOf, type ClusterStatus } from "../api/cluster";
 import type { Schemas } from "../api/http";
-import { itemAddress, requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
+import { requestAddress, serviceAddress } from "../ui/addresses";
 import { formatBytes, formatCount, formatList, formatNumber } from "../ui/numbers";
-import type {
-  FailedSource,
-  FailingService,
-  StalledRollout,
-  MissedRequest,
-  RejectedItem,
-} from "./api";
+import type { FailedSource, FailingService, MissedRequest } from "./api";
 
 export interface Alert {
   readonly severity: "danger" | "warning" | "info";
@@ -42,7 +36,7 @@ export function clusterAlerts(cluster: ClusterStatus): Alert[] {
 }
 
 /**
- * Alerts about registered services, their zones and their hosts.
+ * Alerts about zones and hosts, and notices of drained services.
  *
  * @param namespace whose Services page the zone and host alerts link to
  */
@@ -60,28 +54,19 @@ export function serviceAlerts(
     ...zones
       .filter((zone) => zone.protected)
       .map((zone) => ({ ...zoneAlert(zone), ...tab("Zones", "zones") })),
-    ...healthAlerts(services),
+    ...truncate(services.filter(isDrained).map(drainedNotice), "more drained service"),
     ...hosts.map((host) => ({ ...hostAlert(host), ...tab("Hosts", "hosts") })),
   ]);
 }
 
-/** Alerts about halted or paused rollouts, overdue change requests and failed Git sources. */
+/** Alerts about overdue change requests and failed Git sources. */
 export function configAlerts(
-  rollouts: readonly StalledRollout[] = [],
   requests: readonly MissedRequest[] = [],
   sources: readonly FailedSource[] = [],
-  rejections: readonly RejectedItem[] = [],
 ): Alert[] {
-  // The list has an entry for each item of a change.
-  const changes = [...new Map(rollouts.map((each) => [subjectOf(each), each])).values()];
-  const halted = changes.filter(isHalted).map(haltedAlert);
-  const paused = changes.filter((rollout) => !isHalted(rollout)).map(pausedAlert);
   return [
-    ...truncate(rejections.map(rejectionAlert), "more rejected item"),
-    ...truncate(halted, "more halted rollout"),
     ...truncate(sources.map(sourceAlert), "more failed Git source"),
     ...truncate(requests.map(requestAlert), "more overdue change request"),
-    ...truncate(paused, "more paused or waiting rollout"),
   ];
 }
 
@@ -200,119 +185,17 @@ function zoneAlert(zone: Schemas["Zone"]): Alert {
   };
 }
 
-function healthAlerts(services: readonly FailingService[]): Alert[] {
-  const protectedServices = services.filter((service) => service.protected);
-  const others = services.filter((service) => !service.protected);
-  const drained = others.filter(isDrained);
-  const down = others.filter((service) => service.passing === 0 && !isDrained(service));
-  const degraded = others.filter(({ passing }) => passing > 0);
-  return [
-    ...perService(
-      protectedServices,
-      "danger",
-      "protection active",
-      "Many instances stopped sending heartbeats at once. Check for an outage or network partition.",
-    ),
-    ...perService(
-      down,
-      "danger",
-      "no healthy instances",
-      "The service is unavailable. Check its health checks and heartbeats.",
-    ),
-    ...perService(
-      degraded,
-      "warning",
-      "some instances unhealthy",
-      "Traffic goes to the remaining instances.",
-      ({ instances, passing, kept = 0, drained = 0 }) =>
-        `${formatNumber(instances - passing + kept - drained)} of ${formatCount(instances, "instance")} unhealthy`,
-    ),
-    ...perService(
-      drained,
-      "info",
-      "all instances drained",
-      "The service is unavailable until an instance is back in service.",
-    ),
-  ];
-}
-
 /** Checks whether every instance is drained or on a host in maintenance. */
 export function isDrained({ drained, instances }: FailingService): boolean {
   return drained !== undefined && drained === instances;
 }
 
-function perService(
-  services: readonly FailingService[],
-  severity: Alert["severity"],
-  summary: string,
-  advice: string,
-  detail: (service: FailingService) => string = () => summary,
-): Alert[] {
-  if (services.length > LISTED_MAX) {
-    const title = `${formatNumber(services.length)} services: ${summary}`;
-    return [{ severity, title, advice: "See the unhealthy services below." }];
-  }
-  return services.map((service) => ({
-    severity,
-    title: `${service.namespace}/${service.name}: ${detail(service)}`,
-    advice: advice,
-    link: linkTo(service),
-  }));
-}
-
-function linkTo({ namespace, name }: FailingService) {
-  return {
-    name,
-    to: serviceAddress(namespace, name),
-  };
-}
-
-function isHalted({ rollout }: StalledRollout): boolean {
-  return rollout.state === "halted";
-}
-
-function subjectOf({ namespace, rollout: { name, request } }: StalledRollout): string {
-  return request === undefined
-    ? `${namespace}/${name}`
-    : `Change request ${request} in ${namespace}`;
-}
-
-function rolloutLink({ namespace, rollout: { name, request } }: StalledRollout) {
-  return {
-    name: request === undefined ? name : `Request ${request}`,
-    to: rolloutAddress(namespace, name, request),
-  };
-}
-
-/** A rollout is paused by a user, or because it could not be published. A waiting one needs no resume. */
-function pausedAlert(stalled: StalledRollout): Alert {
-  const { waiting, why = "" } = stalled.rollout;
+function drainedNotice({ namespace, name }: FailingService): Alert {
   return {
     severity: "info",
-    title: `${subjectOf(stalled)}: rollout ${waiting ? "waiting" : "paused"}`,
-    advice: waiting ? why : withReason("Resume or abort it.", stalled.rollout.why),
-    link: rolloutLink(stalled),
-  };
-}
-
-function haltedAlert(stalled: StalledRollout): Alert {
-  return {
-    severity: "warning",
-    title: `${subjectOf(stalled)}: rollout halted`,
-    advice: withReason(
-      "Clients are back on the current release. Retry or abort the rollout.",
-      stalled.rollout.why,
-    ),
-    link: rolloutLink(stalled),
-  };
-}
-
-function rejectionAlert({ namespace, item, processCount, client, failure }: RejectedItem): Alert {
-  return {
-    severity: "danger",
-    title: `${namespace}/${item}: rejected by ${formatCount(processCount, "client")}`,
-    advice: withReason("Correct the item or roll it back.", `${client}: ${failure}`),
-    link: { name: "Delivery", to: `${itemAddress(namespace, item)}?tab=delivery` },
+    title: `${namespace}/${name}: all instances drained`,
+    advice: "The service is unavailable until an instance is back in service.",
+    link: { name, to: serviceAddress(namespace, name) },
   };
 }
 

@@ -12,8 +12,6 @@ export type MissedRequest = Schemas["NamespacedRequest"];
 
 export interface FailingServices {
   readonly services: readonly FailingService[];
-  /** The number of services, healthy or not. */
-  readonly total: number;
   readonly complete: boolean;
 }
 
@@ -35,17 +33,15 @@ export function useFailingServices() {
     queryFn: async ({ signal }): Promise<FailingServices> => {
       const found: FailingService[] = [];
       let cursor: string | undefined;
-      let total: number;
       do {
         const page = await get("services", {
           query: { failing: true, limit: SHOWN_MAX, cursor },
           signal,
         });
         found.push(...page.services);
-        total = page.total;
         cursor = page.next;
       } while (cursor !== undefined && found.length < SHOWN_MAX);
-      return { services: found, total, complete: cursor === undefined };
+      return { services: found, complete: cursor === undefined };
     },
     meta: { watches: ["/services"] },
     // Mass-failure protection is not in the tree, so it produces no watch events.
@@ -135,7 +131,8 @@ export function useRejectedItems() {
   return useQuery({
     queryKey: ["overview", "rejections"],
     queryFn: async ({ signal }) => (await get("rejections", { signal })).rejections,
-    meta: { watches: ["/muster/rejections"] },
+    // A user who may not read the cluster's state receives only the events of deliveries and items.
+    meta: { watches: ["/muster/rejections", "/muster/deliveries", "/config"] },
     refetchInterval: pollEvery(POLL_MILLIS),
   });
 }

@@ -20,6 +20,7 @@ import { Link, Outlet, useLocation } from "react-router";
 import { useMe } from "../api/me";
 import { useIsUnknownNamespace } from "../api/namespaces";
 import { Notices } from "../ui/notices";
+import { PendingBar } from "../ui/pending/PendingBar";
 import { NAMESPACE, useStored } from "../ui/stored";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { keepFocus } from "./focus";
@@ -124,6 +125,7 @@ function Frame() {
       <Suspense>
         {isPaletteOpen && <Palette namespace={namespace} onClose={() => setPaletteOpen(false)} />}
       </Suspense>
+      <PendingBar />
       <Notices />
     </Page>
   );

@@ -3,8 +3,8 @@ import UserIcon from "@patternfly/react-icons/dist/esm/icons/user-icon";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { signOut, useMe, useSignedIn } from "../api/me";
-import { DRAFTS } from "../configs/item/drafts";
 import { AuthorField } from "../ui/AuthorField";
+import { PENDING } from "../ui/pending/store";
 import { AUTHOR, useStored } from "../ui/stored";
 
 const ChangePassword = lazy(async () => ({
@@ -21,7 +21,7 @@ export function UserMenu() {
   const signingOut = useMutation({
     mutationFn: signOut,
     onSuccess: () => {
-      DRAFTS.clear(sessionStorage);
+      PENDING.clear(sessionStorage);
       return client.resetQueries();
     },
   });

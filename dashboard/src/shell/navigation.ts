@@ -26,6 +26,7 @@ const NAVIGATION: NavGroups = [
         path: "/",
         keywords: "home status alerts health",
         needs: "read /cluster",
+        readsAnyOf: ["configs", "services"],
       },
       { name: "Inbox", path: "/inbox", keywords: "reviews approve waiting my requests" },
       { name: "Search", path: "/search", keywords: "find keys values addresses" },
@@ -38,8 +39,8 @@ const NAVIGATION: NavGroups = [
       {
         name: "Applications",
         path: "/ns/:namespace/applications",
-        keywords: "profiles compare keys versions",
-        needs: "read /namespaces/:namespace/configs",
+        keywords: "effective values profiles compare processes timeline rollback",
+        readsAnyOf: ["configs"],
       },
       {
         name: "Configs",
@@ -57,12 +58,6 @@ const NAVIGATION: NavGroups = [
         name: "Git source",
         path: "/ns/:namespace/source",
         keywords: "repository branch commit sync drift",
-        needs: "read /namespaces/:namespace/configs",
-      },
-      {
-        name: "Effective",
-        path: "/ns/:namespace/effective",
-        keywords: "merged profile origin",
         needs: "read /namespaces/:namespace/configs",
       },
       {

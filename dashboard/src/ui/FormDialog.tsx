@@ -30,6 +30,7 @@ export function FormDialog({
   isReady = true,
   isDanger = false,
   mutation,
+  alternative,
   onSubmit,
   onClose,
   children,
@@ -44,6 +45,8 @@ export function FormDialog({
   isDanger?: boolean;
   /** The state of the submission, if it is asynchronous. */
   mutation?: { readonly isPending: boolean; readonly error: ApiProblem | null };
+  /** A second way to submit the form. */
+  alternative?: { readonly action: string; readonly onSubmit: () => void };
   onSubmit: () => void;
   onClose: () => void;
   children: ReactNode;
@@ -85,6 +88,11 @@ export function FormDialog({
         >
           {action}
         </Button>
+        {alternative && (
+          <Button variant="secondary" isDisabled={!ready} onClick={alternative.onSubmit}>
+            {alternative.action}
+          </Button>
+        )}
         <Button variant="link" onClick={onClose}>
           Cancel
         </Button>

@@ -1,14 +1,12 @@
 import { Label } from "@patternfly/react-core";
-import type { Namespace } from "../api/namespaces";
+import { currentFreeze, type Namespace } from "../api/namespaces";
 import { formatCount } from "./numbers";
 import { useNow } from "./time";
 
 /** Marks a namespace that is frozen now, or whose changes require review. */
-export function NamespaceLabels({ namespace: { freezes, approvals } }: { namespace: Namespace }) {
-  const now = useNow();
-  const freeze = freezes.find(
-    ({ from, until }) => Date.parse(from) <= now && now < Date.parse(until),
-  );
+export function NamespaceLabels({ namespace }: { namespace: Namespace }) {
+  const freeze = currentFreeze(namespace, useNow());
+  const { approvals } = namespace;
   return (
     <>
       {freeze && (

@@ -13,6 +13,12 @@ export function rolloutAddress(namespace: string, name: string, request?: number
     : requestAddress(namespace, request);
 }
 
+/** Returns the page URL of an application, or of one of its tabs. */
+export function applicationAddress(namespace: string, name: string, tab?: string): string {
+  const page = `/ns/${encodeURIComponent(namespace)}/applications/${encodePath(name)}`;
+  return tab ? `${page}?tab=${tab}` : page;
+}
+
 /** Returns the page URL of a service. */
 export function serviceAddress(namespace: string, name: string): string {
   return `/ns/${encodeURIComponent(namespace)}/services/${encodeURIComponent(name)}`;

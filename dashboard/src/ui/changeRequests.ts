@@ -16,6 +16,8 @@ export type ProposedChange = Schemas["ProposedChange"];
 
 const REQUEST = "namespaces/{namespace}/change-requests/{number}";
 
+const SOURCE_MAKER = /^(git|bridge):/;
+
 export function requestsKey(namespace: string) {
   return ["configs", "requests", namespace] as const;
 }
@@ -65,32 +67,6 @@ export function useRequestWrites(namespace: string) {
         }),
       ),
 
-    /** Adds an item to an open request and appends the message to the request's own. */
-    add: async (number: number, change: ProposedChange, message: string) => {
-      const { request, changes } = await getRequest(namespace, number);
-      if (changes.some(({ item }) => item === change.item)) {
-        throw new ApiProblem(0, "", `This request already changes ${change.item}.`);
-      }
-      if (changes.some(({ secret }) => secret)) {
-        throw new ApiProblem(
-          0,
-          "",
-          "This request contains a secret and cannot be extended here. Create a new request.",
-        );
-      }
-      return write(
-        call("PUT", REQUEST, {
-          path: pathOf(number),
-          query: {
-            author: AUTHOR.get(),
-            version: request.version,
-            message: [request.message, message].filter(Boolean).join("; "),
-          },
-          body: { changes: [...changes.map(toProposedChange), change] },
-        }),
-      );
-    },
-
     advance: (number: number, query: Query<"POST", typeof REQUEST>) =>
       write(
         call("POST", REQUEST, { path: pathOf(number), query: { author: AUTHOR.get(), ...query } }),
@@ -103,30 +79,18 @@ export function useRequestWrites(namespace: string) {
   };
 }
 
-function toProposedChange(change: RequestedItem): ProposedChange {
-  const { item, base, rollout } = change;
-  if (change.delete) return { item, base, delete: true, rollout };
-  const { contentType, content, contentBase64, owner, description, labels } = change;
-  return { item, base, contentType, content, contentBase64, owner, description, labels, rollout };
-}
-
-/** The placeholder number of a request that does not exist yet. */
-export const NEW_REQUEST = 0;
-
-/** Returns a function that adds a change to a new or open request and navigates to that request. */
+/** Returns a function that opens a request with one change and navigates to that request. */
 export function useProposeChange({ namespace, name }: ItemId) {
-  const { create, add } = useRequestWrites(namespace);
+  const { create } = useRequestWrites(namespace);
   const navigate = useNavigate();
-  return async (
-    change: Omit<ProposedChange, "item">,
-    message: string,
-    into = NEW_REQUEST,
-  ): Promise<void> => {
-    const proposed = { item: name, ...change };
-    const number = await (into === NEW_REQUEST
-      ? create(proposed, message)
-      : add(into, proposed, message));
-    notify(`Added ${name} to change request ${number}`);
+  return async (change: Omit<ProposedChange, "item">, message: string): Promise<void> => {
+    const number = await create({ item: name, ...change }, message);
+    notify(`Opened change request ${number} in ${namespace}`);
     await navigate(requestAddress(namespace, number));
   };
+}
+
+/** Whether a Git source or another region has made the request, so that only it can correct it. */
+export function isFromSource({ makers }: Schemas["RequestSummary"]): boolean {
+  return makers.some((maker) => SOURCE_MAKER.test(maker));
 }

@@ -11,7 +11,7 @@ import {
 } from "./api";
 import type { ItemId } from "../../api/items";
 import { ChangedKeys } from "./ChangedKeys";
-import type { Content } from "./content";
+import type { Content } from "../../ui/pending/content";
 import { languageOf } from "../formats";
 import { labelsText } from "./labels";
 import { Secret } from "./Secret";

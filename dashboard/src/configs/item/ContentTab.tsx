@@ -10,9 +10,9 @@ import { Loaded } from "../../ui/Loaded";
 import { EmptyHelp } from "../../ui/EmptyHelp";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
-import { hasContent, keyOf, urlOf, useContent, type Release } from "./api";
+import { hasContent, urlOf, useContent, type Release } from "./api";
 import type { ItemId } from "../../api/items";
-import { DRAFTS, useDraft } from "./drafts";
+import { PENDING, useDraft } from "../../ui/pending/store";
 import { ItemEditor } from "./ItemEditor";
 import { UneditableContent } from "./UneditableContent";
 import { RollBackDialog } from "./RollBackDialog";
@@ -26,12 +26,11 @@ export function ContentTab({ id, releases }: { id: ItemId; releases: readonly Re
   useEffect(() => {
     if (exists && isNew !== "") setNew("");
   }, [exists, isNew, setNew]);
-  const key = keyOf(id);
-  const draft = useDraft(key);
+  const draft = useDraft(id);
   const becameSecret = newest?.secret === true && draft?.mayStore === true;
   useEffect(() => {
-    if (becameSecret) DRAFTS.update(key, { mayStore: false });
-  }, [becameSecret, key]);
+    if (becameSecret) PENDING.update(id, { mayStore: false });
+  }, [becameSecret, id]);
   const isCreating = useCanPublish(id) && isNew === "true";
   if (!exists && !isCreating && draft === undefined) {
     return <MissingItem id={id} releases={releases} />;

@@ -9,20 +9,19 @@ import {
 import { lazy, Suspense, useEffect, useRef, useState } from "react";
 import { Code } from "../../ui/code/Code";
 import type { CodeHandle } from "../../ui/code/CodeEditor";
-import { formatBytes, formatCount } from "../../ui/numbers";
+import { formatBytes, formatCount, formatList } from "../../ui/numbers";
 import { useDebounced } from "../../ui/useDebounced";
 import { useSaveKey } from "../../ui/useSaveKey";
 import { useUrlState } from "../../ui/useUrlState";
 import { useCanPublish } from "../permissions";
-import { isSame, keyOf, useDraftPreview, type Release } from "./api";
+import { isSame, useDraftPreview, type Problem, type Release } from "./api";
 import type { ItemId } from "../../api/items";
-import type { Content } from "./content";
-import { DRAFTS, equalsPublished, useDraft, type Draft, type Problem } from "./drafts";
+import type { Content } from "../../ui/pending/content";
+import { hasText, PENDING, useDraft, type TextDraft } from "../../ui/pending/store";
 import { Download } from "./UneditableContent";
 import { FORMATS, formatOfName, languageOf } from "../formats";
 import { GitNotice } from "./GitNotice";
 import { Problems } from "./Problems";
-import { PublishDialog } from "./PublishDialog";
 import { ReleaseDescription } from "./ReleaseDescription";
 
 // Loaded lazily because it depends on CodeMirror's diff.
@@ -32,17 +31,33 @@ const MergeDialog = lazy(loadMerge);
 const DEBOUNCE_MILLIS = 400;
 const NO_PROBLEMS: readonly Problem[] = [];
 
-/** Returns the item's draft, and drops it once it equals the published content. */
-function useOpenDraft(key: string, published: Content): Draft | undefined {
-  const draft = useDraft(key);
-  const isPublished = draft !== undefined && equalsPublished(draft, published);
+/**
+ * Returns the item's pending text. It follows a release that leaves the content as it was, and ends
+ * once it is published.
+ */
+function useTextDraft(id: ItemId, published: Content): TextDraft | undefined {
+  const any = useDraft(id);
+  const draft = hasText(any) ? any : undefined;
+  const isPublished =
+    draft !== undefined &&
+    draft.fields === undefined &&
+    isSame({ ...published, text: draft.text, contentType: draft.contentType }, published) &&
+    published.revision > 0;
+  // The draft of a change request knows only the revision of its base.
+  const isOnPublished =
+    draft !== undefined &&
+    (draft.base.revision === published.revision
+      ? draft.base.text === undefined
+      : isSame(draft.base, published));
   useEffect(() => {
-    if (isPublished) DRAFTS.drop(key);
-  }, [isPublished, key]);
+    if (draft && (isPublished || isOnPublished)) {
+      PENDING.writeText(id, published, draft.text, draft.contentType);
+    }
+  }, [id, published, draft, isPublished, isOnPublished]);
   return isPublished ? undefined : draft;
 }
 
-/** Edits an item's content as a draft, and publishes it. */
+/** Edits an item's content as a part of the pending change. */
 export function ItemEditor({
   id,
   newest,
@@ -52,12 +67,11 @@ export function ItemEditor({
   newest: Release | undefined;
   published: Content & { readonly text: string };
 }) {
-  const key = keyOf(id);
   const canPublish = useCanPublish(id);
-  const draft = useOpenDraft(key, published);
+  const draft = useTextDraft(id, published);
+  const { values = [], fields } = useDraft(id) ?? {};
+  const isPending = draft !== undefined || values.length > 0 || fields !== undefined;
   const validation = useDraftPreview(id, useDebounced(draft, DEBOUNCE_MILLIS));
-  /** The version of the draft that the publish dialog shows. */
-  const [publishing, setPublishing] = useState<number>();
   /** The concurrently published content that the merge dialog shows. */
   const [merging, setMerging] = useState<Content>();
   const [line] = useUrlState("line");
@@ -72,19 +86,20 @@ export function ItemEditor({
     draft?.contentType ??
     (exists ? published.contentType : (formatOfName(id.name)?.contentType ?? "text/plain"));
   const language = languageOf(contentType, id.name);
-  const problems =
-    draft === undefined ? NO_PROBLEMS : (draft.refused ?? validation.data?.problems ?? NO_PROBLEMS);
-  const isStale = draft !== undefined && !isSame(published, draft.base);
+  const problems = (draft && validation.data?.problems) ?? NO_PROBLEMS;
+  const isStale =
+    draft !== undefined &&
+    draft.base.revision !== published.revision &&
+    !isSame(published, draft.base);
 
   const write = (text: string, type: string) =>
-    DRAFTS.write(key, draft?.base ?? published, text, type);
+    PENDING.writeText(id, draft?.base ?? published, text, type);
   const publish = () => {
     if (isStale) setMerging(published);
-    else setPublishing(draft?.version);
+    else PENDING.review(id.namespace);
   };
-  const open = merging !== undefined || (draft !== undefined && publishing === draft.version);
   useSaveKey(() => {
-    if (canPublish && !open) publish();
+    if (canPublish && merging === undefined && PENDING.inReview() === undefined) publish();
   });
 
   return (
@@ -102,18 +117,19 @@ export function ItemEditor({
             ))}
           </FormSelect>
         )}
-        {draft === undefined ? (
+        {!isPending ? (
           <span className="muster-subtle">
             {exists ? formatBytes(published.size) : "Not published yet"}
           </span>
         ) : (
           <>
-            <Label color="blue">draft</Label>
+            <Label color="blue">{fields?.delete ? "to be deleted" : "draft"}</Label>
             <span className="muster-subtle">
-              {validation.data?.keys &&
+              {draft &&
+                validation.data?.keys &&
                 formatCount(validation.data.keys.length, "changed property", "changed properties")}
             </span>
-            <Button variant="link" isInline onClick={() => DRAFTS.drop(key)}>
+            <Button variant="link" isInline onClick={() => PENDING.discardDraft(id)}>
               Discard
             </Button>
           </>
@@ -125,7 +141,7 @@ export function ItemEditor({
           </span>
         )}
         {canPublish ? (
-          <Button isDisabled={draft === undefined} onClick={publish}>
+          <Button isDisabled={!isPending} onClick={publish}>
             {exists ? "Publish" : "Create"} <kbd className="item-key muster-wide">Ctrl S</kbd>
           </Button>
         ) : (
@@ -133,7 +149,15 @@ export function ItemEditor({
         )}
       </div>
       <GitNotice id={id} exists={exists} isSecret={newest?.secret === true} />
-      {canPublish && isStale && !open && newest && (
+      {values.length > 0 && (
+        <Alert
+          isInline
+          component="p"
+          variant="info"
+          title={`Your pending edit of ${formatList(values.map(({ key }) => key))} applies on top of this text.`}
+        />
+      )}
+      {canPublish && isStale && merging === undefined && newest && (
         <Alert
           isInline
           component="p"
@@ -157,24 +181,7 @@ export function ItemEditor({
           {...(canPublish && { onChange: (text: string) => write(text, contentType) })}
         />
       </div>
-      <Problems
-        problems={problems}
-        isRejected={draft?.refused !== undefined}
-        onPick={(position) => editor.current?.reveal(position)}
-      />
-      {draft && merging === undefined && publishing === draft.version && (
-        <PublishDialog
-          id={id}
-          draft={draft}
-          language={language}
-          onConflict={setMerging}
-          onProblem={(position) => {
-            setPublishing(undefined);
-            editor.current?.reveal(position);
-          }}
-          onClose={() => setPublishing(undefined)}
-        />
-      )}
+      <Problems problems={problems} onPick={(position) => editor.current?.reveal(position)} />
       {draft && merging && (
         <Suspense>
           <MergeDialog
@@ -183,9 +190,9 @@ export function ItemEditor({
             draft={draft}
             language={language}
             onMerged={(text) => {
-              DRAFTS.write(key, merging, text, draft.contentType);
+              PENDING.writeText(id, merging, text, draft.contentType);
               setMerging(undefined);
-              setPublishing(DRAFTS.get(key)?.version);
+              PENDING.review(id.namespace);
             }}
             onClose={() => setMerging(undefined)}
           />

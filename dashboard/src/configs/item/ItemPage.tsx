@@ -1,10 +1,9 @@
 import { Label, Tab, Tabs, TabTitleText } from "@patternfly/react-core";
-import { useEffect, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { useParams } from "react-router";
 import { scrollTabIntoView } from "../../ui/scrollTabIntoView";
 import { Loaded } from "../../ui/Loaded";
 import { NamespaceStatus } from "../../ui/NamespaceStatus";
-import { notify } from "../../ui/notices";
 import { formatNumber } from "../../ui/numbers";
 import { Screen } from "../../ui/Screen";
 import { useUrlState } from "../../ui/useUrlState";
@@ -14,7 +13,6 @@ import type { ItemId } from "../../api/items";
 import { ContentTab } from "./ContentTab";
 import { DeliveryTab } from "./DeliveryTab";
 import { DetailsTab } from "./DetailsTab";
-import { DRAFTS } from "./drafts";
 import { formatOf } from "../formats";
 import { RolloutState } from "../RolloutState";
 import { HistoryTab } from "./HistoryTab";
@@ -36,14 +34,6 @@ export function ItemPage() {
 function Item({ id }: { id: ItemId }) {
   const releases = useReleases(id);
   const newest = releases.data?.[0];
-  const { name } = id;
-  const key = keyOf(id);
-  useEffect(
-    () => () => {
-      if (DRAFTS.get(key)) notify(`Unpublished draft of ${name} saved in this browser tab`, "info");
-    },
-    [key, name],
-  );
   return (
     <Screen
       title={id.name}

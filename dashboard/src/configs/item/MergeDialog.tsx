@@ -12,8 +12,8 @@ import { CodeDiff } from "../../ui/code/Code";
 import type { Language } from "../../ui/code/language";
 import type { Release } from "./api";
 import { Conflicts } from "./Conflicts";
-import type { Content } from "./content";
-import type { Draft } from "./drafts";
+import type { Content } from "../../ui/pending/content";
+import type { TextDraft } from "../../ui/pending/store";
 import { conflictsOf, merge, mergedText, type Choice } from "./merge";
 import { ReleaseDescription } from "./ReleaseDescription";
 
@@ -36,7 +36,7 @@ export default function MergeDialog({
   theirs: Content;
   /** The concurrent release. */
   theirRelease: Release | undefined;
-  draft: Draft;
+  draft: TextDraft;
   language: Language;
   onMerged: (text: string) => void;
   onClose: () => void;

@@ -1,17 +1,14 @@
 import { Alert, Button } from "@patternfly/react-core";
-import type { Problem } from "./drafts";
+import type { Problem } from "./api";
 
 const SHOWN_MAX = 50;
 
 /** Lists the server's validation errors, each with a link to its line. */
 export function Problems({
   problems,
-  isRejected,
   onPick,
 }: {
   problems: readonly Problem[];
-  /** Whether the errors come from a publish attempt rather than a dry run. */
-  isRejected: boolean;
   onPick: (problem: Problem) => void;
 }) {
   if (problems.length === 0) return null;
@@ -21,7 +18,7 @@ export function Problems({
       component="p"
       variant="danger"
       className="item-problems"
-      title={isRejected ? "Publish failed" : "Validation failed"}
+      title="Validation failed"
     >
       <ul>
         {problems.slice(0, SHOWN_MAX).map((problem, index) => (

@@ -6,7 +6,7 @@ import { formatCount, formatNumber } from "../../ui/numbers";
 import { RelativeTime } from "../../ui/time";
 import { languageOf } from "../formats";
 import { useCanPublish } from "../permissions";
-import { RolloutActions } from "../RolloutActions";
+import { RolloutActions } from "../../ui/rollout/RolloutActions";
 import { explicitTargets, RolloutState } from "../RolloutState";
 import { hasContent, useContent, type Release } from "./api";
 import type { ItemId } from "../../api/items";

@@ -8,7 +8,7 @@ import {
 import { formatBytes } from "../../ui/numbers";
 import { urlOf } from "./api";
 import type { ItemId } from "../../api/items";
-import { EDITABLE_BYTES_MAX, type Content } from "./content";
+import { EDITABLE_BYTES_MAX, type Content } from "../../ui/pending/content";
 
 /** Shows the size and type of content that is binary or too large to edit. */
 export function UneditableContent({ id, content }: { id: ItemId; content: Content }) {

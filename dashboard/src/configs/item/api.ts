@@ -1,20 +1,23 @@
-import {
-  queryOptions,
-  useQuery,
-  useQueryClient,
-  keepPreviousData,
-  type QueryClient,
-} from "@tanstack/react-query";
+import { queryOptions, useQuery, useQueryClient, keepPreviousData } from "@tanstack/react-query";
 import { ApiProblem, apiUrl, call, get, getBytes, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
 import { showWarnings } from "../../ui/warnings";
-import { decodeItem, EDITABLE_BYTES_MAX, encode, NO_CONTENT, type Content } from "./content";
-import type { Draft, Problem } from "./drafts";
+import {
+  decodeItem,
+  EDITABLE_BYTES_MAX,
+  encode,
+  NO_CONTENT,
+  type Content,
+} from "../../ui/pending/content";
+import type { TextDraft } from "../../ui/pending/store";
 import { itemPath, segmentOf, type ItemId } from "../../api/items";
 
 export type Release = Schemas["ReleaseSummary"];
 export type ChangedKey = Schemas["PropertyDiff"];
 export type Metadata = Pick<Release, "owner" | "description" | "labels">;
+
+/** A validation error. `item` is set if an existing item violates a new schema. */
+export type Problem = Schemas["ValidationError"] & { readonly item?: string };
 
 export type Difference = Schemas["Diff"];
 
@@ -96,9 +99,9 @@ export function useContent(id: ItemId, release: Release | undefined) {
 }
 
 /** Validates a draft and compares it with the published content. */
-export function useDraftPreview(id: ItemId, draft: Draft | undefined) {
+export function useDraftPreview(id: ItemId, draft: TextDraft | undefined) {
   return useQuery({
-    queryKey: ["configs", "draft", id.namespace, id.name, draft?.version],
+    queryKey: ["configs", "draft", id.namespace, id.name, draft?.contentType, draft?.text],
     queryFn: async ({ signal }) => {
       if (draft === undefined) return null;
       const response = await call("POST", "namespaces/{namespace}/diff/{item}", {
@@ -129,16 +132,6 @@ export function useDifference(id: ItemId, from: number, to: number) {
   });
 }
 
-/** Fetches the published content, bypassing the cached release list. */
-async function fetchPublished(client: QueryClient, id: ItemId): Promise<Content> {
-  const releases = await client.query({ ...releasesQuery(id), staleTime: 0 });
-  return client.query(contentQuery(id, releases[0]));
-}
-
-function isConflict(problem: unknown): boolean {
-  return problem instanceof ApiProblem && problem.status === 412;
-}
-
 /** Returns the write operations on an item. Each fails if the item changed concurrently. */
 export function useItemWrites(id: ItemId) {
   const client = useQueryClient();
@@ -153,43 +146,6 @@ export function useItemWrites(id: ItemId) {
   const writeAndRead = (sent: Promise<{ data: unknown }>) => write(sent).then(readReleases);
 
   return {
-    /**
-     * Publishes a draft if the item still has the draft's base content. A concurrent metadata
-     * change is not a conflict. @returns the concurrently published content on a conflict, in which
-     * case nothing was written
-     */
-    publish: async (draft: Draft, isSecret = false): Promise<Content | undefined> => {
-      const body = encode(draft.text, draft.base.lineBreak);
-      const put = (ifRevision: number) =>
-        write(
-          call("PUT", ITEM, {
-            path,
-            ifRevision,
-            query: { author: AUTHOR.get(), message: draft.message, secret: isSecret || undefined },
-            body,
-            headers: { "Content-Type": draft.contentType },
-          }),
-        );
-      let written: Schemas["ItemWritten"];
-      try {
-        written = await put(draft.base.revision);
-      } catch (problem) {
-        if (!isConflict(problem)) throw problem;
-        const now = await fetchPublished(client, id);
-        if (!isSame(now, draft.base)) return now;
-        written = await put(now.revision);
-      }
-      client.setQueryData(contentKey(id, written.revision), {
-        ...draft.base,
-        text: draft.text,
-        contentType: draft.contentType,
-        size: new TextEncoder().encode(body).length,
-        revision: written.revision,
-      } satisfies Content);
-      await readReleases();
-      return undefined;
-    },
-
     saveMetadata: (metadata: Metadata, newest: Release) =>
       writeAndRead(
         call("PUT", "namespaces/{namespace}/metadata/{item}", {

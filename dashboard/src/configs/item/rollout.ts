@@ -1,12 +1,7 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { ApiProblem, call, get, type Query, type Schemas } from "../../api/http";
-import { AUTHOR } from "../../ui/stored";
-import { checksQueryOf, type CanaryTarget } from "../../ui/plan/canary";
-import { showWarnings } from "../../ui/warnings";
+import { useQuery } from "@tanstack/react-query";
+import { ApiProblem, get, type Schemas } from "../../api/http";
 import { itemPath, segmentOf, type ItemId } from "../../api/items";
-import { rolloutsKey } from "../api";
-import { encode } from "./content";
-import type { Draft } from "./drafts";
+import { rolloutsKey } from "../../api/rollouts";
 
 export type Rollout = Schemas["RolloutDetail"];
 
@@ -82,38 +77,4 @@ export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
     },
     enabled: failed > 0,
   });
-}
-
-/** Returns the write operations on a rollout. */
-export function useRolloutWrites(id: ItemId) {
-  const client = useQueryClient();
-  const path = itemPath(id);
-  const write = async (sent: Promise<{ data: unknown }>) => {
-    const { data } = await sent;
-    showWarnings(data);
-    await client.invalidateQueries({ queryKey: rolloutsKey(id.namespace) });
-  };
-  return {
-    /** Starts a canary rollout of the draft. */
-    begin: (draft: Draft, target: CanaryTarget) =>
-      write(
-        call("PUT", ROLLOUT, {
-          path,
-          query: {
-            base: draft.base.revision,
-            where: target.where,
-            service: target.service,
-            ...checksQueryOf(target),
-            author: AUTHOR.get(),
-            message: draft.message,
-          },
-          userQuery: { [target.by]: target.value },
-          body: encode(draft.text, draft.base.lineBreak),
-          headers: { "Content-Type": draft.contentType },
-        }),
-      ),
-    change: (query: Query<"POST", typeof ROLLOUT>) =>
-      write(call("POST", ROLLOUT, { path, query: { author: AUTHOR.get(), ...query } })),
-    drop: () => write(call("DELETE", ROLLOUT, { path })),
-  };
 }

@@ -9,6 +9,9 @@ type Application = Progress["applications"][number];
 /** The server's name for the clients that belong to no known application. */
 const OTHERS = "application";
 
+/** A shared file can have thousands of readers. */
+const SHOWN_MAX = 24;
+
 /** Shows how each application's clients and instances fare with a canary, failing ones first. */
 export function ApplicationProgress({ progress }: { progress: Progress }) {
   const applications = progress.applications
@@ -19,9 +22,14 @@ export function ApplicationProgress({ progress }: { progress: Progress }) {
   }
   return (
     <ul className="request-applications" aria-label="Canary progress">
-      {applications.map((application) => (
+      {applications.slice(0, SHOWN_MAX).map((application) => (
         <Entry key={application.name} namespace={progress.namespace} application={application} />
       ))}
+      {applications.length > SHOWN_MAX && (
+        <li className="muster-subtle">
+          and {formatCount(applications.length - SHOWN_MAX, "more application")}
+        </li>
+      )}
     </ul>
   );
 }

@@ -28,7 +28,10 @@ export function CanaryStatus({ progress, isFromGit }: { progress: Progress; isFr
       return alert(
         "info",
         "Aborted. Nothing was published.",
-        [progress.why, isFromGit && "These files stay stopped until a commit changes them again."]
+        [
+          progress.why,
+          isFromGit && "These files stay as they are until a commit changes them again.",
+        ]
           .filter(Boolean)
           .join(" "),
       );

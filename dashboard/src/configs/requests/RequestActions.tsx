@@ -7,7 +7,8 @@ import { Hint } from "../../ui/Hint";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { FROZEN, useReviewerName } from "./api";
-import { useRequestWrites, type RequestDetail } from "../../ui/changeRequests";
+import { CorrectButton } from "../../ui/pending/CorrectButton";
+import { isFromSource, useRequestWrites, type RequestDetail } from "../../ui/changeRequests";
 import { ReviewForm, type ReviewAction } from "./ReviewForm";
 
 /** The error code for missing approvals. */
@@ -72,6 +73,9 @@ export function RequestActions({
             button("Rebase", "primary", () =>
               mutation.mutate(() => advance(number, { action: "rebase", version })),
             )}
+          {!needsRebase && !isFromSource(request) && (
+            <CorrectButton namespace={namespace} number={number} />
+          )}
           {(blocked === undefined || blocked === FROZEN) &&
             button(
               request.state === "scheduled" ? "Reschedule" : "Schedule",

@@ -2,11 +2,14 @@ import { Alert, Button } from "@patternfly/react-core";
 import { useState } from "react";
 import { useParams } from "react-router";
 import { resourceIn, usePermissions } from "../../api/permissions";
-import type { RequestDetail } from "../../ui/changeRequests";
+import { isFromSource, type RequestDetail } from "../../ui/changeRequests";
 import { Loaded, ProblemAlert } from "../../ui/Loaded";
+import { CorrectButton } from "../../ui/pending/CorrectButton";
 import { RollBackChangeDialog } from "../../ui/plan/RollBackChangeDialog";
+import { RolloutActions } from "../../ui/rollout/RolloutActions";
+import { stagesOf } from "../../ui/rollout/stages";
+import { StageTrack } from "../../ui/rollout/StageTrack";
 import { Screen } from "../../ui/Screen";
-import { RolloutActions } from "../RolloutActions";
 import { commitOf, useProgress, useRequest, type Progress, type Request } from "./api";
 import { ApplicationProgress } from "./ApplicationProgress";
 import { CanaryStatus } from "./CanaryStatus";
@@ -16,8 +19,6 @@ import { RequestPlan, RolloutPlan } from "./RequestPlan";
 import { RequestState } from "./RequestState";
 import { RequestSummary } from "./RequestSummary";
 import "./requests.css";
-import { stagesOf } from "./stages";
-import { StageTrack } from "./StageTrack";
 
 /** A change from its proposal to its publication: diffs, approvals, canary progress and actions. */
 export function RequestPage() {
@@ -103,7 +104,13 @@ function PublishedActions({ detail, progress }: { detail: RequestDetail; progres
   if (!detail.changes.every(({ item }) => can("publish", resourceIn(namespace, "configs", item)))) {
     return null;
   }
-  if (rollout) return <RolloutActions namespace={namespace} rollout={rollout} />;
+  const canCorrect = !isFromSource(detail.request);
+  if (rollout) {
+    return <RolloutActions namespace={namespace} rollout={rollout} canCorrect={canCorrect} />;
+  }
+  if (progress.state === "aborted") {
+    return canCorrect && <CorrectButton namespace={namespace} number={number} />;
+  }
   if (publishedRevision === undefined || progress.rolledBack) return null;
   return (
     <>

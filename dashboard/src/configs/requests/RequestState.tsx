@@ -1,6 +1,6 @@
 import { Label, type LabelProps } from "@patternfly/react-core";
 import { RelativeTime } from "../../ui/time";
-import type { RolloutSummary } from "../api";
+import type { RolloutSummary } from "../../api/rollouts";
 import type { Request } from "./api";
 
 const COLORS: Readonly<Record<string, LabelProps["color"]>> = {

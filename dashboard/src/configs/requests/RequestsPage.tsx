@@ -10,7 +10,7 @@ import { EmptyHelp } from "../../ui/EmptyHelp";
 import { RelativeTime } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { VirtualTable, type Column } from "../../ui/VirtualTable";
-import { useRollouts } from "../api";
+import { useRollouts } from "../../api/rollouts";
 import "../configs.css";
 import { displayName, useRequests, type Request } from "./api";
 import { RequestState } from "./RequestState";
@@ -85,8 +85,8 @@ export function RequestsPage() {
               title={stateFilter === "open" ? "No open change requests" : "No change requests"}
               curl={`curl -X POST '$api/namespaces/${namespace}/change-requests?author=ann' -H 'Content-Type: application/json' -d '{"changes": [{"item": "app.yaml", "content": "a: 1"}]}'`}
             >
-              A change request lets you review, group or schedule changes. Create one from an item's
-              Publish dialog, or with the API:
+              A change request lets you review, group or schedule changes. Create one when you
+              publish a change, or with the API:
             </EmptyHelp>
           ) : (
             <>

@@ -1,10 +1,11 @@
 import { useQuery } from "@tanstack/react-query";
 import { get, type Schemas } from "../../api/http";
 import { useMe } from "../../api/me";
+import { resourceIn, useCan } from "../../api/permissions";
 import { pollEvery } from "../../api/queries";
 import { AUTHOR, useStored } from "../../ui/stored";
 import { getRequest, requestsKey } from "../../ui/changeRequests";
-import { rolloutsKey } from "../api";
+import { rolloutsKey } from "../../api/rollouts";
 
 export type Request = Schemas["RequestSummary"];
 
@@ -16,8 +17,11 @@ const REQUESTS_MAX = 500;
 /** The error code for a frozen namespace. */
 export const FROZEN = "frozen";
 
-/** The end of a freeze produces no event, so a request that it blocks is polled. */
-const FROZEN_POLL_MILLIS = 15_000;
+/**
+ * Requests are also polled. The end of a freeze produces no event, and a user who can read only some
+ * items receives none for requests.
+ */
+const POLL_MILLIS = 10_000;
 
 /** An instance counts as failed after some time in the critical state, which produces no event. */
 const PROGRESS_POLL_MILLIS = 5_000;
@@ -33,6 +37,7 @@ const UNVERIFIED = "said:";
  * the open and scheduled ones, and those that are rolling out, which the server counts as closed.
  */
 export function useRequests(namespace: string, open: boolean) {
+  const hasEvents = useCan("read", resourceIn(namespace, "configs"));
   return useQuery({
     queryKey: [...requestsKey(namespace), { open }],
     queryFn: async ({ signal }) => {
@@ -50,17 +55,19 @@ export function useRequests(namespace: string, open: boolean) {
       );
       return { ...page, requests: [...byNumber.values()].sort((a, b) => b.number - a.number) };
     },
+    refetchInterval: !hasEvents && pollEvery(POLL_MILLIS),
     meta: { watches: [`/muster/change-requests/${namespace}`] },
   });
 }
 
 /** A change request with its diffs against the current items. */
 export function useRequest(namespace: string, number: string) {
+  const hasEvents = useCan("read", resourceIn(namespace, "configs"));
   return useQuery({
     queryKey: [...requestsKey(namespace), number],
     queryFn: ({ signal }) => getRequest(namespace, number, signal),
     refetchInterval: ({ state }) =>
-      state.status !== "error" && state.data?.blocked === FROZEN && FROZEN_POLL_MILLIS,
+      state.status !== "error" && (!hasEvents || state.data?.blocked === FROZEN) && POLL_MILLIS,
     meta: {
       watches: [
         ...["change-requests", "schemas", "namespaces", "rollouts"].map(

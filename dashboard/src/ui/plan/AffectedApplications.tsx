@@ -35,7 +35,7 @@ export function AffectedApplications({
       ))}
       {isTruncated && (
         <p className="muster-subtle">
-          The analysis stopped early. More applications may be affected.
+          More applications may be affected: some are hidden from you, or beyond a limit.
         </p>
       )}
     </section>

@@ -1,6 +1,8 @@
 import { keepPreviousData, skipToken, useQuery } from "@tanstack/react-query";
 import { ApiProblem, call, type Input, type Query, type Schemas } from "../../api/http";
 import { AUTHOR } from "../stored";
+import { showWarnings } from "../warnings";
+import { checksQueryOf, NO_CANARY, planOf, type CanaryTarget } from "./canary";
 
 export type Transfer = Schemas["Transfer"];
 
@@ -18,18 +20,39 @@ export type PlanRequest = {
 /** The query parameters that all of these routes have. */
 type PlanQuery = Pick<Query<"POST", PlanRoute>, keyof Query<"POST", PlanRoute>>;
 
+/** What the user has chosen in the dialog. */
+export interface Choices {
+  /** Whether the change stays a change request, instead of being published now. */
+  readonly review: boolean;
+  readonly canary: CanaryTarget | undefined;
+}
+
+/** What an operation wrote. With neither field, it has published to all clients. */
+export interface Outcome {
+  /** The change request that holds the change, and has not been published. */
+  readonly request?: { readonly number: number; readonly version: number };
+  /** The item whose own rollout has started. */
+  readonly rolloutItem?: string;
+}
+
 export interface Preview {
-  readonly request: PlanRequest;
   readonly transfer: Transfer;
-  /** The ETag of the state that the plan is based on. */
-  readonly tag: string;
+  /** Writes this plan. Fails if the items have changed since. */
+  apply(message: string): Promise<Outcome>;
+}
+
+/** A write that can be previewed. */
+export interface Operation {
+  /** Identifies the operation's input, so that a new one is previewed again. */
+  readonly key: unknown;
+  preview(choices: Choices): Promise<Preview>;
 }
 
 export function countChanges({ created, replaced, deleted }: Transfer): number {
   return created + replaced + deleted;
 }
 
-export function withQuery<T extends PlanRequest>(request: T, query: PlanQuery): T {
+function withQuery<T extends PlanRequest>(request: T, query: PlanQuery): T {
   return { ...request, query: { ...request.query, ...query } };
 }
 
@@ -64,28 +87,53 @@ async function checkFileType(file: File): Promise<void> {
   );
 }
 
-/** Performs a dry run. */
-export async function dryRun(request: PlanRequest): Promise<Preview> {
+/** Performs a dry run. `tag` is the ETag of the state that the plan is based on. */
+export async function dryRun(request: PlanRequest) {
   const file = fileOf(request);
   if (file) await checkFileType(file);
   const { data, headers } = await send(request, { dryRun: true, diff: true });
-  return { request, transfer: data, tag: headers.get("ETag") ?? "" };
+  return { transfer: data, tag: headers.get("ETag") ?? undefined };
 }
 
-/** The dry run of a request. It is not refreshed, so that the user applies the plan that they read. */
-export function usePreview(request: PlanRequest | undefined) {
-  const file = fileOf(request);
+/** The rollback of several items takes no precondition, so its plan is compared with a new one. */
+async function requireSamePlan(request: PlanRequest, transfer: Transfer): Promise<void> {
+  const summary = ({ steps }: Transfer) => JSON.stringify(steps.map((at) => [at.name, at.base]));
+  if (summary((await dryRun(request)).transfer) !== summary(transfer)) {
+    throw new ApiProblem(412, "", "Items changed after this preview.");
+  }
+}
+
+/** Returns the operation of an import, copy, promotion or rollback. */
+export function transferOperation(base: PlanRequest): Operation {
+  const preview = async ({ review, canary }: Choices): Promise<Preview> => {
+    const request = withQuery(base, {
+      review: review || canary ? "always" : "auto",
+      ...(canary ? { ...planOf({ ...canary, checks: {} }), ...checksQueryOf(canary) } : NO_CANARY),
+    });
+    const { transfer, tag } = await dryRun(request);
+    const apply = async (message: string): Promise<Outcome> => {
+      if (request.route === "namespaces/{namespace}/rollback") {
+        await requireSamePlan(request, transfer);
+      }
+      const expected = request.revision === undefined ? tag : `"${request.revision}"`;
+      const { data } = await send(request, { author: AUTHOR.get(), message }, expected);
+      if (data.request !== undefined) return { request: { number: data.request, version: 1 } };
+      showWarnings(data);
+      return {};
+    };
+    return { transfer, apply };
+  };
+  const file = fileOf(base);
+  return { key: { ...base, file: file && [file.name, file.size, file.lastModified] }, preview };
+}
+
+/** The dry run of an operation. It is not refreshed, so that the user applies the plan that they read. */
+export function usePreview(operation: Operation | undefined, choices: Choices) {
   return useQuery({
-    queryKey: ["plan", { ...request, file: file && [file.name, file.size, file.lastModified] }],
-    queryFn: request ? () => dryRun(request) : skipToken,
+    queryKey: ["plan", operation?.key, choices],
+    queryFn: operation ? () => operation.preview(choices) : skipToken,
     placeholderData: keepPreviousData,
     staleTime: "static",
     gcTime: 0,
   });
-}
-
-/** Applies a previewed request. Fails with 412 if the items changed since the preview. */
-export async function apply({ request, tag }: Preview, message: string): Promise<Transfer> {
-  const expected = request.revision === undefined ? tag : `"${request.revision}"`;
-  return (await send(request, { author: AUTHOR.get(), message }, expected)).data;
 }

@@ -14,14 +14,22 @@ export interface CanaryTarget {
   readonly checks?: Pick<Schemas["PlannedRollout"], "failures" | "untried" | "metric" | "bake">;
 }
 
-/** Holds a form's canary, which is the namespace's default until the user changes it. */
-export function useCanary(namespace: string, usesDefault = true) {
-  const setting = useDefaultRollout(namespace);
+/** The rollout of a write without a canary, so that the server does not add the default. */
+export const NO_CANARY = { steps: "none" } as const;
+
+/**
+ * Holds a form's canary.
+ *
+ * @param initial applies until the user changes it; the namespace's default if undefined
+ */
+export function useCanary(namespace: string, initial: Schemas["PlannedRollout"] | undefined) {
+  const namespaceDefault = useDefaultRollout(namespace);
+  const setting = initial ?? namespaceDefault;
   const fallback = useMemo((): CanaryTarget | undefined => {
-    if (!usesDefault || setting === undefined) return undefined;
+    if (setting === undefined || setting.steps === NO_CANARY.steps) return undefined;
     const { steps, where = "", service, ...checks } = setting;
     return { by: "steps", value: steps, where, service, checks };
-  }, [setting, usesDefault]);
+  }, [setting]);
   const [chosen, choose] = useState<{ target: CanaryTarget | undefined }>();
   const canary = chosen ? chosen.target : fallback;
   return {
@@ -29,8 +37,6 @@ export function useCanary(namespace: string, usesDefault = true) {
     /** Checking the box again restores the default. */
     setCanary: (target: CanaryTarget | undefined) =>
       choose(canary === undefined && fallback !== undefined ? undefined : { target }),
-    /** What a write without a canary must send, so that the server does not add the default. */
-    declined: fallback && { steps: "none" },
   };
 }
 

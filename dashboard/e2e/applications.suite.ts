@@ -1,0 +1,256 @@
+import { beforeAll, expect, test } from "vitest";
+import { confirmDialog, editValue } from "./editing";
+import { TestEnvironment } from "./environment";
+
+const env = TestEnvironment.shared();
+const DEFAULTS = "timeout: 5\nregion: eu\n";
+const CART = `muster.include: cart/db.yaml
+url: db://cart:\${password}@db1
+pool: 4
+"%dev.pool": 1
+---
+spring.config.activate.on-profile: prod
+pool: 16 # measured
+`;
+
+function api(method: string, path: string, body?: unknown, client?: string) {
+  return env.muster.call(
+    method,
+    `namespaces/${path}`,
+    body,
+    client ? { "Muster-Client": client } : {},
+  );
+}
+
+beforeAll(async () => {
+  for (const namespace of ["shop", "staging", "live", "fleet"]) {
+    await api("PUT", namespace);
+    await api("PUT", `${namespace}/configs/application.yaml`, DEFAULTS);
+    await api("PUT", `${namespace}/configs/cart/db.yaml?secret=true`, "password: hunter2\n");
+    await api("PUT", `${namespace}/configs/cart/application.yaml`, CART);
+    await api("PUT", `${namespace}/configs/billing/application.yaml`, "currency: EUR\n");
+  }
+});
+
+const ADD = "Add to pending change";
+
+test("values are compared across profiles and namespaces, and none is cut into another", async () => {
+  const url = (host: string) =>
+    `jdbc:postgresql://${host}.eu-central-1.internal.example.com:5432/cart?ssl=true`;
+  await api("PUT", "staging/properties/application.yaml?key=region", url("staging-replica-0042"));
+  await api("PUT", "fleet/properties/application.yaml?key=region", url("live"));
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/fleet/applications");
+  await page
+    .getByRole("row", { name: /^cart unknown .*dev, prod/ })
+    .getByRole("link")
+    .click();
+  await expect
+    .poll(() => page.locator(".application-differs").allTextContents())
+    .toEqual(["1", "16"]);
+  await page.getByRole("link", { name: "cart/application.yaml:7" }).waitFor();
+
+  await page.getByLabel("Compare with namespace").selectOption("staging");
+  await page.getByText("Differences only").click();
+  await page.getByText("Showing 1 of 5 keys").waitFor();
+  await expect.poll(() => page.locator(".muster-compared").count()).toBe(6);
+  // Each part that is cut off has room for a character and an ellipsis.
+  const cutWidths = await page
+    .locator(".muster-compared, .muster-compared > *")
+    .evaluateAll((parts) =>
+      parts
+        .filter((part) => part.scrollWidth > part.clientWidth)
+        .map((part) => (part.matches(".muster-compared") ? 0 : part.clientWidth)),
+    );
+  expect(cutWidths.length).toBeGreaterThan(0);
+  expect(Math.min(...cutWidths)).toBeGreaterThan(20);
+  await browser.checkAccessibility("application-compared");
+  browser.expectNoErrors();
+});
+
+test("a link to the former page Effective shows the same values, with secrets masked", async () => {
+  await api("PUT", "staging/configs/cart/application+eu.yaml?labels=for.zone%3Deu", "pool: 2\n");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  // Includes attributes, such as tooltips.
+  const exposed = async () => [...new Set((await page.content()).match(/hunter\d/g))];
+  await browser.go(
+    "/ns/staging/effective?app=cart&profile=prod&app2=cart&labels2=zone=eu&key=pool",
+  );
+  await page.getByRole("row", { name: /^pool 16 .* 2 cart\/application\+eu.yaml:1/ }).waitFor();
+  const panel = page.getByRole("complementary", { name: "Key pool" });
+  await panel.getByRole("heading", { name: "With no profile · zone=eu" }).waitFor();
+  await panel.getByRole("heading", { name: "Used by" }).waitFor();
+  await button("How the files are merged").click();
+  await page.getByRole("list", { name: /Layers of prod/ }).waitFor();
+  await browser.checkAccessibility("application-key");
+
+  await button("url").click();
+  await button("Reveal raw url for prod").click();
+  await page.getByText("db://cart:${password}@db1").first().waitFor();
+  expect(await exposed()).toEqual([]);
+  await button("Reveal url for prod").click();
+  await expect.poll(exposed).toEqual(["hunter2"]);
+  // A rotated secret is masked again, and a search does not confirm a guess.
+  await api("PUT", "staging/configs/cart/db.yaml", "password: hunter5\n");
+  await button("Reveal url for prod").waitFor();
+  expect(await exposed()).toEqual([]);
+  await page.getByLabel("Filter keys and values").fill("hunter");
+  await page.getByText("Showing 0 of").waitFor();
+
+  await button("Add column").click();
+  await page.getByRole("dialog").getByLabel("Application").fill("billing");
+  await confirmDialog(page, "Add");
+  await page.getByRole("columnheader", { name: "billing · no profile" }).waitFor();
+  browser.expectNoErrors();
+});
+
+test("application-named layers are previewed and then enabled", async () => {
+  await api("PUT", "legacy", { appNamedLayers: false });
+  await api("PUT", "legacy/configs/cart.yml", "timeout: 2\n");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/legacy/applications/cart");
+  await page.getByRole("button", { name: "Preview changes" }).click();
+  await page.getByRole("dialog").getByRole("row", { name: "timeout not set 2" }).waitFor();
+  await confirmDialog(page, "Enable for namespace");
+  await page.getByRole("row", { name: "timeout 2 cart.yml:1" }).waitFor();
+  expect(await api("GET", "legacy")).toMatchObject({ appNamedLayers: true });
+  browser.expectNoErrors();
+});
+
+test("edits of cells collect in one change, which a reload keeps except for its secrets", async () => {
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const edit = async (cell: string, value: string) => {
+    await editValue(page, cell, value);
+    await confirmDialog(page, ADD);
+  };
+  const editPassword = async () => {
+    await editValue(page, "password for prod", "rotated");
+    const shared = page.getByRole("radio", { name: "Edit cart/db.yaml" });
+    expect(await shared.isChecked()).toBe(false);
+    await shared.check();
+    await confirmDialog(page, ADD);
+  };
+  await browser.go("/ns/shop/applications/cart");
+  await editValue(page, "timeout for prod", "9");
+  await page.getByText("also changes billing").waitFor();
+  await browser.checkAccessibility("application-edit");
+  await confirmDialog(page, ADD);
+  await edit("pool for prod", "32");
+  await edit("pool for dev", "2");
+  await edit("region for dev", "mars");
+  await page.getByRole("button", { name: "Undo region for dev" }).click();
+  await page.getByRole("button", { name: "Add property" }).click();
+  await page.getByLabel("Key", { exact: true }).fill("retries");
+  await page.getByRole("button", { name: "Next" }).click();
+  await page.getByLabel("Value", { exact: true }).fill("3");
+  await confirmDialog(page, ADD);
+  await editPassword();
+  await page.getByRole("row", { name: /^retries 3 pending.* 3 pending.* 3 pending/ }).waitFor();
+  expect(await page.content()).not.toContain("rotated");
+
+  page.once("dialog", (unload) => void unload.accept());
+  await page.reload();
+  await page.getByRole("button", { name: "Review change" }).click();
+  await page.getByText("The edit of cart/db.yaml is missing").waitFor();
+  await confirmDialog(page, "Cancel");
+  await editPassword();
+  await page.getByRole("button", { name: "Review change" }).click();
+  await confirmDialog(page, "Publish");
+
+  expect(await api("GET", "shop/configs/application.yaml")).toBe(DEFAULTS);
+  expect(await api("GET", "shop/configs/cart/application-prod.yaml")).toBe("timeout: 9\n");
+  expect(await api("GET", "shop/configs/cart/db.yaml")).toBe("password: rotated\n");
+  expect(await api("GET", "shop/configs/cart/application.yaml")).toBe(
+    CART.replace("16", "32").replace('": 1\n', '": 2\nretries: 3\n'),
+  );
+  const { changes } = await api("GET", "shop/changes?limit=1");
+  expect(changes).toMatchObject([{ itemCount: 3 }]);
+  browser.expectNoErrors();
+});
+
+test("a change respects a concurrent release, a failed publication and a freeze", async () => {
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const dialog = page.getByRole("dialog");
+  await browser.go("/ns/live/applications/cart");
+  await editValue(page, "pool for prod", "32");
+  await api("PUT", "live/configs/cart/application.yaml", CART.replace("16", "20"));
+  await dialog.getByRole("button", { name: "Add and review" }).click();
+  await dialog.getByText("has changed since you edited it").waitFor();
+  expect(await dialog.getByRole("button", { name: "Publish" }).isDisabled()).toBe(true);
+  await dialog.getByRole("button", { name: "Keep my edits" }).click();
+
+  // The request is stored, but a freeze begins before it is published.
+  const freezes = [{ from: "2020-01-01T00:00:00Z", until: "2090-01-01T00:00:00Z", reason: "sale" }];
+  await page.route(/action=publish/, async (route) => {
+    await api("PUT", "live", { freezes });
+    await route.continue();
+  });
+  await confirmDialog(page, "Publish");
+  await page.getByText("Saved as change request 1, but could not publish it").waitFor();
+  await page.getByText("+pool: 32 # measured").waitFor();
+
+  await page.getByRole("button", { name: "Correct" }).click();
+  await page.getByText("Correcting request 1").waitFor();
+  await browser.go("/ns/live/applications/cart");
+  await page.getByRole("row", { name: /^pool .*32 pending, now 20/ }).waitFor();
+  await editValue(page, "pool for dev", "2");
+  await dialog.getByRole("button", { name: "Add and review" }).click();
+  await dialog.getByText("live is frozen: sale").waitFor();
+  await confirmDialog(page, "Request change");
+  await page.getByText("Version 2").waitFor();
+  await page.getByText("+pool: 32 # measured").waitFor();
+  await page.getByText('+"%dev.pool": 2').waitFor();
+  expect(await api("GET", "live/effective/cart?profile=prod&as=flat")).toMatchObject({
+    pool: "20",
+  });
+  browser.expectNoErrors();
+});
+
+test("processes show their software version and configuration status", async () => {
+  const item = "cart/application.yaml";
+  const report = async (client: string, name: string, which = "current", failed = "") => {
+    const revision = String((await api("GET", `fleet/reports/${name}`))[which]);
+    await api("PUT", `fleet/reports/${name}?revision=${revision}${failed}`, undefined, client);
+    return revision;
+  };
+  let stable = "";
+  for (const n of [1, 2, 3, 4]) {
+    await api("PUT", `fleet/services/cart/instances/cart-${n}`, {
+      address: "127.0.0.1",
+      port: 8000 + n,
+      version: `1.${n}`,
+      ttlSeconds: 300,
+      metadata: { "muster.client": `pod-${n}` },
+    });
+    stable = await report(`pod-${n}`, item);
+  }
+  await report("pod-2", "application.yaml");
+  await api("PUT", "fleet/configs/application.yaml", "timeout: 6\n");
+  await report("billing-1", "application.yaml");
+  await report("batch-job", item);
+  await api("PUT", `fleet/rollouts/${item}?clients=pod-3,pod-4&failures=5`, "pool: many\n");
+  const canary = await report("pod-3", item, "ofRollout");
+  await report("pod-4", item, "ofRollout", "&failed=pool+is+not+a+number");
+
+  const browser = await env.openWindow();
+  const { page } = browser;
+  await browser.go("/ns/fleet/applications/cart?tab=instances");
+  for (const name of [
+    `cart-1 passing 1.1 current ${stable}`,
+    "cart-2 passing 1.2 behind",
+    `cart-3 passing 1.3 rolling out ${canary}`,
+    `cart-4 passing 1.4 rejecting ${stable} Rejects revision ${canary}: pool is not a number`,
+    "batch-job client only current",
+  ]) {
+    await page.getByRole("row", { name }).waitFor();
+  }
+  expect(await page.getByText("billing-1").count()).toBe(0);
+  await browser.checkAccessibility("application-instances");
+  browser.expectNoErrors();
+});

@@ -1,0 +1,10 @@
+import { TestEnvironment } from "./environment";
+
+TestEnvironment.share({
+  overview: () => import("./overview.suite"),
+  requests: () => import("./requests.suite"),
+  rollouts: () => import("./rollouts.suite"),
+  delivery: () => import("./delivery.suite"),
+  webhooks: () => import("./webhooks.suite"),
+  services: () => import("./services.suite"),
+});

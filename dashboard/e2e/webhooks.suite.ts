@@ -1,0 +1,53 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { expect, onTestFinished, test } from "vitest";
+import { TestEnvironment } from "./environment";
+
+const env = TestEnvironment.shared();
+
+test("creates, tests, fixes and deletes a webhook", async () => {
+  const receiver = createServer((request, response) =>
+    response.writeHead(request.url === "/in" ? 204 : 404).end(),
+  ).listen(0, "127.0.0.1");
+  onTestFinished(() => void receiver.close());
+  await once(receiver, "listening");
+  const { port } = receiver.address() as AddressInfo;
+  await env.muster.call("PUT", "namespaces/store");
+  const browser = await env.openWindow();
+  const { page } = browser;
+  const dialog = page.getByRole("dialog");
+
+  await browser.go("/ns/store/webhooks");
+  await page.getByRole("button", { name: "New webhook" }).click();
+  await dialog.getByRole("textbox", { name: "Name" }).fill("ci");
+  await dialog.getByRole("textbox", { name: "URL" }).fill(`http://127.0.0.2:${port}/`);
+  await dialog.getByLabel("Rollouts that halt or are aborted").check();
+  await dialog.getByRole("button", { name: "Create" }).click();
+  await dialog.getByText("muster.outbound.allow").waitFor();
+  await browser.checkAccessibility("webhook-form");
+  await dialog.getByRole("textbox", { name: "URL" }).fill(`http://127.0.0.1:${port}/wrong`);
+  await dialog.getByRole("button", { name: "Create" }).click();
+
+  await page.getByRole("link", { name: "ci", exact: true }).click();
+  await page.getByRole("button", { name: "Send test event" }).click();
+  await page.getByText("HTTP 404").waitFor();
+  await browser.checkAccessibility("webhook-deliveries");
+
+  await browser.go("/ns/store/webhooks");
+  await page.getByText("1 pending").waitFor();
+  await browser.checkAccessibility("webhooks");
+  await page.getByRole("button", { name: "Edit ci" }).click();
+  await dialog.getByRole("textbox", { name: "URL" }).fill(`http://127.0.0.1:${port}/in`);
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await page.getByText("no errors").waitFor();
+  expect(await env.muster.call("GET", "namespaces/store/webhooks/ci")).toMatchObject({
+    events: ["rollout.*"],
+    pending: 0,
+  });
+
+  await page.getByRole("button", { name: "Delete ci" }).click();
+  await dialog.getByLabel("Type ci to confirm").fill("ci");
+  await dialog.getByRole("button", { name: "Delete" }).click();
+  await page.getByText("No webhooks").waitFor();
+});

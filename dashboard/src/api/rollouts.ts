@@ -1,0 +1,32 @@
+import { useQuery } from "@tanstack/react-query";
+import { ApiProblem, getAll, type Schemas } from "./http";
+
+export type RolloutSummary = Schemas["RolloutSummary"];
+
+const ROLLOUTS_MAX = 10_000;
+
+/** The prefix of the keys of all queries about a namespace's rollouts. */
+export function rolloutsKey(namespace: string) {
+  return ["configs", "rollouts", namespace] as const;
+}
+
+/** Returns the rollouts of a namespace by item name, or undefined while they load. */
+export function useRollouts(namespace: string): ReadonlyMap<string, RolloutSummary> | undefined {
+  return useQuery({
+    queryKey: rolloutsKey(namespace),
+    queryFn: async ({ signal }) => {
+      const options = { path: { namespace }, signal, max: ROLLOUTS_MAX };
+      const found = await getAll("namespaces/{namespace}/rollouts", "rollouts", options);
+      return new Map(found.entries.map((rollout) => [rollout.name, rollout]));
+    },
+    meta: { watches: [`/muster/rollouts/${namespace}`] },
+    // Every row mounts this query, so a 403 must not be retried for each one.
+    retryOnMount: ({ state }) => !(state.error instanceof ApiProblem && state.error.status === 403),
+  }).data;
+}
+
+/** Returns `rolling-out`, or why the rollout does not advance: `waiting`, `paused` or `halted`. */
+export function rolloutStatus({ state, waiting }: RolloutSummary): string {
+  if (state !== "running") return state;
+  return waiting ? "waiting" : "rolling-out";
+}

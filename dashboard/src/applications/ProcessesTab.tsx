@@ -1,0 +1,184 @@
+import { Alert, Skeleton } from "@patternfly/react-core";
+import { Link } from "react-router";
+import { resourceIn, useCan } from "../api/permissions";
+import { useInstances, type Instance } from "../api/instances";
+import { InstanceStatusLabel } from "../ui/StatusLabel";
+import { instanceAddress, itemAddress } from "../ui/addresses";
+import { ProblemAlert } from "../ui/Loaded";
+import { EmptyHelp } from "../ui/EmptyHelp";
+import { VirtualTable, type Column } from "../ui/VirtualTable";
+import { ConfigStatus } from "../ui/ConfigStatus";
+import { keyOf, nameOf, type Application, type Process } from "./api";
+
+interface Props {
+  readonly namespace: string;
+  readonly application: Application;
+}
+
+interface Row {
+  readonly name: string;
+  readonly process: Process;
+  /** The details of its instance, if that belongs to the service with the application's name. */
+  readonly instance?: Instance;
+  /** Whether other instances have the same client, and so the same status. */
+  readonly isShared: boolean;
+}
+
+/** The application's processes, with the software version and configuration that each runs. */
+export function ProcessesTab(props: Props) {
+  const { name } = props.application;
+  const mayRead = useCan("read", resourceIn(props.namespace, "services", name));
+  // A service name cannot contain a slash.
+  return mayRead && !name.includes("/") ? (
+    <RegisteredInstances {...props} />
+  ) : (
+    <ProcessTable {...props} instances={[]} />
+  );
+}
+
+function RegisteredInstances(props: Props) {
+  const { data, error, isPending } = useInstances({
+    namespace: props.namespace,
+    service: props.application.name,
+  });
+  if (isPending) return <Skeleton height="8rem" screenreaderText="Loading" />;
+  return (
+    <>
+      {error && error.status !== 404 && (
+        <ProblemAlert title="Could not load the registered instances" problem={error} />
+      )}
+      <ProcessTable {...props} instances={error ? [] : data.instances} />
+    </>
+  );
+}
+
+function ProcessTable({
+  namespace,
+  application,
+  instances,
+}: Props & { instances: readonly Instance[] }) {
+  const { processes, counts } = application;
+  const byId = new Map(instances.map((instance) => [instance.id, instance]));
+  const clientCounts = new Map<string | undefined, number>();
+  for (const { client } of processes) clientCounts.set(client, (clientCounts.get(client) ?? 0) + 1);
+  const rows: Row[] = processes.map((process) => ({
+    name: nameOf(process),
+    process,
+    instance: process.service === application.name ? byId.get(process.instance ?? "") : undefined,
+    isShared: process.client !== undefined && (clientCounts.get(process.client) ?? 0) > 1,
+  }));
+
+  return (
+    <div className="application-stack">
+      {counts.total > rows.length && (
+        <Alert
+          isInline
+          component="p"
+          variant="warning"
+          title={`Showing the ${rows.length} processes with the worst status, of ${counts.total}.`}
+        />
+      )}
+      {rows.length === 0 ? (
+        <EmptyHelp title="No processes">
+          A process appears here when it registers as the service {application.name} or loads this
+          application's configuration.
+        </EmptyHelp>
+      ) : (
+        <VirtualTable
+          label="Processes"
+          rows={rows}
+          columns={columnsOf(namespace)}
+          keyOf={({ process }) => keyOf(process)}
+        />
+      )}
+      {rows.some(({ isShared }) => isShared) && (
+        <p className="muster-subtle">
+          * These processes have the same address, so Muster cannot tell their requests apart. They
+          show the configuration that any of them loaded last.
+        </p>
+      )}
+      {rows.some(({ process }) => process.instance === undefined) && (
+        <p className="muster-subtle">
+          “Client only” rows loaded the configuration but match no registered instance that you can
+          see.
+        </p>
+      )}
+    </div>
+  );
+}
+
+function columnsOf(namespace: string): Column<Row>[] {
+  return [
+    {
+      name: "Process",
+      width: "minmax(7rem, 1.5fr)",
+      cell: ({ name, process }) => (
+        <span title={process.client ?? name}>
+          {process.service !== undefined ? (
+            <Link to={instanceAddress(namespace, process.service, name)}>{name}</Link>
+          ) : (
+            name
+          )}
+        </span>
+      ),
+    },
+    {
+      name: "Health",
+      width: "7.5rem",
+      wideOnly: true,
+      cell: ({ instance, process }) =>
+        instance ? (
+          <InstanceStatusLabel instance={instance} />
+        ) : (
+          <span className="muster-subtle">
+            {process.health ?? (process.ended ? "ended" : "client only")}
+          </span>
+        ),
+    },
+    { name: "Version", width: "minmax(5rem, 0.6fr)", cell: ({ instance }) => instance?.version },
+    {
+      name: "Profiles",
+      width: "minmax(5rem, 0.7fr)",
+      wideOnly: true,
+      cell: ({ process }) => process.profiles.join(", "),
+    },
+    {
+      name: "Configuration",
+      width: "8rem",
+      cell: ({ process, isShared }) => (
+        <ConfigStatus status={process.status} suffix={isShared ? " *" : ""} />
+      ),
+    },
+    {
+      name: "Revision",
+      width: "6rem",
+      wideOnly: true,
+      cell: ({ process }) => process.revision || "",
+    },
+    {
+      name: "Report",
+      width: "minmax(8rem, 3fr)",
+      wideOnly: true,
+      cell: ({
+        process: {
+          items: [item],
+        },
+      }) =>
+        item && (
+          <div className="application-cell">
+            <div title={item.failure}>{describe(item)}</div>
+            <small>
+              <Link to={`${itemAddress(namespace, item.name)}?tab=delivery`}>{item.name}</Link>
+            </small>
+          </div>
+        ),
+    },
+  ];
+}
+
+function describe({ revision, published, status, failure }: Process["items"][number]): string {
+  if (failure !== undefined) return `Rejects revision ${revision}: ${failure}`;
+  if (revision === 0) return "Not received";
+  if (status !== "behind") return `Revision ${revision} received`;
+  return published === 0 ? "Deleted since" : `Revision ${revision}; ${published} is published`;
+}

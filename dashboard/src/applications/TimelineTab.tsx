@@ -1,0 +1,201 @@
+import { Button, Label } from "@patternfly/react-core";
+import { useState } from "react";
+import { Link } from "react-router";
+import { resourceIn, usePermissions } from "../api/permissions";
+import { itemAddress, requestAddress } from "../ui/addresses";
+import { ConfigStatus } from "../ui/ConfigStatus";
+import { Loaded } from "../ui/Loaded";
+import { formatCount, formatList } from "../ui/numbers";
+import { CorrectButton } from "../ui/pending/CorrectButton";
+import "../ui/plan/plan.css";
+import { PlanDialog } from "../ui/plan/PlanDialog";
+import { RollBackChangeDialog } from "../ui/plan/RollBackChangeDialog";
+import { UnifiedDiff } from "../ui/plan/UnifiedDiff";
+import { RelativeTime } from "../ui/time";
+import { subjectOf, useTimeline, type Application, type Change } from "./api";
+
+const TIME = new Intl.DateTimeFormat("en", {
+  month: "short",
+  day: "numeric",
+  hour: "2-digit",
+  minute: "2-digit",
+  hourCycle: "h23",
+});
+
+/** The diffs of this many of the newest changes start open. */
+const EXPANDED_MAX = 5;
+
+const timeOf = ({ at }: Change) => TIME.format(new Date(at));
+const isPublished = ({ outcome }: Change) => /published|rolled-back/.test(outcome);
+const stands = (change: Change) => isPublished(change) && change.outcome !== "rolled-back";
+
+/** The changes of the application's own and shared files, each with its diff and the way back. */
+export function TimelineTab({
+  namespace,
+  application,
+}: {
+  namespace: string;
+  application: Application;
+}) {
+  const query = useTimeline(namespace, application.name);
+  const [dialog, setDialog] = useState<{ kind: "to" | "one"; change: Change }>();
+  const close = () => setDialog(undefined);
+  const { can, canWithin } = usePermissions();
+  const forbidden = (changes: readonly Change[]) =>
+    [...new Set(changes.flatMap(({ items }) => items.map(({ name }) => name)))].filter(
+      (item) => !can("publish", resourceIn(namespace, "configs", item)),
+    );
+
+  const actionsOf = (change: Change, later: readonly Change[]) => {
+    if (!canWithin("publish", resourceIn(namespace, "configs"))) return null;
+    const isOwn = forbidden([change]).length === 0;
+    if (!isPublished(change)) {
+      const { outcome, request, origin } = change;
+      const canCorrect = isOwn && outcome === "aborted" && origin !== "git" && origin !== "region";
+      return canCorrect && request && <CorrectButton namespace={namespace} number={request} />;
+    }
+    // A later rollback may have undone the change of a forbidden item. Only the server can tell.
+    const inTheWay = forbidden(later.filter((each) => stands(each) && !each.rollback));
+    const button = (kind: "to" | "one", text: string, variant: "secondary" | "link") => (
+      <Button size="sm" variant={variant} onClick={() => setDialog({ kind, change })}>
+        {text}
+      </Button>
+    );
+    return (
+      <>
+        {stands(change) && isOwn && button("one", "Roll back this change", "link")}
+        {later.some(isPublished) &&
+          (inTheWay.length === 0 ? (
+            button("to", "Roll back to here", "secondary")
+          ) : (
+            <span className="muster-subtle">
+              Going back to here needs permission to publish {formatList(inTheWay.slice(0, 3))}. Ask
+              its owner, or override the values.
+            </span>
+          ))}
+      </>
+    );
+  };
+
+  return (
+    <Loaded query={query}>
+      {({ pages }) => {
+        const changes = pages.flatMap((page) => page.changes);
+        return (
+          <div className="application-stack">
+            {changes.length === 0 && <p className="muster-subtle">No changes are retained.</p>}
+            <ol className="application-timeline" aria-label="Timeline">
+              {changes.map((change, index) => (
+                <li key={`${change.revision} ${change.outcome} ${change.items[0]?.name}`}>
+                  <div className="application-heading">
+                    <time dateTime={change.at}>{timeOf(change)}</time>
+                    <ConfigStatus status={change.outcome} />
+                    {change.rollback && <Label isCompact>rollback</Label>}
+                    <b className="muster-message">{subjectOf(change.message)}</b>
+                    <span className="muster-spacer" />
+                    {actionsOf(change, changes.slice(0, index))}
+                  </div>
+                  <Details
+                    namespace={namespace}
+                    application={application}
+                    change={change}
+                    startsOpen={index < EXPANDED_MAX}
+                  />
+                </li>
+              ))}
+            </ol>
+            {query.hasNextPage && (
+              <Button
+                variant="link"
+                isLoading={query.isFetchingNextPage}
+                onClick={() => void query.fetchNextPage()}
+              >
+                Show older changes
+              </Button>
+            )}
+            {dialog?.kind === "one" && (
+              <RollBackChangeDialog
+                namespace={namespace}
+                revision={dialog.change.revision}
+                subject={`the change of ${timeOf(dialog.change)}`}
+                onClose={close}
+              />
+            )}
+            {dialog?.kind === "to" && (
+              <PlanDialog
+                title={`Roll back ${application.name} to ${timeOf(dialog.change)}`}
+                action="Roll back"
+                request={{
+                  route: "namespaces/{namespace}/rollback",
+                  path: { namespace },
+                  query: { to: String(dialog.change.revision), app: application.name },
+                }}
+                onClose={close}
+              />
+            )}
+          </div>
+        );
+      }}
+    </Loaded>
+  );
+}
+
+function Details({
+  namespace,
+  application,
+  change,
+  startsOpen,
+}: {
+  namespace: string;
+  application: Application;
+  change: Change;
+  startsOpen: boolean;
+}) {
+  const { revision, at, authors, commits, request, why, items, itemCount } = change;
+  const [isOpen, setOpen] = useState(startsOpen);
+  const isShared = (item: string) =>
+    !application.items.includes(item) && !item.startsWith(`${application.name}/`);
+  return (
+    <>
+      <p className="muster-subtle">
+        <RelativeTime at={at} />
+        {authors.length > 0 && ` by ${formatList(authors)}`} · revision {revision}
+        {commits.length > 0 && ` · commit ${commits.map(({ id }) => id.slice(0, 10)).join(", ")}`}
+        {request !== undefined && (
+          <>
+            {" · "}
+            <Link to={requestAddress(namespace, request)}>change request {request}</Link>
+          </>
+        )}
+      </p>
+      {why && <p className="muster-message">{why}</p>}
+      <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+        <summary>
+          {isOpen ? formatCount(items.length, "file") : items.map(({ name }) => name).join(", ")}
+          {itemCount > items.length && ` of ${formatCount(itemCount, "file")} in the change`}
+        </summary>
+        {isOpen &&
+          items.map(({ name, action, unified }) => (
+            <div key={name} className="plan-item">
+              <p>
+                <Link to={itemAddress(namespace, name)}>{name}</Link>{" "}
+                {application.files.includes(name) && isShared(name) && (
+                  <Label isCompact color="blue">
+                    shared
+                  </Label>
+                )}{" "}
+                {action === "deleted" && <Label isCompact>deleted</Label>}
+              </p>
+              {unified === undefined ? (
+                <p className="muster-subtle">
+                  No diff: the content is secret, binary, very large or not retained.
+                </p>
+              ) : (
+                <UnifiedDiff itemName={`${name} in revision ${revision}`} text={unified} />
+              )}
+            </div>
+          ))}
+      </details>
+    </>
+  );
+}

@@ -1,0 +1,91 @@
+import { afterEach, expect, test } from "vitest";
+import { NO_CONTENT, type Content } from "./content";
+import { PendingChanges, type ValueEdit } from "./store";
+
+const YAML = "application/yaml";
+const A = { namespace: "shop", name: "a.yaml" };
+const DB = { namespace: "shop", name: "db.yaml" };
+const PUBLISHED: Content = {
+  revision: 7,
+  contentType: YAML,
+  size: 5,
+  text: "a: 1\n",
+  lineBreak: "\n",
+  isPlain: true,
+};
+
+const pending = new PendingChanges();
+afterEach(() => pending.clear(sessionStorage));
+
+function edit(profile: string, value: string, line = 1): ValueEdit {
+  return { cell: { app: "cart", profile, key: "a" }, key: "a", line, value };
+}
+
+function warnsOnUnload(): boolean {
+  return !window.dispatchEvent(new Event("beforeunload", { cancelable: true }));
+}
+
+function reload(): void {
+  pending.save(sessionStorage);
+  pending.discard("shop");
+  pending.restore(sessionStorage);
+}
+
+test("warns before unloading only while something is pending", () => {
+  expect(warnsOnUnload()).toBe(false);
+  pending.writeText(A, PUBLISHED, "a: 2\n", YAML);
+  expect(warnsOnUnload()).toBe(true);
+  pending.writeText(A, PUBLISHED, "a: 1\n", YAML);
+  expect(pending.get("shop")).toBeUndefined();
+  expect(warnsOnUnload()).toBe(false);
+});
+
+test("a value replaces the earlier edit of its cell or its definition", () => {
+  pending.writeValue(DB, 7, edit("prod", "2"), false);
+  pending.writeValue(A, 7, edit("prod", "3"), false);
+  expect(pending.draft(DB)).toBeUndefined();
+  pending.writeValue(A, 7, edit("dev", "4"), false);
+  pending.writeValue(A, 7, edit("eu", "5", 9), false);
+  expect(pending.draft(A)?.values.map(({ value }) => value)).toEqual(["4", "5"]);
+});
+
+test("edits of a file and of its values are independent, and survive a reload", () => {
+  pending.writeValue(A, 7, edit("", "2"), false);
+  pending.writeText(A, PUBLISHED, "b: 2\n", YAML);
+  pending.setMessage("shop", "why");
+  reload();
+  expect(pending.get("shop")).toMatchObject({ message: "why", drafts: [{ text: "b: 2\n" }] });
+  pending.writeText(A, PUBLISHED, "a: 1\n", YAML);
+  expect(pending.draft(A)).toMatchObject({ values: [{ value: "2" }] });
+  pending.undoValue("shop", edit("", "").cell);
+  expect(pending.get("shop")).toBeUndefined();
+});
+
+test.each([
+  ["a secret", () => pending.writeText(DB, { ...PUBLISHED, isPlain: false }, "hunter2", YAML)],
+  ["a secret value", () => pending.writeValue(DB, 7, edit("", "hunter2"), true)],
+  ["a new item, which may be a secret,", () => pending.writeText(DB, NO_CONTENT, "hunter2", YAML)],
+])("the draft of %s is never stored, and a reload reports its loss", (_, write) => {
+  pending.writeText(A, PUBLISHED, "a: 2\n", YAML);
+  write();
+  // A merge with a plain release keeps the secret text.
+  pending.writeText(DB, PUBLISHED, "password: hunter2", YAML);
+  pending.save(sessionStorage);
+  expect(sessionStorage.getItem("muster.pending")).not.toContain("hunter2");
+  reload();
+  expect(pending.get("shop")).toMatchObject({ drafts: [{ item: A.name }], omitted: [DB.name] });
+});
+
+test("a secret that an older version has stored is removed", () => {
+  sessionStorage.setItem("muster.drafts", JSON.stringify([["shop/db.yaml", { text: "hunter2" }]]));
+  pending.restore(sessionStorage);
+  expect(sessionStorage.length).toBe(0);
+});
+
+test("clearing removes the drafts from memory and storage", () => {
+  pending.writeText(A, PUBLISHED, "a: 2\n", YAML);
+  pending.save(sessionStorage);
+  pending.clear(sessionStorage);
+  expect(pending.get("shop")).toBeUndefined();
+  expect(sessionStorage.length).toBe(0);
+});

@@ -1,0 +1,192 @@
+import {
+  Button,
+  Checkbox,
+  Form,
+  FormGroup,
+  Modal,
+  ModalBody,
+  ModalFooter,
+  ModalHeader,
+  Skeleton,
+  TextInput,
+} from "@patternfly/react-core";
+import { useState, type ReactNode } from "react";
+import type { Schemas } from "../../api/http";
+import { AuthorField } from "../AuthorField";
+import { useReviewReason } from "../NamespaceStatus";
+import { formatCount } from "../numbers";
+import { useDebounced } from "../useDebounced";
+import { useSaveKey } from "../useSaveKey";
+import { countChanges, usePreview, type Operation, type Transfer } from "./api";
+import { fieldErrorOf, NO_CANARY, useCanary } from "./canary";
+import { CanaryFields } from "./CanaryFields";
+import { PlanError } from "./PlanError";
+import { TransferView } from "./TransferView";
+import { useApply } from "./useApply";
+
+const DEBOUNCE_MILLIS = 400;
+
+interface Props {
+  readonly title: string;
+  /** The namespace that changes. */
+  readonly namespace: string;
+  /** The label of the button that publishes to all clients. By default it counts the items. */
+  readonly action?: string;
+  /** Undefined while the form is incomplete. */
+  readonly operation: Operation | undefined;
+  readonly defaults?: {
+    readonly message: string;
+    readonly review: boolean | undefined;
+    /** Replaces the namespace's default rollout. */
+    readonly rollout: Schemas["PlannedRollout"] | undefined;
+  };
+  /** The kinds of canary that the operation supports. */
+  readonly canaries: "none" | "steps" | "any";
+  readonly isMessageFocused?: boolean;
+  /** False disables the button. */
+  readonly isReady: (transfer: Transfer) => boolean;
+  /** Shown above the plan. */
+  readonly notes?: (transfer: Transfer) => ReactNode;
+  readonly extraAction?: ReactNode;
+  /** The form fields. */
+  readonly children?: ReactNode;
+  readonly onMessage?: (message: string) => void;
+  readonly onApplied?: () => Promise<void>;
+  readonly onClose: () => void;
+}
+
+/**
+ * The dialog of every change. It previews an operation with a dry run, then publishes exactly that
+ * plan, starts its canary or requests its review. Ctrl+S confirms.
+ */
+export function PlanModal(props: Props) {
+  const { title, namespace, operation, defaults, canaries, isMessageFocused, onClose } = props;
+  const [message, setMessage] = useState(defaults?.message ?? "");
+  const [wantsReview, setWantsReview] = useState(defaults?.review ?? false);
+  const reviewReason = useReviewReason(namespace);
+  const review = wantsReview || reviewReason !== undefined;
+  const chosen = useCanary(namespace, canaries === "none" ? NO_CANARY : defaults?.rollout);
+  const { canary } = chosen;
+  const settledCanary = useDebounced(canary, DEBOUNCE_MILLIS);
+  const preview = usePreview(operation, { review, canary: settledCanary });
+  const mutation = useApply(namespace, async () => {
+    await props.onApplied?.();
+    onClose();
+  });
+
+  const previewed = operation === undefined || preview.isError ? undefined : preview.data;
+  const transfer = previewed?.transfer;
+  const changes = transfer ? countChanges(transfer) : 0;
+  const canaryError = settledCanary && fieldErrorOf(preview.error ?? mutation.error, settledCanary);
+  // A change request has steps, so it cannot hold a canary that is selected in another way.
+  const isTargeted = canary !== undefined && canary.by !== "steps";
+  const onlySteps = canaries !== "any" || review;
+  const canApply =
+    transfer?.blockers.length === 0 &&
+    changes > 0 &&
+    props.isReady(transfer) &&
+    !preview.isFetching &&
+    canary === settledCanary &&
+    canary?.value.trim() !== "" &&
+    !(isTargeted && onlySteps) &&
+    !mutation.isPending;
+  const submit = () => {
+    if (!canApply || previewed === undefined) return;
+    // Reloads the preview after an error: this attempt or another writer may have changed the items.
+    const onError = () => void preview.refetch();
+    mutation.mutate({ preview: previewed, message, review, canary }, { onError });
+  };
+  useSaveKey(submit);
+
+  const label = () => {
+    if (transfer && changes === 0) return "Nothing to change";
+    if (review) return "Request change";
+    return canary ? "Start canary" : (props.action ?? `Change ${formatCount(changes, "item")}`);
+  };
+
+  return (
+    <Modal
+      isOpen
+      variant="large"
+      onClose={onClose}
+      aria-label={title}
+      {...(isMessageFocused && { elementToFocus: "#plan-message" })}
+    >
+      <ModalHeader
+        title={title}
+        description={
+          namespace !== "" && (
+            <>
+              Namespace <b>{namespace}</b>
+            </>
+          )
+        }
+      />
+      <ModalBody className="plan-stack">
+        {props.children && (
+          <Form className="plan-fields" onSubmit={(event) => event.preventDefault()}>
+            {props.children}
+          </Form>
+        )}
+        {(changes > 0 || canary !== undefined || isMessageFocused) && (
+          <Form
+            className="plan-fields"
+            onSubmit={(event) => {
+              event.preventDefault();
+              submit();
+            }}
+          >
+            <FormGroup className="plan-message" label="Message" fieldId="plan-message">
+              <TextInput
+                id="plan-message"
+                placeholder="Describe this change"
+                maxLength={1024}
+                value={message}
+                onChange={(_, value) => {
+                  setMessage(value);
+                  props.onMessage?.(value);
+                }}
+              />
+            </FormGroup>
+            <AuthorField />
+            <Checkbox
+              id="plan-review"
+              className="plan-full-width"
+              label={`Open a change request${reviewReason ? ` (${reviewReason})` : " to review or schedule it"}`}
+              isChecked={review}
+              isDisabled={reviewReason !== undefined || isTargeted}
+              onChange={(_, checked) => setWantsReview(checked)}
+            />
+            {canaries !== "none" && (
+              <CanaryFields
+                isChangeRequest={onlySteps && !isTargeted}
+                target={canary}
+                fieldError={canaryError}
+                onChange={(target) => {
+                  chosen.setCanary(target);
+                  mutation.reset();
+                }}
+              />
+            )}
+            {/* Enter submits a form with several fields only if it has a submit button. */}
+            <button type="submit" hidden />
+          </Form>
+        )}
+        {mutation.isError && !canaryError && <PlanError problem={mutation.error} />}
+        {preview.isError && !canaryError && <PlanError problem={preview.error} />}
+        {preview.isLoading && <Skeleton height="6rem" screenreaderText="Comparing" />}
+        {transfer && props.notes?.(transfer)}
+        {transfer && <TransferView transfer={transfer} />}
+      </ModalBody>
+      <ModalFooter>
+        <Button isDisabled={!canApply} isLoading={mutation.isPending} onClick={submit}>
+          {label()}
+        </Button>
+        <Button variant="link" onClick={onClose}>
+          Cancel
+        </Button>
+        {props.extraAction}
+      </ModalFooter>
+    </Modal>
+  );
+}

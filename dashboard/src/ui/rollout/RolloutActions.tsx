@@ -1,0 +1,117 @@
+import { Button } from "@patternfly/react-core";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import { call, type Query } from "../../api/http";
+import { useApprovals } from "../../api/namespaces";
+import { rolloutsKey, type RolloutSummary } from "../../api/rollouts";
+import { FormDialog } from "../FormDialog";
+import { ProblemAlert } from "../Loaded";
+import { notify } from "../notices";
+import { CorrectButton } from "../pending/CorrectButton";
+import { AUTHOR } from "../stored";
+import { showWarnings } from "../warnings";
+
+const ROLLOUT = "namespaces/{namespace}/rollouts/{item}";
+
+function useRolloutWrites(namespace: string, item: string) {
+  const client = useQueryClient();
+  const path = { namespace, item };
+  const write = async (sent: Promise<{ data: unknown }>) => {
+    showWarnings((await sent).data);
+    await client.invalidateQueries({ queryKey: rolloutsKey(namespace) });
+  };
+  return {
+    change: (query: Query<"POST", typeof ROLLOUT>) =>
+      write(call("POST", ROLLOUT, { path, query: { author: AUTHOR.get(), ...query } })),
+    drop: () => write(call("DELETE", ROLLOUT, { path })),
+  };
+}
+
+/** The buttons that control a rollout. They act on all items of its change. */
+export function RolloutActions({
+  namespace,
+  rollout: { name, request, state, waiting, next },
+  canCorrect = false,
+}: {
+  namespace: string;
+  rollout: RolloutSummary;
+  /** Whether its change request can become the pending change after a halt. */
+  canCorrect?: boolean;
+}) {
+  const { change, drop } = useRolloutWrites(namespace, name);
+  const [dialog, setDialog] = useState<"abort" | "promote">();
+  const update = useMutation({ mutationFn: (work: () => Promise<void>) => work() });
+  const subject = request === undefined ? name : `change request ${request}`;
+  const abort = useMutation({
+    mutationFn: async () => {
+      await drop();
+      notify(`Aborted the rollout of ${subject}`);
+    },
+  });
+  const promote = async () => {
+    await change({ promote: true });
+    notify(`Published ${subject}`);
+  };
+  const override = useMutation({ mutationFn: promote });
+  const isRunning = state === "running";
+  const isHalted = state === "halted";
+  // Approvals cover the planned steps, so a reviewed rollout cannot be promoted before the last.
+  const canPromote = useApprovals(namespace) === 0 || (waiting === true && next === 100);
+  const button = (text: string, work: () => Promise<void>) => (
+    <Button variant="secondary" isDisabled={update.isPending} onClick={() => update.mutate(work)}>
+      {text}
+    </Button>
+  );
+  return (
+    <>
+      {canPromote &&
+        (isHalted ? (
+          <Button variant="link" onClick={() => setDialog("promote")}>
+            Promote
+          </Button>
+        ) : (
+          button("Promote", promote)
+        ))}
+      {button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", () =>
+        change({ state: isRunning ? "paused" : "running" }),
+      )}
+      <Button
+        variant={isHalted && !canCorrect ? "primary" : "secondary"}
+        isDanger={!isHalted}
+        onClick={() => setDialog("abort")}
+      >
+        Abort
+      </Button>
+      {isHalted && canCorrect && request !== undefined && (
+        <CorrectButton namespace={namespace} number={request} haltedItem={name} />
+      )}
+      {update.isError && <ProblemAlert problem={update.error} />}
+      {dialog === "promote" && (
+        <FormDialog
+          title={`Promote ${subject} although it has halted?`}
+          description="All clients get the change at once, including those that failed to apply it."
+          action="Promote"
+          isDanger
+          mutation={override}
+          onSubmit={override.mutate}
+          onClose={() => setDialog(undefined)}
+        >
+          {null}
+        </FormDialog>
+      )}
+      {dialog === "abort" && (
+        <FormDialog
+          title={`Abort the rollout of ${subject}?`}
+          description="All clients get the published configuration. A change request keeps its content."
+          action="Abort"
+          isDanger
+          mutation={abort}
+          onSubmit={abort.mutate}
+          onClose={() => setDialog(undefined)}
+        >
+          {null}
+        </FormDialog>
+      )}
+    </>
+  );
+}
