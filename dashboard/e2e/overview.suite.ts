@@ -26,6 +26,8 @@ test("applications are not reported healthy while their data is loading or has f
   });
   await browser.go("/");
   await page.getByRole("heading", { name: "Applications: checking…" }).waitFor();
+  // The help stays until the first process appears.
+  await page.getByText("muster.namespace=shop").waitFor();
   release();
   await page.getByRole("heading", { name: "Applications: status unknown" }).waitFor();
   await page.getByText(/Failed to load rejected items.*The disk is broken/).waitFor();

@@ -1,4 +1,6 @@
+import { useQuery } from "@tanstack/react-query";
 import { Navigate } from "react-router";
+import { applicationsQuery } from "../api/applications";
 import { quorumOf, useCluster, type ClusterStatus } from "../api/cluster";
 import { useNamespaces } from "../api/namespaces";
 import { resourceIn, usePermissions } from "../api/permissions";
@@ -19,10 +21,11 @@ import { Welcome } from "./Welcome";
 /** The start page: the applications that need attention, and then the cluster. */
 export function OverviewPage() {
   const { can, canWithin } = usePermissions();
-  const isEmpty = useNamespaces().data?.length === 0;
+  const namespaces = useNamespaces().data;
   const [seesNamespaces, seesCluster] = [canWithin("read", "/namespaces"), can("read", "/cluster")];
   if (!seesNamespaces && !seesCluster) return <Navigate to="/namespaces" replace />;
-  const isNew = isEmpty && canWithin("admin", "/namespaces");
+  const isAdmin = can("admin", "/namespaces") && can("read", "/namespaces");
+  const isNew = namespaces?.length === 0 && canWithin("admin", "/namespaces");
   return (
     <Screen title="Overview">
       <div className="overview">
@@ -30,9 +33,19 @@ export function OverviewPage() {
         {seesNamespaces && <OtherAlerts />}
         {seesCluster && <ClusterAlerts />}
         {seesNamespaces && !isNew && <Lists />}
+        {isAdmin && namespaces?.length === 1 && <UntilConnected />}
         {seesCluster && <ClusterStats />}
       </div>
     </Screen>
+  );
+}
+
+/** Keeps the remaining first steps in view until the only namespace has a process. */
+function UntilConnected() {
+  const namespace = useDefaultNamespace();
+  const applications = useQuery(applicationsQuery(namespace)).data?.applications;
+  return (
+    applications?.every(({ counts }) => counts.total === 0) && <Welcome existing={namespace} />
   );
 }
 
@@ -69,7 +82,7 @@ function OtherAlerts() {
   return (
     <>
       <AlertPanel
-        title="Services"
+        title="Zones and maintenance"
         detected={serviceAlerts(services.data?.services, zones.data, hosts.data, namespace)}
         sources={{ zones, hosts }}
         hideIfEmpty

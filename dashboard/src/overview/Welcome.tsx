@@ -7,54 +7,63 @@ import { CurlLine } from "../ui/EmptyHelp";
 const SERVER = new URL("../..", API).href.replace(/\/$/, "");
 
 /** For each kind of client, what to do and the settings or command for it. */
-const CLIENTS = {
-  "Spring Boot": [
-    "Add dev.muster:muster-spring-boot-starter, and these lines to application.properties.",
-    `spring.application.name=cart\nspring.config.import=muster:\nmuster.url=${SERVER}\nmuster.namespace=shop`,
-  ],
-  Quarkus: [
-    "Add dev.muster:muster-quarkus, and these lines to application.properties.",
-    `muster.url=${SERVER}\nmuster.namespace=shop\nmuster.app=cart`,
-  ],
-  "Spring Cloud Config": [
-    "Keep the client, and change its address. The label is the namespace.",
-    `spring.application.name=cart\nspring.config.import=configserver:${SERVER}/spring\nspring.cloud.config.label=shop`,
-  ],
-  HTTP: [
-    "Any program can read its merged configuration. The header names the process.",
-    `curl -H 'Muster-Client: cart-1' '${API.href}namespaces/shop/effective/cart?as=flat'`,
-  ],
-} as const;
+const clientsOf = (namespace: string) =>
+  ({
+    "Spring Boot": [
+      "Add dev.muster:muster-spring-boot-starter, and these lines to application.properties.",
+      `spring.application.name=cart\nspring.config.import=muster:\nmuster.url=${SERVER}\nmuster.namespace=${namespace}`,
+    ],
+    Quarkus: [
+      "Add dev.muster:muster-quarkus, and these lines to application.properties.",
+      `muster.url=${SERVER}\nmuster.namespace=${namespace}\nmuster.app=cart`,
+    ],
+    "Spring Cloud Config": [
+      "Keep the client, and change its address. The label is the namespace.",
+      `spring.application.name=cart\nspring.config.import=configserver:${SERVER}/spring\nspring.cloud.config.label=${namespace}`,
+    ],
+    HTTP: [
+      "Any program can read its merged configuration. The header names the process.",
+      `curl -H 'Muster-Client: cart-1' '${API.href}namespaces/${namespace}/effective/cart?as=flat'`,
+    ],
+  }) as const;
 
-type Client = keyof typeof CLIENTS;
+type Client = keyof ReturnType<typeof clientsOf>;
 
-/** Shows how to connect the first application to an empty cluster. */
-export function Welcome() {
+/** Shows how to connect the first application. `existing` is the namespace, once there is one. */
+export function Welcome({ existing }: { existing?: string }) {
+  const namespace = existing ?? "shop";
+  const clients = clientsOf(namespace);
   const [client, setClient] = useState<Client>("Spring Boot");
-  const [instruction, settings] = CLIENTS[client];
+  const [instruction, settings] = clients[client];
   return (
     <section className="overview-welcome">
       <div className="overview-title">
         <Title headingLevel="h2" size="xl">
           Connect your first application
         </Title>
-        <Button
-          variant="primary"
-          component={(properties) => <Link {...properties} to="/namespaces" />}
-        >
-          Create namespace
-        </Button>
+        {existing === undefined && (
+          <Button
+            variant="primary"
+            component={(properties) => <Link {...properties} to="/namespaces" />}
+          >
+            Create namespace
+          </Button>
+        )}
       </div>
       <ol>
-        <li>
-          <strong>Create a namespace</strong>
-          <p className="muster-subtle">It holds the applications of one environment.</p>
-          <CurlLine command="curl -X PUT $api/namespaces/shop" />
-        </li>
+        {existing === undefined && (
+          <li>
+            <strong>Create a namespace</strong>
+            <p className="muster-subtle">It holds the applications of one environment.</p>
+            <CurlLine command="curl -X PUT $api/namespaces/shop" />
+          </li>
+        )}
         <li>
           <strong>Publish the application's configuration</strong>
           <p className="muster-subtle">Name the file after the application.</p>
-          <CurlLine command="curl -X PUT $api/namespaces/shop/configs/cart.yaml --data-binary 'pool: 8'" />
+          <CurlLine
+            command={`curl -X PUT $api/namespaces/${namespace}/configs/cart.yaml --data-binary 'pool: 8'`}
+          />
         </li>
         <li>
           <strong>Start the application</strong>
@@ -63,7 +72,7 @@ export function Welcome() {
             token.
           </p>
           <ToggleGroup aria-label="Client" isCompact>
-            {(Object.keys(CLIENTS) as Client[]).map((name) => (
+            {(Object.keys(clients) as Client[]).map((name) => (
               <ToggleGroupItem
                 key={name}
                 text={name}
