@@ -6,6 +6,7 @@ import { InstanceStatusLabel } from "../ui/StatusLabel";
 import { instanceAddress, itemAddress } from "../ui/addresses";
 import { ProblemAlert } from "../ui/Loaded";
 import { EmptyHelp } from "../ui/EmptyHelp";
+import { Software } from "../ui/Software";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { ConfigStatus } from "../ui/ConfigStatus";
 import { keyOf, nameOf, type Application, type Process } from "./api";
@@ -171,6 +172,17 @@ function columnsOf(namespace: string): Column<Row>[] {
               <Link to={`${itemAddress(namespace, item.name)}?tab=delivery`}>{item.name}</Link>
             </small>
           </div>
+        ),
+    },
+    {
+      name: "Registered by",
+      width: "minmax(8rem, 1fr)",
+      wideOnly: true,
+      cell: ({ instance }) =>
+        instance?.registeredBy && (
+          <span title={instance.registeredBy.library}>
+            <Software {...instance.registeredBy} />
+          </span>
         ),
     },
   ];
