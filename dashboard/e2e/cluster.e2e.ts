@@ -38,9 +38,9 @@ test("an administrator adds and removes a learner and transfers leadership", asy
   await learner.waitFor();
   await page.getByText("3 of 3").waitFor();
 
-  await page.getByRole("button", { name: "Promote n4" }).click();
+  await page.getByRole("button", { name: "Make voter n4" }).click();
   const rejected = page.waitForResponse("**/n4/promote");
-  await dialog.getByRole("button", { name: "Promote" }).click();
+  await dialog.getByRole("button", { name: "Make voter" }).click();
   const { detail } = (await (await rejected).json()) as { detail: string };
   await dialog.getByText(detail).waitFor();
   await dialog.getByRole("button", { name: "Cancel" }).click();

@@ -60,8 +60,8 @@ test("a canary is started, halted by a failure and promoted", async () => {
   const concern = page.getByRole("list", { name: "Needs attention" });
   await concern.getByText("halted", { exact: true }).waitFor();
   await concern.getByRole("link", { name: "first", exact: true }).click();
-  await page.getByRole("button", { name: "Promote" }).click();
-  await confirmDialog(page, "Promote");
+  await page.getByRole("button", { name: "Publish to all" }).click();
+  await confirmDialog(page, "Publish to all");
   await expect.poll(() => published(name)).toContain("pool: 16");
   browser.expectNoErrors();
 });
@@ -237,7 +237,7 @@ test("a commit halts, is retried, published and rolled back on one page", async 
   await click("Retry");
   await stage("Canary 25%: current");
   await production("PUT", "", { approvals: 0 });
-  await click("Promote");
+  await click("Publish to all");
   await stage("All clients: done");
   expect(await production("GET", "/configs/search.yaml")).toContain("shards");
   await page.getByText("+  pool: 0").waitFor();
@@ -275,7 +275,7 @@ test("the canary of a new item is aborted, and another is published untried", as
   await expect(published(name)).rejects.toThrow("404");
 
   await startCanary();
-  await click("Promote");
+  await click("Publish to all");
   await page.getByText("before every application had tried it").waitFor();
   expect(await published(name)).toContain("pool: 1");
 

@@ -254,7 +254,7 @@ describe("a team that may see only its own application", () => {
     await rollout.getByText("If the canaries stay healthy, it goes to 50%").waitFor();
     await browser.checkAccessibility("application-rollout");
 
-    await rollout.getByRole("button", { name: "Promote" }).click();
+    await rollout.getByRole("button", { name: "Publish to all" }).click();
     await rollout.waitFor({ state: "detached" });
     expect(await production("GET", "/configs/cart.yaml")).toBe(CART.replace("16", "8"));
     expectNoDeadEnd();

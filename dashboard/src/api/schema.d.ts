@@ -1616,6 +1616,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/reports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Reports whether a client applied several items
+         * @description Each report is recorded or rejected on its own, as by a PUT of the item's report.
+         */
+        post: operations["postReports"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/reports/{item}": {
         parameters: {
             query?: never;
@@ -2268,8 +2288,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Polls multiple items for changes
-         * @description With `Prefer: wait=30`, returns as soon as an item changes, or with an empty `changed` on timeout. A missing item has revision 0, even if its namespace is missing too. Send the `revision` of the previous response so that no node returns older state. If `more` is true, the response is partial: poll again immediately with the updated revisions.
+         * Polls multiple items and other resources for changes
+         * @description With `Prefer: wait=30`, returns as soon as an item changes, or with an empty `changed` on timeout. A missing item has revision 0, even if its namespace is missing too. Send the `revision` of the previous response so that no node returns older state. If `more` is true, the response is partial: poll again immediately with the updated revisions. Each of the `watches` is served like a long poll of its path, and the first one to end ends the request.
          */
         post: operations["pollConfigs"];
         delete?: never;
@@ -4995,6 +5015,19 @@ export interface components {
             /** @description The value as text; empty for null and for empty collections */
             value: string;
         };
+        ItemReport: {
+            /** @description The reason the content could not be applied; omit it to report success */
+            failed?: string;
+            /** @description The item's name */
+            name: string;
+            /** @description The content is valid, but takes effect at the client's next restart */
+            restart?: boolean;
+            /**
+             * Format: int64
+             * @description The item's revision that the client reported on
+             */
+            revision: number;
+        };
         ItemReturned: {
             /** @description Whether the item went back to the queue, instead of being acknowledged and removed */
             requeued: boolean;
@@ -6026,12 +6059,14 @@ export interface components {
             /** @description Includes the content of changed items; false by default */
             content?: boolean;
             /** @description The items to watch, up to 3,000 from any namespaces */
-            items: components["schemas"]["PolledItem"][];
+            items?: components["schemas"]["PolledItem"][];
             /**
              * Format: int64
              * @description The `revision` of the previous response, so that a lagging node returns no older state
              */
             revision?: number;
+            /** @description Other resources to watch, up to 1,000. The poll needs at least one item or watch */
+            watches?: components["schemas"]["PolledWatch"][];
         };
         PolledItem: {
             /** @description The item's hierarchical name, such as `checkout/application.yaml` */
@@ -6044,6 +6079,15 @@ export interface components {
              */
             revision?: number;
         };
+        PolledWatch: {
+            /**
+             * Format: int64
+             * @description The `ETag` that the client has, without the quotes; omit it to get the resource at once
+             */
+            etag?: number;
+            /** @description The percent-encoded path below `/api/v1/`, with its query, of an effective configuration, a namespace's services, a service's instances, an election or a group */
+            path?: string;
+        };
         PollResult: {
             /** @description The items that differ from the client's revisions, oldest change first; empty if the wait timed out */
             changed: components["schemas"]["ChangedItem"][];
@@ -6051,9 +6095,11 @@ export interface components {
             more: boolean;
             /**
              * Format: int64
-             * @description The store revision that the response reflects; send it as `revision` in the next poll
+             * @description The store revision that the items reflect; send it as `revision` in the next poll
              */
             revision: number;
+            /** @description The result of each watch, in the request's order; absent if it has none */
+            watches?: components["schemas"]["WatchResult"][];
         };
         Pong: {
             /** @description Always true */
@@ -6489,6 +6535,19 @@ export interface components {
              */
             revision: number;
         };
+        RejectedReport: {
+            /** @description The error code that a PUT of this report would return */
+            code: string;
+            /** @description Why the report was rejected */
+            detail: string;
+            /** @description The item's name */
+            name: string;
+            /**
+             * Format: int64
+             * @description The item's revision that the client reported on
+             */
+            revision: number;
+        };
         RejectionList: {
             /** @description True if the caller's grants cover only part of the collection, so that entries and counts leave out the rest; otherwise absent */
             filtered?: boolean;
@@ -6616,6 +6675,19 @@ export interface components {
              * @description The item's revision that the client reported on
              */
             revision: number;
+        };
+        ReportsBody: {
+            /** @description The reports, up to 1,000 */
+            reports: components["schemas"]["ItemReport"][];
+        };
+        ReportsRecorded: {
+            /**
+             * Format: int32
+             * @description The number of reports that were recorded
+             */
+            recorded: number;
+            /** @description The other reports. Sending them again would not help */
+            rejected: components["schemas"]["RejectedReport"][];
         };
         RepositoryBody: {
             /** @description The PEM certificates to trust for HTTPS, instead of the JVM's */
@@ -8204,6 +8276,27 @@ export interface components {
             notKept: number;
             /** @description The nodes that did not respond, whose data is missing from the result */
             silentNodes: string[];
+        };
+        WatchResult: {
+            /** @description The body that the GET would return. It is absent with 304, if it is not JSON, or if the response would exceed 4 MiB; in the last two cases, send the GET */
+            body?: {
+                [key: string]: unknown;
+            };
+            /**
+             * Format: int64
+             * @description The `ETag` to send in the next poll. It can advance with a 304; absent for most errors
+             */
+            etag?: number;
+            /**
+             * Format: int64
+             * @description The store revision that this result reflects; absent for some errors
+             */
+            revision?: number;
+            /**
+             * Format: int32
+             * @description The status that a GET of the path would return, such as 200, 304 or 403
+             */
+            status: number;
         };
         WebhookBody: {
             /** @description The event types to send, such as `rollout.halted` or `review.*`; empty for all */
@@ -14725,6 +14818,49 @@ export interface operations {
             403: components["responses"]["Status403"];
             404: components["responses"]["Status404"];
             409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    postReports: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A unique client name, for subscriber lists, canaries and draining */
+                "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReportsBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportsRecorded"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];

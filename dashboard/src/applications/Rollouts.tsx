@@ -93,7 +93,7 @@ function explain({ why = "", next, nextAt }: RolloutSummary, status: string) {
   if (status === "halted") return `Halted, so all processes get the published values. ${why}`;
   if (status === "paused") return `Paused until an operator resumes it. ${why}`;
   if (status === "waiting") return `Waiting, and goes on by itself. ${why}`;
-  if (next === undefined || nextAt === undefined) return "Stays at this step until it is promoted.";
+  if (next === undefined || nextAt === undefined) return "Stays at this step until you publish it.";
   return (
     <>
       If the canaries stay healthy, it goes to {next === 100 ? "all processes" : `${next}%`}{" "}

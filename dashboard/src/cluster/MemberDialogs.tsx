@@ -28,7 +28,7 @@ export function AddMember({ onClose }: MemberDialogProps) {
     >
       <Content>
         Start the node with an empty data directory and <code>muster.cluster.join=true</code>. It
-        joins as a learner and votes once you promote it.
+        joins as a learner and votes once you make it a voter.
       </Content>
       <NameField id="member-name" placeholder="n4" value={name} onChange={setName} />
       <NameField
@@ -54,8 +54,8 @@ export function PromoteMember({ status, name, onClose }: MemberDialogProps) {
   const { promote } = useMembership();
   return (
     <ChangeDialog
-      title={`Promote ${name}`}
-      action="Promote"
+      title={`Make ${name} a voter`}
+      action="Make voter"
       change={() => promote(name, replaced)}
       onClose={onClose}
     >

@@ -80,7 +80,7 @@ export function Members({ status }: { status: ClusterStatus }) {
                 {canChange && (
                   <Td dataLabel="Actions">
                     <span className="muster-actions">
-                      {member.role === "learner" && action("Promote", PromoteMember, member)}
+                      {member.role === "learner" && action("Make voter", PromoteMember, member)}
                       {member.role === "voter" &&
                         member.reachable &&
                         !member.leader &&

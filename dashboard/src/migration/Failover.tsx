@@ -28,7 +28,7 @@ function Readiness({ namespace, name }: { namespace: string; name: string }) {
       {({ ready, gaps }) =>
         ready ? (
           <Alert isInline component="p" variant="success" title={`${name}: ready to fail over`}>
-            To promote this region, run{" "}
+            To cut over to this region, run{" "}
             <code>
               muster -n {namespace} bridge cut-over {name} --all
             </code>
@@ -52,7 +52,7 @@ function Promoted({ name, primary }: { name: string; primary: OldPrimary }) {
         isInline
         component="p"
         variant={state === "superseded" || state === "following" ? "info" : "warning"}
-        title={`${name}: this region was promoted, and the old primary ${OLD_PRIMARY[state]}`}
+        title={`${name}: this region has taken over, and the old primary ${OLD_PRIMARY[state]}`}
       />
       <Problems
         title={`${name}: ${formatCount(differenceCount, "item")} changed there, but not here`}
@@ -68,7 +68,7 @@ export function Superseded({ namespace }: { namespace: string }) {
   return (
     useSuperseded(namespace).data === true && (
       <Alert isInline component="p" variant="warning" title="This namespace refuses changes">
-        Its standby was promoted. Let this region follow that one, or run{" "}
+        Its standby has taken over. Let this region follow that one, or run{" "}
         <code>muster -n {namespace} bridge resume-writes</code>
       </Alert>
     )

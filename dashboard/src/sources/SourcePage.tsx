@@ -27,7 +27,7 @@ function ReapplyDialog({ namespace, onClose }: DialogProps) {
       onSubmit={() => sync.mutate(true, { onSuccess: onClose })}
       onClose={onClose}
     >
-      This overwrites the changes that were made outside Git, and retries stopped changes. If the
+      This overwrites the changes that were made outside Git, and retries halted changes. If the
       namespace requires approvals, it opens a change request.
     </FormDialog>
   );

@@ -17,7 +17,7 @@ const STRATEGIES: Readonly<Record<CanaryTarget["by"], Strategy>> = {
   steps: {
     name: "By percentage",
     example: "5:10m,25:1h,100",
-    hint: "Steps as percent:duration. Reaching 100 promotes the canary.",
+    hint: "Steps as percent:duration. Reaching 100 publishes the change.",
     isPrefilled: true,
   },
   where: {

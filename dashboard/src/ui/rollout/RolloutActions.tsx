@@ -67,10 +67,10 @@ export function RolloutActions({
       {canPromote &&
         (isHalted ? (
           <Button variant="link" onClick={() => setDialog("promote")}>
-            Promote
+            Publish to all
           </Button>
         ) : (
-          button("Promote", promote)
+          button("Publish to all", promote)
         ))}
       {button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", () =>
         change({ state: isRunning ? "paused" : "running" }),
@@ -88,9 +88,9 @@ export function RolloutActions({
       {update.isError && <ProblemAlert problem={update.error} />}
       {dialog === "promote" && (
         <FormDialog
-          title={`Promote ${subject} although it has halted?`}
+          title={`Publish ${subject} although it has halted?`}
           description="All clients get the change at once, including those that failed to apply it."
-          action="Promote"
+          action="Publish to all"
           isDanger
           mutation={override}
           onSubmit={override.mutate}
