@@ -66,10 +66,10 @@ PolledWatch:
   etag: The `ETag` that the client has, without the quotes; omit it to get the resource at once
 
 WatchResult:
-  status: The status that a GET of the path would return, such as 200, 304 or 403
+  status: The status that a GET of the path would return, such as 200, 304 or 403. It is 429 if the response has no room for the result
   revision: The store revision that this result reflects; absent for some errors
   etag: The `ETag` to send in the next poll. It can advance with a 304; absent for most errors
-  body: The body that the GET would return. It is absent with 304, if it is not JSON, or if the response would exceed 4 MiB; in the last two cases, send the GET
+  body: The body that the GET would return. It is absent with 304
 
 PollResult:
   watches: The result of each watch, in the request's order; absent if it has none

@@ -10,6 +10,7 @@ import dev.muster.coordination.sync.Fence;
 import dev.muster.coordination.sync.FencedStore;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.discovery.Registrant;
+import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.MemoryAccount;
@@ -171,6 +172,22 @@ public final class Call {
   /** Returns whether this call serves one entry of a request; see {@link CallGroup}. */
   public boolean isEntry() {
     return isEntry;
+  }
+
+  /** Returns whether an operation in this namespace counts towards its rate limit. */
+  boolean countsTowards(String namespace) {
+    return group == null || group.countsTowards(namespace);
+  }
+
+  /**
+   * Fails if this call is an entry of a response that is full. Call it before building a result.
+   */
+  public void requireRoomForResult(boolean isSlow) {
+    if (isEntry && group != null && !group.admitsResult(isSlow)) {
+      throw new MusterException(
+          ErrorCode.TOO_MANY_REQUESTS,
+          "The response has no room for this result. Poll again, or read it with a GET.");
+    }
   }
 
   /** Runs the callback when the waits of this call's group end. Does nothing without a group. */

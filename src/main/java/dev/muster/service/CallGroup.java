@@ -1,16 +1,25 @@
 package dev.muster.service;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The calls of one request that has several entries. Each entry is authorized and audited on its
- * own, but only the request counts towards the rate limits. Thread-safe.
+ * own, but the request counts only once towards the rate limits of its caller and of each
+ * namespace. Thread-safe.
  */
 public final class CallGroup {
+  /** The size of a result that a worker builds is known only afterwards, so these are counted. */
+  private static final int SLOW_RESULTS_MAX = 4;
+
   private final Call request;
+  private final Set<String> countedNamespaces = new HashSet<>(2);
   private final List<Runnable> waits = new ArrayList<>();
   private boolean hasEnded;
+  private long resultBytes;
+  private int slowResults;
 
   /** Creates a group whose first member is the request's own call. */
   public CallGroup(Call request) {
@@ -32,6 +41,21 @@ public final class CallGroup {
       waits.clear();
     }
     ending.forEach(Runnable::run);
+  }
+
+  /** Counts an entry's encoded result towards the size of the response. */
+  public synchronized void addResult(long bytes) {
+    resultBytes += bytes;
+  }
+
+  synchronized boolean admitsResult(boolean isSlow) {
+    return resultBytes < RequestLimits.CONTENTS_BYTES_MAX
+        && (!isSlow || ++slowResults <= SLOW_RESULTS_MAX);
+  }
+
+  /** Returns true once for each namespace. */
+  synchronized boolean countsTowards(String namespace) {
+    return countedNamespaces.add(namespace);
   }
 
   void whenWaitsEnd(Runnable callback) {

@@ -82,8 +82,8 @@ public class Policy {
     return authorizer.permissions(store.local(), identity);
   }
 
-  void checkRateLimit(Caller caller, Action action, Address resource) {
-    rateLimits.check(store.local(), caller, action, resource);
+  void checkRateLimit(Call call, Action action, Address resource) {
+    rateLimits.check(store.local(), call, action, resource);
   }
 
   AuditLog auditLog() {

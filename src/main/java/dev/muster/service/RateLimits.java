@@ -47,7 +47,8 @@ public class RateLimits {
   }
 
   /** Counts an operation, and fails with {@link ErrorCode#TOO_MANY_REQUESTS} above a limit. */
-  void check(State state, Caller caller, Action action, Address resource) {
+  void check(State state, Call call, Action action, Address resource) {
+    Caller caller = call.caller();
     Identity identity = caller.identity();
     boolean anonymous = identity.kind() == Identity.Kind.ANYONE;
     // Loopback clients share one address, so a limit could not tell them apart.
@@ -56,17 +57,20 @@ public class RateLimits {
       return;
     }
     boolean write = action.countsAsWrite();
-    acquireOrThrow(
-        state,
-        write ? RequestRate.IDENTITY_WRITES : RequestRate.IDENTITY_READS,
-        anonymous ? Caller.network(caller.address()) : identity,
-        anonymous ? caller.address() : identity.name());
+    if (!call.isEntry()) {
+      acquireOrThrow(
+          state,
+          write ? RequestRate.IDENTITY_WRITES : RequestRate.IDENTITY_READS,
+          anonymous ? Caller.network(caller.address()) : identity,
+          anonymous ? caller.address() : identity.name());
+    }
     String namespace = Addresses.namespaceOf(resource);
     // Anyone can send a push notification, which must not use up the limit of the real writers.
     if (namespace != null
         && identity != Caller.UNAUTHENTICATED
         && NamespaceNodes.isName(namespace)
-        && NamespaceNodes.exists(state, namespace)) {
+        && NamespaceNodes.exists(state, namespace)
+        && call.countsTowards(namespace)) {
       acquireOrThrow(
           state,
           write ? RequestRate.NAMESPACE_WRITES : RequestRate.NAMESPACE_READS,

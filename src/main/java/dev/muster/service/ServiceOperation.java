@@ -65,9 +65,7 @@ public final class ServiceOperation {
             .<Versioned<T>>deferred(
                 () -> {
                   checkPermissions();
-                  if (!call.isEntry()) {
-                    policy.checkRateLimit(call.caller(), action, call.auditAddressOr(address()));
-                  }
+                  policy.checkRateLimit(call, action, call.auditAddressOr(address()));
                   return needsDefaultNamespace()
                       ? createDefaultNamespace().chain(work::get)
                       : work.get();

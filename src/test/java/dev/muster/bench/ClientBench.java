@@ -85,7 +85,10 @@ public final class ClientBench {
           Row.cost("CPU per publish and application, microseconds"),
           subject.name,
           publishMicros / APPLICATIONS);
-      results.add(Row.cost("Connections"), subject.name, subject.sockets() - subject.emptySockets);
+      results.add(
+          Row.cost("Connections"),
+          subject.name,
+          (double) (subject.sockets() - subject.emptySockets));
     }
   }
 

@@ -33,6 +33,7 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
   /** Whether changes that cannot affect the value have happened since the last evaluation. */
   private boolean hasSkipped;
 
+  private boolean isEvaluating;
   private boolean isExpired;
 
   record Request<T>(
@@ -75,6 +76,9 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
         return new Outcome<>(state, found.version(), fingerprint, null);
       }
       boolean isSame = known != null && Objects.equals(known, fingerprint(found));
+      if (!isSame) {
+        call.requireRoomForResult(found.slow());
+      }
       return new Outcome<>(state, found.version(), known, isSame ? null : found.result(state));
     }
 
@@ -184,19 +188,23 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     }
   }
 
-  /** A skipped change may have raised the version, which the caller needs for its next poll. */
+  /**
+   * A skipped change may have raised the version, which the caller needs for its next poll. An
+   * evaluation on a worker is awaited, because it may record a delivery.
+   */
   @Override
   protected void expire() {
     isExpired = true;
     if (hasSkipped) {
       evaluateAgain();
-    } else {
+    } else if (!isEvaluating) {
       super.expire();
     }
   }
 
   private void evaluateAgain() {
     hasSkipped = false;
+    isEvaluating = true;
     unwatchAll();
     State state = latest();
     Observation<T> inline = request.observeInline(state);
@@ -216,6 +224,7 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
   }
 
   private void proceed(Outcome<T> outcome) {
+    isEvaluating = false;
     if (outcome.response != null) {
       finish(outcome.response);
     } else {

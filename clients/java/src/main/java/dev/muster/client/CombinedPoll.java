@@ -111,10 +111,10 @@ final class CombinedPoll {
     return shares;
   }
 
-  /** Returns null if the body was left out, or if another server may give a better result. */
+  /** Returns null if the response was full, or if another server may give a better result. */
   private static @Nullable ApiResponse toResponse(ApiResponse whole, JsonBody result) {
     int status = (int) result.number("status");
-    if (status >= 500 || status == 429 || (status != 304 && !result.has("body"))) {
+    if (status >= 500 || status == 429) {
       return null;
     }
     return whole.part(

@@ -109,6 +109,15 @@ final class ConfigReports {
     latest.values().removeIf(each -> each.report.needsRestart && each.reporter.get() == reporter);
   }
 
+  /** Sends the queued reports now, because the client is closing, and waits briefly for them. */
+  void flush() {
+    long timeoutMillis = Math.min(context.closeTimeoutMillis(), Turns.PATIENCE_MILLIS);
+    sendQueued()
+        .exceptionally(failure -> null)
+        .completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS)
+        .join();
+  }
+
   /** Waits until all reports are acknowledged, at most for the close timeout. */
   void awaitSent() {
     CompletableFuture<@Nullable Void> done;
@@ -183,7 +192,7 @@ final class ConfigReports {
     var unused = context.calls().turns().take(Turns.PATIENCE_MILLIS, this::sendQueued);
   }
 
-  private CompletableFuture<Void> sendQueued() {
+  private CompletableFuture<@Nullable Void> sendQueued() {
     boolean combines = context.calls().batches().isAvailable();
     List<Report> reports = take(combines);
     Collection<List<Report>> requests =

@@ -487,6 +487,7 @@ public final class Muster implements AutoCloseable {
   public void close() {
     closed = true;
     watches.close();
+    reports.flush();
     sessions.close();
     registrations.close();
     context.calls.close(); // Before the timer, whose timeouts in-flight calls rely on.

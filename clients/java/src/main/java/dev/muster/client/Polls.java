@@ -93,21 +93,39 @@ final class Polls {
 
   /** Sends one request for the parts. A part whose share has no response is sent again alone. */
   private CompletableFuture<List<Share>> exchange(List<Part> parts) {
-    Part first = parts.get(0);
-    boolean isCombined = parts.size() > 1;
-    CompletableFuture<ApiResponse> sent =
-        calls.tryEachServer(
-            isCombined ? CombinedPoll.call(parts, calls.cluster().identity()) : first.call);
-    CompletableFuture<List<Share>> shares =
-        isCombined
-            ? sent.handle((response, failure) -> divide(parts, response, failure))
-            : sent.thenApply(response -> List.of(new Share(first, response, true)));
-    var unused = shares.whenComplete((ignored, failure) -> sent.cancel(true));
-    return shares;
+    if (parts.size() == 1) {
+      Part only = parts.get(0);
+      CompletableFuture<ApiResponse> sent = calls.tryEachServer(only.call);
+      return cancelling(sent, sent.thenApply(response -> List.of(new Share(only, response, true))));
+    }
+    // The client may have moved since a part joined, and its ETag means nothing in another cluster.
+    String cluster = calls.cluster().identity();
+    if (!parts.stream().allMatch(part -> part.fits(cluster))) {
+      return CompletableFuture.failedFuture(
+          new MusterException(
+              MusterException.UNAVAILABLE, "The servers now belong to another cluster"));
+    }
+    CompletableFuture<ApiResponse> sent = calls.tryEachServer(CombinedPoll.call(parts, cluster));
+    return cancelling(
+        sent, sent.handle((response, failure) -> divide(parts, cluster, response, failure)));
+  }
+
+  /** Returns the dependent future, whose cancellation now also aborts the request. */
+  private static <T> CompletableFuture<T> cancelling(
+      CompletableFuture<?> request, CompletableFuture<T> dependent) {
+    var unused = dependent.whenComplete((ignored, failure) -> request.cancel(true));
+    return dependent;
   }
 
   private List<Share> divide(
-      List<Part> parts, @Nullable ApiResponse response, @Nullable Throwable failure) {
+      List<Part> parts,
+      String cluster,
+      @Nullable ApiResponse response,
+      @Nullable Throwable failure) {
+    if (response != null && !response.cluster().equals(cluster)) {
+      // The refusal makes each watch start over in the cluster that the client has moved to.
+      return parts.stream().map(part -> new Share(part, response, true)).toList();
+    }
     if (!calls.batches().isRefused(response, failure) && response == null) {
       throw Futures.toMusterException(failure);
     }

@@ -89,6 +89,23 @@ class ConfigReportsTest {
     }
   }
 
+  @Test
+  void closingSendsWhatAPauseHasHeldBack() throws Exception {
+    ManualTimer timer = new ManualTimer();
+    try (FakeServer server = new FakeServer()) {
+      try (Muster client =
+          Muster.builder().with(timer, new FixedRandom(0)).server(server.uri()).build()) {
+        client.listen("a", config -> {});
+        server.respondTo(Request::isBatch, busy(changed(7, "x")));
+        Await.until(
+            "the report and the poll wait",
+            () -> Collections.frequency(timer.delays(), 3_000L) >= 2);
+        server.always(ACKNOWLEDGED);
+      }
+      Await.until("the report has arrived", () -> reports(server).equals(List.of("a?revision=7")));
+    }
+  }
+
   private static FakeServer.Response busy(FakeServer.Response response) {
     return response.with("Muster-Cluster", "0123456789abcdef").with("Muster-Pause-Millis", "3000");
   }

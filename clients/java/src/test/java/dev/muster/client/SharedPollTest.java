@@ -84,8 +84,7 @@ class SharedPollTest extends ClientFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"{\"status\":200,\"revision\":9,\"etag\":8}", "{\"status\":503,\"body\":{}}"})
+  @ValueSource(strings = {"{\"status\":429,\"body\":{}}", "{\"status\":503,\"body\":{}}"})
   void readsAloneWhatTheResponseCouldNotGive(String result) throws InterruptedException {
     respond(Request::isBatch, results(UNCHANGED, result));
     respond(get("pay", false), FakeServer.json(200, 9, list(9)));
@@ -105,6 +104,19 @@ class SharedPollTest extends ClientFixture {
 
     Await.until("both are followed", () -> seen.containsAll(List.of("cart@6", "pay@8")));
     assertEquals(1, server.requests().stream().filter(Request::isBatch).count());
+  }
+
+  @Test
+  void startsOverWithoutTheOldEtagsInAnotherCluster() throws InterruptedException {
+    int before = server.requests().size();
+    server.respondTo(
+        Request::isBatch,
+        FakeServer.problem(412, "wrong-cluster", "").with("Muster-Cluster", "other"));
+
+    Await.until("a watch reads again", () -> server.requests().size() > before);
+    Request next = server.awaitRequest(before);
+    assertEquals("other", next.header("Muster-Cluster"));
+    assertFalse(next.headers().containsKey("If-None-Match") || next.body().contains("etag"));
   }
 
   @Test

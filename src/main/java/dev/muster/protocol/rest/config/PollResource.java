@@ -29,6 +29,7 @@ import dev.muster.service.config.BatchPollService.Batch;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.ReleasingFlatten;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.POST;
@@ -150,6 +151,9 @@ public class PollResource {
       throw error;
     }
     group.endWaits();
-    return error == null ? result : ProblemDetails.result(error);
+    HttpResult own = error == null ? result : ProblemDetails.result(error);
+    Buffer body = own.body();
+    group.addResult(body == null ? 0 : body.length());
+    return own;
   }
 }

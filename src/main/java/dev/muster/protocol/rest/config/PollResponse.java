@@ -1,7 +1,6 @@
 package dev.muster.protocol.rest.config;
 
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.BatchPollService;
 import dev.muster.service.config.BatchPollService.Batch;
@@ -31,7 +30,6 @@ final class PollResponse {
 
   private final List<byte[]> parts = new ArrayList<>();
   private final StringBuilder text = new StringBuilder();
-  private long sharedBytes;
 
   private PollResponse() {}
 
@@ -62,7 +60,6 @@ final class PollResponse {
     return parts;
   }
 
-  /** Leaves out a body that is not JSON or does not fit. The client then reads it with a GET. */
   private void write(HttpResult watch) {
     text.append("{\"status\":").append(watch.status());
     if (watch.revision() >= 0) {
@@ -73,10 +70,7 @@ final class PollResponse {
     }
     Buffer body = watch.body();
     Bytes shared = watch.shared();
-    String type = watch.contentType();
-    if (body != null
-        && (HttpResult.JSON.equals(type) || HttpResult.PROBLEM_JSON.equals(type))
-        && sharedBytes + body.length() <= RequestLimits.CONTENTS_BYTES_MAX) {
+    if (body != null) {
       text.append(",\"body\":");
       writeShared(shared == null ? body.getBytes() : shared.array());
     }
@@ -86,7 +80,6 @@ final class PollResponse {
   private void writeShared(byte[] json) {
     flushText();
     parts.add(json);
-    sharedBytes += json.length;
   }
 
   private void flushText() {

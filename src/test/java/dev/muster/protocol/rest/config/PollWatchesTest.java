@@ -7,7 +7,6 @@ import static dev.muster.protocol.rest.config.BatchPollRequests.polledItem;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
-import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -24,6 +23,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -167,7 +167,7 @@ class PollWatchesTest extends LongPollTestBase {
   }
 
   @Test
-  void leavesOutBodiesThatAreNotJsonOrDoNotFit() {
+  void buildsOnlyTheResultsThatFit() {
     for (int i = 0; i < 3; i++) {
       Http.put(
           namespace,
@@ -177,17 +177,22 @@ class PollWatchesTest extends LongPollTestBase {
               .collect(Collectors.joining()));
     }
     String[] large =
-        IntStream.range(0, 6)
-            .mapToObj(i -> watch("effective/large" + i % 3 + "?as=flat", null))
+        IntStream.range(0, 30)
+            .mapToObj(i -> watch("effective/large" + i % 3 + "?as=flat&profile=p" + i, null))
             .toArray(String[]::new);
-    poll(watches(large))
-        .body("watches.status", equalTo(Collections.nCopies(6, 200)))
-        .body(
-            "watches.collect { it.containsKey('body') }",
-            equalTo(List.of(true, true, true, true, true, false)));
-    poll(watches(watch("effective/till?as=yaml", null)))
-        .body("watches[0].status", equalTo(200))
-        .body("watches[0].body", nullValue());
+    List<Integer> statuses = poll(watches(large)).extract().path("watches.status");
+    assertEquals(Set.of(200, 429), Set.copyOf(statuses));
+    assertEquals(4, Collections.frequency(statuses, 200));
+
+    // A cached result is not slow, but counts with its size of 0.8 MiB.
+    given().get(Http.API + "/" + target("effective/large0?as=flat")).then().statusCode(200);
+    statuses =
+        poll(watches(
+                Collections.nCopies(30, watch("effective/large0?as=flat", null))
+                    .toArray(String[]::new)))
+            .extract()
+            .path("watches.status");
+    assertEquals(6, Collections.frequency(statuses, 200));
   }
 
   @ParameterizedTest
@@ -195,7 +200,8 @@ class PollWatchesTest extends LongPollTestBase {
     "configs/till.yaml, invalid-field",
     "services/cart/instances/a, invalid-field",
     "../other/services, dot-segment",
-    "effective/, empty-segment"
+    "effective/, empty-segment",
+    "effective/till?as=yaml, invalid-parameter"
   })
   void otherPathsFailOnlyTheirWatch(String path, String code) {
     poll(watches(watch(path, null), watch(INSTANCES, null)))

@@ -130,6 +130,12 @@ public class EffectiveResource {
                     : encode(
                         format, prefix, merged, () -> Configuration.of(query.client(), merged)));
     Call call = call();
+    if (call.isEntry()
+        && PropertyForm.named(format)
+            .filter(form -> !form.contentType().equals(HttpResult.JSON))
+            .isPresent()) {
+      throw MusterException.invalidParameter("as", "must be a JSON format in a batch poll");
+    }
     ReadOptions options = poll.options();
     var tracking = ConfigHttp.tracking(poll);
     Function<AppQuery, Uni<Versioned<Resolved<byte[]>>>> resolve =
