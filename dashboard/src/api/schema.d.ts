@@ -2640,6 +2640,8 @@ export interface components {
             secrets: string[];
         };
         ApplicationDetail: {
+            /** @description The items that it includes or requests by name, but that do not exist. Reading its configuration needs `read` on these too */
+            absentFiles: string[];
             /** @description The number of its processes with each status */
             counts: components["schemas"]["ProcessCounts"];
             /** @description All items that it reads with any profile or label, including shared and imported ones */

@@ -10,7 +10,7 @@ import { Loaded } from "../ui/Loaded";
 import { NameField } from "../ui/NameField";
 import { notify } from "../ui/notices";
 import type { Application } from "./api";
-import { teamGrants, teamScope } from "./teamRole";
+import { profileFiles, teamGrants, teamScope } from "./teamRole";
 
 interface Props {
   readonly namespace: string;
@@ -38,7 +38,12 @@ function TeamDialog({ namespace, application, onClose }: Props & { onClose: () =
   const roles = useRoles();
   const existing = roles.data?.find((role) => role.name === name);
   const all = useQuery(applicationsQuery(namespace));
-  const scope = all.data && teamScope(application, all.data.applications);
+  const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const offered = all.data ? profileFiles(application, all.data.applications) : [];
+  const chosen = offered
+    .filter(({ item, isLikely }) => ticks.get(item) ?? isLikely)
+    .map(({ item }) => item);
+  const scope = all.data && teamScope(application, all.data.applications, chosen);
   const client = useQueryClient();
   const saving = useMutation({
     mutationFn: () => {
@@ -69,7 +74,7 @@ function TeamDialog({ namespace, application, onClose }: Props & { onClose: () =
   return (
     <FormDialog
       title={`Give a team access to ${app}`}
-      description={`The role covers ${app} in ${namespace}, and no other application.`}
+      description={`The role gets the permissions listed below in ${namespace}.`}
       action={existing ? "Extend role" : "Create role"}
       isReady={name !== "" && scope !== undefined && roles.data !== undefined}
       mutation={saving}
@@ -91,6 +96,23 @@ function TeamDialog({ namespace, application, onClose }: Props & { onClose: () =
           variant="info"
           title="This role exists. It keeps its grants, and gets these too."
         />
+      )}
+      {offered.length > 0 && (
+        <FormGroup label="Profile files" role="group" fieldId="team-profiles" isStack>
+          {offered.map(({ item }) => (
+            <Checkbox
+              key={item}
+              id={`team-file-${encodeURIComponent(item)}`}
+              label={item}
+              isChecked={chosen.includes(item)}
+              onChange={(_, checked) => setTicks(new Map(ticks).set(item, checked))}
+            />
+          ))}
+          <Hint>
+            Such a file may belong to another application that has not run yet. Tick each one that{" "}
+            {app} uses or includes.
+          </Hint>
+        </FormGroup>
       )}
       <Loaded query={all}>
         {() => (

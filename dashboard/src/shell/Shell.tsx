@@ -15,12 +15,13 @@ import BarsIcon from "@patternfly/react-icons/dist/esm/icons/bars-icon";
 import MoonIcon from "@patternfly/react-icons/dist/esm/icons/moon-icon";
 import SearchIcon from "@patternfly/react-icons/dist/esm/icons/search-icon";
 import SunIcon from "@patternfly/react-icons/dist/esm/icons/sun-icon";
-import { lazy, Suspense, useEffect, useState } from "react";
+import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from "react";
 import { Link, Outlet, useLocation } from "react-router";
 import { useMe } from "../api/me";
 import { useIsUnknownNamespace } from "../api/namespaces";
 import { Notices } from "../ui/notices";
 import { PendingBar } from "../ui/pending/PendingBar";
+import { PENDING } from "../ui/pending/store";
 import { NAMESPACE, useStored } from "../ui/stored";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { keepFocus } from "./focus";
@@ -43,6 +44,13 @@ const NARROW = matchMedia("(max-width: 1199px)");
 /** The layout around every page, or the sign-in form if authentication is required. */
 export function Shell() {
   const me = useMe();
+  const user = me.data && `${me.data.kind}:${me.data.name}`;
+  const owner = useSyncExternalStore(PENDING.subscribe, PENDING.owner);
+  useEffect(() => {
+    if (user !== undefined) PENDING.setOwner(user, sessionStorage);
+  }, [user]);
+  // No page is shown until the previous user's pending changes are discarded.
+  if (user !== undefined && user !== owner) return null;
   // Waits for the user's permissions, because they decide which actions the pages offer.
   if (!me.isFetched) return null;
   return me.error?.status === 401 ? (

@@ -7,7 +7,7 @@ import type { Transfer } from "../plan/api";
 import { NO_CANARY } from "../plan/canary";
 import { PlanModal } from "../plan/PlanModal";
 import { publishOperation, singleFileOf } from "./api";
-import { hasText, PENDING, type Draft, type PendingChange } from "./store";
+import { hasText, isOutdated, PENDING, type Draft, type PendingChange } from "./store";
 
 const close = () => PENDING.review(undefined);
 
@@ -19,7 +19,7 @@ export function PendingDialog({ change }: { change: PendingChange }) {
     const current = new Map(steps.map(({ name, base = 0 }) => [name, base]));
     return drafts
       .map((draft) => ({ draft, revision: current.get(draft.item) ?? 0 }))
-      .filter(({ draft, revision }) => current.has(draft.item) && revision !== draft.base.revision);
+      .filter(({ draft, revision }) => current.has(draft.item) && isOutdated(draft, revision));
   };
   return (
     <PlanModal
@@ -50,7 +50,7 @@ export function PendingDialog({ change }: { change: PendingChange }) {
         // The pages must have the new content before they lose the drafts.
         const keys = [["configs", "releases", namespace], ["effective"], ["applications"]];
         await Promise.all(keys.map((queryKey) => client.invalidateQueries({ queryKey })));
-        PENDING.discard(namespace);
+        PENDING.discardSubmitted(change);
       }}
       onClose={close}
     >
@@ -119,7 +119,11 @@ function Outdated({
   revision: number;
 }) {
   const { item, base } = draft;
-  const rebase = () => PENDING.update({ namespace, name: item }, { base: { ...base, revision } });
+  const rebase = () =>
+    PENDING.update(
+      { namespace, name: item },
+      { base: { ...base, revision }, valuesRevision: revision },
+    );
   return (
     <Alert
       isInline
@@ -127,7 +131,7 @@ function Outdated({
       variant="warning"
       title={`${item} has changed since you edited it`}
       actionLinks={
-        hasText(draft) ? (
+        hasText(draft) && base.revision !== revision ? (
           <Link to={itemAddress(namespace, item)} onClick={close}>
             Open the file to merge
           </Link>

@@ -10,8 +10,31 @@ import { hasText, PENDING, type Draft, type PendingChange, type TextDraft } from
 
 const REQUESTS = "namespaces/{namespace}/change-requests";
 
-function proposalOf(draft: Draft, rollout: Schemas["PlannedRollout"]): ProposedChange {
+function hasSeveralDocuments(item: string, text = ""): boolean {
+  const separator = item.endsWith(".properties") ? /^[#!]---\s*$/m : /^---(?=\s|$)/m;
+  const [first = "", ...others] = text.split(separator);
+  // A separator that follows only comments starts the first document.
+  return others.length > (/^[ \t]*[^\s#]/m.test(first) ? 0 : 1);
+}
+
+/**
+ * Converts a draft to a change of a request. Fails if a value could land in the wrong document: its
+ * line refers to the published text, but the server applies it to the draft's text.
+ */
+export function proposalOf(draft: Draft, rollout: Schemas["PlannedRollout"]): ProposedChange {
   const { item, base, text, contentType, values, fields } = draft;
+  if (
+    values.length > 0 &&
+    text !== undefined &&
+    [text, base.text].some((each) => hasSeveralDocuments(item, each))
+  ) {
+    throw new ApiProblem(
+      400,
+      "",
+      `${item} has several documents, so edits of its text and of its values cannot be combined. ` +
+        "Undo the edited values, and make those edits in the text.",
+    );
+  }
   const change = { ...fields, item, rollout };
   if (text !== undefined) {
     Object.assign(change, { contentType, content: encode(text, base.lineBreak) });

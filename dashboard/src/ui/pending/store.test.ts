@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from "vitest";
 import { NO_CONTENT, type Content } from "./content";
-import { PendingChanges, type ValueEdit } from "./store";
+import { isOutdated, PendingChanges, type ValueEdit } from "./store";
 
 const YAML = "application/yaml";
 const A = { namespace: "shop", name: "a.yaml" };
@@ -88,4 +88,43 @@ test("clearing removes the drafts from memory and storage", () => {
   pending.clear(sessionStorage);
   expect(pending.get("shop")).toBeUndefined();
   expect(sessionStorage.length).toBe(0);
+});
+
+test("a change is kept for its owner only, also over a reload", () => {
+  pending.setOwner("user:ann", sessionStorage);
+  pending.writeText(A, PUBLISHED, "a: 2\n", YAML);
+  pending.save(sessionStorage);
+  const next = new PendingChanges();
+  next.restore(sessionStorage);
+  expect(next.owner()).toBe("user:ann");
+  next.setOwner("user:ann", sessionStorage);
+  expect(next.all()).toHaveLength(1);
+  next.setOwner("token:ann", sessionStorage);
+  expect(next.all()).toEqual([]);
+});
+
+test("a reload reports the loss of a change's only draft", () => {
+  pending.writeValue(DB, 7, edit("", "hunter2"), true);
+  reload();
+  expect(pending.get("shop")).toMatchObject({ drafts: [], omitted: [DB.name] });
+});
+
+test("a value stays outdated when the text is edited on a newer release", () => {
+  const outdated = (revision: number) =>
+    pending.get("shop")?.drafts.map((draft) => isOutdated(draft, revision));
+  pending.writeValue(A, 7, edit("", "2"), false);
+  expect(outdated(7)).toEqual([false]);
+  pending.writeText(A, { ...PUBLISHED, revision: 8 }, "b: 2\n", YAML);
+  expect(outdated(8)).toEqual([true]);
+  pending.undoValue("shop", edit("", "").cell);
+  expect(outdated(8)).toEqual([false]);
+});
+
+test("an edit that is made during a publish remains pending", () => {
+  pending.writeText(A, PUBLISHED, "a: 2\n", YAML);
+  const submitted = pending.all();
+  pending.update(A, { mayStore: false });
+  pending.writeValue(DB, 7, edit("", "3"), false);
+  for (const change of submitted) pending.discardSubmitted(change);
+  expect(pending.get("shop")).toMatchObject({ drafts: [{ item: DB.name }] });
 });

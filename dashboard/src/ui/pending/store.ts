@@ -30,6 +30,8 @@ export interface Draft {
   readonly contentType?: string;
   /** These apply on top of the text. */
   readonly values: readonly ValueEdit[];
+  /** The item's revision at the first edit of a value. A merge of the text does not advance it. */
+  readonly valuesRevision?: number;
   /** The other fields of the change, such as a deletion or labels. */
   readonly fields?: Omit<Schemas["ProposedChange"], "item">;
   /** False for a secret, and for a new file, which may be published as one. */
@@ -58,6 +60,11 @@ export interface PendingChange {
   readonly version: number;
 }
 
+interface Saved {
+  readonly owner?: string;
+  readonly changes?: readonly PendingChange[];
+}
+
 const STORAGE_KEY = "muster.pending";
 /** Version 0.3 stored drafts under this key, including those of secrets. */
 const OLD_STORAGE_KEY = "muster.drafts";
@@ -74,6 +81,15 @@ function isEmpty({ text, values, fields }: Draft): boolean {
   return text === undefined && values.length === 0 && fields === undefined;
 }
 
+function editsOf({ item, text, contentType, values, fields }: Draft): string {
+  return JSON.stringify([item, text, contentType, values, fields]);
+}
+
+/** Returns whether one of the draft's edits was made before the item got this revision. */
+export function isOutdated({ base, values, valuesRevision }: Draft, revision: number): boolean {
+  return base.revision !== revision || (values.length > 0 && valuesRevision !== revision);
+}
+
 /**
  * Holds the pending change of each namespace. They survive navigation and reloads, but not closing
  * the tab, so the browser warns before unloading. A draft that may hold a secret stays in memory, so
@@ -81,11 +97,22 @@ function isEmpty({ text, values, fields }: Draft): boolean {
  */
 export class PendingChanges {
   private changes: readonly PendingChange[] = [];
+  private user: string | undefined;
   private reviewed: string | undefined;
   private readonly listeners = new Set<() => void>();
   private versions = 0;
 
   readonly all = (): readonly PendingChange[] => this.changes;
+
+  /** Returns the user to whom the changes belong. */
+  readonly owner = (): string | undefined => this.user;
+
+  /** Records the current user, and discards the changes of a different one. */
+  setOwner(user: string, storage: Storage): void {
+    if (this.user !== undefined && this.user !== user) this.clear(storage);
+    this.user = user;
+    this.notifyListeners();
+  }
 
   /** Returns the namespace whose pending change the dialog shows. */
   readonly inReview = (): string | undefined => this.reviewed;
@@ -114,6 +141,7 @@ export class PendingChanges {
       base,
       ...(!isPublished && { text, contentType }),
       values: before?.values ?? [],
+      valuesRevision: before?.valuesRevision,
       fields: Object.values(fields ?? {}).some((each) => each !== undefined) ? fields : undefined,
       mayStore: isPlain && before?.mayStore !== false,
     });
@@ -134,6 +162,7 @@ export class PendingChanges {
       ...before,
       ...(before?.fields?.delete && { fields: undefined }),
       values: [...(others ?? []), edit],
+      valuesRevision: others?.length ? before?.valuesRevision : revision,
       mayStore: !isSecret && before?.mayStore !== false,
     });
   }
@@ -169,6 +198,14 @@ export class PendingChanges {
     this.set(namespace, undefined);
   }
 
+  /** Discards a change that was submitted, except for the drafts that were edited since. */
+  discardSubmitted({ namespace, drafts }: PendingChange): void {
+    const submitted = new Set(drafts.map(editsOf));
+    const later = this.get(namespace)?.drafts.filter((draft) => !submitted.has(editsOf(draft)));
+    if (later?.length) this.replace({ namespace, drafts: later, message: "", omitted: [] });
+    else this.discard(namespace);
+  }
+
   /** Opens the dialog for a namespace's pending change, or closes it. */
   review(namespace: string | undefined): void {
     this.reviewed = namespace !== undefined && this.get(namespace) ? namespace : undefined;
@@ -189,25 +226,25 @@ export class PendingChanges {
   /** Saves the drafts of plain items for the next page load in this tab, and names the others. */
   save(storage: Storage): void {
     storage.removeItem(STORAGE_KEY);
-    const plain = this.changes
-      .map((change) => ({
-        ...change,
-        drafts: change.drafts.filter(({ mayStore }) => mayStore),
-        omitted: [
-          ...change.omitted,
-          ...change.drafts.filter(({ mayStore }) => !mayStore).map(({ item }) => item),
-        ],
-      }))
-      .filter(({ drafts }) => drafts.length > 0);
-    if (plain.length > 0) storage.setItem(STORAGE_KEY, JSON.stringify(plain));
+    const changes = this.changes.map((change) => ({
+      ...change,
+      drafts: change.drafts.filter(({ mayStore }) => mayStore),
+      omitted: [
+        ...change.omitted,
+        ...change.drafts.filter(({ mayStore }) => !mayStore).map(({ item }) => item),
+      ],
+    }));
+    const saved: Saved = { owner: this.user, changes };
+    if (changes.length > 0) storage.setItem(STORAGE_KEY, JSON.stringify(saved));
   }
 
   /** Moves the changes that the previous page load saved into memory. */
   restore(storage: Storage): void {
-    const saved = JSON.parse(storage.getItem(STORAGE_KEY) ?? "[]") as PendingChange[];
+    const { owner, changes = [] } = JSON.parse(storage.getItem(STORAGE_KEY) ?? "{}") as Saved;
     storage.removeItem(STORAGE_KEY);
     storage.removeItem(OLD_STORAGE_KEY);
-    for (const change of saved) this.replace(change);
+    this.user = owner;
+    for (const change of changes) this.replace(change);
   }
 
   private put({ namespace, name }: ItemId, draft: Draft | undefined): void {
@@ -217,7 +254,7 @@ export class PendingChanges {
     drafts.sort((one, other) => (one.item < other.item ? -1 : 1));
     const omitted = before.omitted.filter((item) => item !== name);
     // A correction outlasts its last draft, because the user may go on to edit another file.
-    if (drafts.length === 0 && !("corrects" in before)) this.discard(namespace);
+    if (drafts.length + omitted.length === 0 && !("corrects" in before)) this.discard(namespace);
     else this.replace({ ...before, drafts, omitted });
   }
 

@@ -12,7 +12,9 @@ import {
 } from "@patternfly/react-core";
 import { useState, type ReactNode } from "react";
 import type { Schemas } from "../../api/http";
+import { useNamespaces } from "../../api/namespaces";
 import { AuthorField } from "../AuthorField";
+import { ProblemAlert } from "../Loaded";
 import { useReviewReason } from "../NamespaceStatus";
 import { formatCount } from "../numbers";
 import { useDebounced } from "../useDebounced";
@@ -67,6 +69,9 @@ export function PlanModal(props: Props) {
   const review = wantsReview || reviewReason !== undefined;
   const chosen = useCanary(namespace, canaries === "none" ? NO_CANARY : defaults?.rollout);
   const { canary } = chosen;
+  const namespaces = useNamespaces();
+  // Without the namespace's settings, the change would skip its default rollout.
+  const isDefaultUnknown = canaries !== "none" && namespaces.data === undefined;
   const settledCanary = useDebounced(canary, DEBOUNCE_MILLIS);
   const preview = usePreview(operation, { review, canary: settledCanary });
   const mutation = useApply(namespace, async () => {
@@ -84,6 +89,7 @@ export function PlanModal(props: Props) {
   const canApply =
     transfer?.blockers.length === 0 &&
     changes > 0 &&
+    !isDefaultUnknown &&
     props.isReady(transfer) &&
     !preview.isFetching &&
     canary === settledCanary &&
@@ -171,6 +177,13 @@ export function PlanModal(props: Props) {
             {/* Enter submits a form with several fields only if it has a submit button. */}
             <button type="submit" hidden />
           </Form>
+        )}
+        {isDefaultUnknown && namespaces.error && (
+          <ProblemAlert
+            title="Could not load the namespace's default rollout"
+            problem={namespaces.error}
+            onRetry={() => void namespaces.refetch()}
+          />
         )}
         {mutation.isError && !canaryError && <PlanError problem={mutation.error} />}
         {preview.isError && !canaryError && <PlanError problem={preview.error} />}

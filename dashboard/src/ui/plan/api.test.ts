@@ -1,6 +1,6 @@
 import { Blob, File } from "node:buffer";
 import { afterEach, expect, test, vi } from "vitest";
-import { dryRun, type PlanRequest } from "./api";
+import { dryRun, transferOperation, type PlanRequest } from "./api";
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -20,4 +20,16 @@ test("rejects a file that is neither zip nor JSON without sending it", async () 
   await dryRun(importOf("PK\u0003\u0004"));
   await dryRun(importOf('\n[{"key": "a"}]'));
   expect(send).toHaveBeenCalledTimes(2);
+});
+
+test("a rollback is not applied if it has gained a warning since its preview", async () => {
+  const warnings: string[] = [];
+  const steps = [{ name: "a.yaml", base: 7 }];
+  vi.stubGlobal("fetch", () => Promise.resolve(Response.json({ steps, warnings })));
+  const preview = await transferOperation({
+    route: "namespaces/{namespace}/rollback",
+    path: { namespace: "shop" },
+  }).preview({ review: false, canary: undefined });
+  warnings.push("The rollout of a.yaml is aborted.");
+  await expect(preview.apply("")).rejects.toMatchObject({ status: 412 });
 });

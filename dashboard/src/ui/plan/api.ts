@@ -97,7 +97,8 @@ export async function dryRun(request: PlanRequest) {
 
 /** The rollback of several items takes no precondition, so its plan is compared with a new one. */
 async function requireSamePlan(request: PlanRequest, transfer: Transfer): Promise<void> {
-  const summary = ({ steps }: Transfer) => JSON.stringify(steps.map((at) => [at.name, at.base]));
+  const summary = ({ steps, warnings }: Transfer) =>
+    JSON.stringify([steps.map((at) => [at.name, at.base]), warnings]);
   if (summary((await dryRun(request)).transfer) !== summary(transfer)) {
     throw new ApiProblem(412, "", "Items changed after this preview.");
   }

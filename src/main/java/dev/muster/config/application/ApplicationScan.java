@@ -45,6 +45,7 @@ final class ApplicationScan implements Viewer {
   private final Set<String> stems = new HashSet<>();
   private final Set<Outline> outlines = new LinkedHashSet<>();
   private final Set<String> files = new TreeSet<>();
+  private final Set<String> absentFiles = new TreeSet<>();
   private final SortedSet<String> consulted = new TreeSet<>();
   private final SortedSet<String> profiles = new TreeSet<>();
   private final Set<SortedMap<String, String>> labelSets = new LinkedHashSet<>();
@@ -108,7 +109,13 @@ final class ApplicationScan implements Viewer {
 
     profiles.remove(ActiveProfiles.DEFAULT);
     return new IndexedApplication(
-        new Application(name, List.copyOf(profiles), ownItems, List.copyOf(files), loader),
+        new Application(
+            name,
+            List.copyOf(profiles),
+            ownItems,
+            List.copyOf(files),
+            List.copyOf(absentFiles),
+            loader),
         List.copyOf(requests),
         List.copyOf(labelSets),
         consulted.stream().filter(item -> !files.contains(item)).toList(),
@@ -135,6 +142,7 @@ final class ApplicationScan implements Viewer {
     search(plain);
     consulted.addAll(files);
     files.clear();
+    absentFiles.clear();
     return outlines.stream().anyMatch(Outline::hasSpringKey)
         && (ownItems.isEmpty() || ownItems.stream().anyMatch(LayerName::isSpring));
   }
@@ -192,6 +200,9 @@ final class ApplicationScan implements Viewer {
   @Override
   public void checkRead(String item) {
     stems.add(item);
+    if (find(item) == null) {
+      absentFiles.add(item);
+    }
   }
 
   /** Adds the profiles and labels in the names of the files that have this stem. */

@@ -56,6 +56,7 @@ record IndexedApplication(
             union(application.profiles(), other.profiles()),
             union(application.items(), other.items()),
             union(application.files(), other.files()),
+            union(application.absentFiles(), other.absentFiles()),
             rules.application.loader()),
         rules.requests,
         Stream.concat(labelSets.stream(), later.labelSets.stream()).distinct().toList(),
@@ -96,6 +97,7 @@ record IndexedApplication(
     return 600
         + 400 * (requests.size() + labelSets.size())
         + 100 * (application.files().size() + application.items().size() + unread.size())
+        + 100 * application.absentFiles().size()
         + 200 * outlines.size()
         + 60 * application.profiles().size();
   }

@@ -62,9 +62,19 @@ class ApplicationIndexTest {
                 List.of("prod"),
                 List.of("cart.yaml"),
                 List.of("cart.yaml", "db.yaml"),
+                List.of(),
                 Loader.MUSTER)),
         index().applications());
     assertEquals(Map.of("db.yaml", Set.of("cart")), analyze("db.yaml", "b: 3").readers());
+  }
+
+  @Test
+  void anOptionalIncludeIsAbsentUntilItIsPublished() {
+    shop.put("cart.yaml", "muster.include: shared/tracing.yaml?");
+    assertEquals(List.of("shared/tracing.yaml"), index().find("cart").absentFiles());
+
+    shop.put("shared/tracing.yaml", "a: 1");
+    assertEquals(List.of(), index().find("cart").absentFiles());
   }
 
   @Test

@@ -62,6 +62,7 @@ public class ApplicationService {
       List<String> profiles,
       List<String> items,
       List<String> files,
+      List<String> absentFiles,
       ProcessCounts counts,
       List<String> rollouts,
       List<ApplicationProcess> processes,

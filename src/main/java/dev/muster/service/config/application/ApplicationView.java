@@ -94,6 +94,7 @@ final class ApplicationView {
         profiles(application, visible),
         visibleItems(application.items()),
         visibleItems(application.files()),
+        visibleItems(application.absentFiles()),
         ProcessCounts.of(visible),
         rollouts.getOrDefault(name, List.of()),
         visible.stream()
