@@ -62,7 +62,7 @@ class ApplicationIndexTest {
                 List.of("prod"),
                 List.of("cart.yaml"),
                 List.of("cart.yaml", "db.yaml"),
-                List.of(),
+                List.of("db-prod.yaml"),
                 Loader.MUSTER)),
         index().applications());
     assertEquals(Map.of("db.yaml", Set.of("cart")), analyze("db.yaml", "b: 3").readers());
