@@ -8280,7 +8280,7 @@ export interface components {
             silentNodes: string[];
         };
         WatchResult: {
-            /** @description The body that the GET would return. It is absent with 304, if it is not JSON, or if the response would exceed 4 MiB; in the last two cases, send the GET */
+            /** @description The body that the GET would return. It is absent with 304 */
             body?: {
                 [key: string]: unknown;
             };
@@ -8296,7 +8296,7 @@ export interface components {
             revision?: number;
             /**
              * Format: int32
-             * @description The status that a GET of the path would return, such as 200, 304 or 403
+             * @description The status that a GET of the path would return, such as 200, 304 or 403. It is 429 if the response has no room for the result
              */
             status: number;
         };
