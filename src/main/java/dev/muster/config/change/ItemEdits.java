@@ -120,7 +120,7 @@ public final class ItemEdits {
    */
   public static Content withProperty(
       String item, Content content, String key, @Nullable String value, int line) {
-    return content.withText(propertyEdit(key, value, line).patch(item, content).text());
+    return propertyEdit(key, value, line).edit(item, content).content();
   }
 
   private static PartialEdit propertyEdit(String key, @Nullable String value, int line) {
@@ -240,17 +240,14 @@ public final class ItemEdits {
 
     @Override
     public ItemVersion apply(CurrentItem current) {
-      Content before = current.plaintext();
-      MergePatch.Patched after = patch(current.name(), before);
+      Edited edited = edit(current.name(), current.plaintext());
       return new ItemVersion(
-          before.withText(after.text()),
-          current.metadata(),
-          0,
-          Validation.SCHEMAS,
-          after.inPlace());
+          edited.content, current.metadata(), 0, Validation.SCHEMAS, edited.inPlace);
     }
 
-    MergePatch.Patched patch(String name, Content before) {
+    private record Edited(Content content, boolean inPlace) {}
+
+    private Edited edit(String name, Content before) {
       Format format = before.format(name);
       if (!supportsFormat.test(format)) {
         throw new Rejected(
@@ -268,7 +265,7 @@ public final class ItemEdits {
                   ErrorCode.UNKNOWN_PROPERTY, "Item '" + name + "' has no property with this key.")
               .toException();
         }
-        return after;
+        return new Edited(before.withText(after.text()), after.inPlace());
       } catch (FormatException invalid) {
         throw new Rejected(
                 ErrorCode.INAPPLICABLE_CHANGE,
