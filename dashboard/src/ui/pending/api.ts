@@ -1,40 +1,48 @@
 import { skipToken, useQuery } from "@tanstack/react-query";
-import { ApiProblem, call, formWith, type Schemas } from "../../api/http";
+import { ApiProblem, call, formWith, getBytes, type Schemas } from "../../api/http";
 import { getRequest, type ProposedChange, type RequestedItem } from "../changeRequests";
 import type { Choices, Operation, Outcome, Transfer } from "../plan/api";
 import { checksQueryOf, NO_CANARY, planOf, type CanaryTarget } from "../plan/canary";
 import { AUTHOR } from "../stored";
 import { showWarnings } from "../warnings";
 import { decode, encode, NO_CONTENT } from "./content";
+import { lineAfterEdit } from "./documents";
 import { hasText, PENDING, type Draft, type PendingChange, type TextDraft } from "./store";
 
 const REQUESTS = "namespaces/{namespace}/change-requests";
 
-function hasSeveralDocuments(item: string, text = ""): boolean {
-  const separator = item.endsWith(".properties") ? /^[#!]---\s*$/m : /^---(?=\s|$)/m;
-  const [first = "", ...others] = text.split(separator);
-  // A separator that follows only comments starts the first document.
-  return others.length > (/^[ \t]*[^\s#]/m.test(first) ? 0 : 1);
-}
-
-/**
- * Converts a draft to a change of a request. Fails if a value could land in the wrong document: its
- * line refers to the published text, but the server applies it to the draft's text.
- */
-export function proposalOf(draft: Draft, rollout: Schemas["PlannedRollout"]): ProposedChange {
-  const { item, base, text, contentType, values, fields } = draft;
-  if (
-    values.length > 0 &&
-    text !== undefined &&
-    [text, base.text].some((each) => hasSeveralDocuments(item, each))
-  ) {
+/** Returns the edited values with lines of the draft's text, to which the server applies them. */
+async function valuesInText(
+  namespace: string,
+  { item, base, text, values }: Draft,
+): Promise<Draft["values"]> {
+  if (text === undefined || values.length === 0 || base.revision === 0) return values;
+  const read = async () => {
+    const { data } = await getBytes("namespaces/{namespace}/configs/{item}", {
+      path: { namespace, item },
+    });
+    return new TextDecoder().decode(data);
+  };
+  const published = base.text ?? (await read());
+  return values.map((edit) => {
+    const line = lineAfterEdit(item, published, text, edit.line);
+    if (line !== undefined) return { ...edit, line };
     throw new ApiProblem(
       400,
       "",
-      `${item} has several documents, so edits of its text and of its values cannot be combined. ` +
-        "Undo the edited values, and make those edits in the text.",
+      `Documents were added to or removed from ${item}, so it is unclear where its edited values belong. ` +
+        "Undo those edits, and make them in the text.",
     );
-  }
+  });
+}
+
+async function proposalOf(
+  namespace: string,
+  draft: Draft,
+  rollout: Schemas["PlannedRollout"],
+): Promise<ProposedChange> {
+  const { item, base, text, contentType, fields } = draft;
+  const values = await valuesInText(namespace, draft);
   const change = { ...fields, item, rollout };
   if (text !== undefined) {
     Object.assign(change, { contentType, content: encode(text, base.lineBreak) });
@@ -59,7 +67,9 @@ async function dryRun(
   const { data } = await call("POST", REQUESTS, {
     path: { namespace },
     query: { dryRun: true, diff: true },
-    body: { changes: drafts.map((draft) => proposalOf(draft, rollout)) },
+    body: {
+      changes: await Promise.all(drafts.map((draft) => proposalOf(namespace, draft, rollout))),
+    },
   });
   return formWith("steps", data);
 }
@@ -121,10 +131,12 @@ async function writeRequest(
   message: string,
 ): Promise<Outcome> {
   const query = { author: AUTHOR.get(), message };
-  const changes = drafts.map((draft) => ({
-    ...proposalOf(draft, rollout),
-    base: draft.base.revision,
-  }));
+  const changes = await Promise.all(
+    drafts.map(async (draft) => ({
+      ...(await proposalOf(namespace, draft, rollout)),
+      base: draft.base.revision,
+    })),
+  );
   if (corrects === undefined) {
     const { data } = await call("POST", REQUESTS, {
       path: { namespace },
