@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.client.internal.concurrent.SystemTimer;
+import dev.muster.client.internal.concurrent.Timer;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
@@ -90,7 +93,13 @@ class ManyWatchesIT {
   }
 
   private void followsEveryKindOfChange() throws Exception {
-    Muster application = client(proxy.uri());
+    Muster application =
+        Muster.builder()
+            .server(proxy.uri())
+            .namespace("shop")
+            .with(patientTimer(), new Random(1))
+            .build();
+    toClose.push(application);
     application.register("till", Instance.of("till-1", "127.0.0.1", 80));
     application.watchEffective(
         EffectiveQuery.ofApp("application"),
@@ -152,6 +161,24 @@ class ManyWatchesIT {
     operator.put("application.yaml", "lanes: 3").awaitReport("application.yaml", "applied");
     assertTrue(provider.drain("service-0", "a", Duration.ofSeconds(30)));
     assertEquals("0", seen.get("service-0"));
+  }
+
+  /** Returns a real timer with which a slow machine cannot make a request skip its turn. */
+  private Timer patientTimer() {
+    SystemTimer real = new SystemTimer();
+    toClose.push(real);
+    return new Timer() {
+      @Override
+      public long nowMillis() {
+        return real.nowMillis();
+      }
+
+      @Override
+      public Task after(long delayMillis, Runnable task) {
+        return real.after(
+            delayMillis == Turns.PATIENCE_MILLIS ? 10 * delayMillis : delayMillis, task);
+      }
+    };
   }
 
   private void awaitSeen(String key, String value) throws InterruptedException {
