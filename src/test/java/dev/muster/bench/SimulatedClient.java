@@ -201,7 +201,7 @@ final class SimulatedClient {
 
     private String encode() {
       return request
-          + " HTTP/1.1\r\nHost: 127.0.0.1\r\nUser-Agent: muster-java/0.3.0\r\nAuthorization: Bearer "
+          + " HTTP/1.1\r\nHost: 127.0.0.1\r\nUser-Agent: muster-java/0.4.0\r\nAuthorization: Bearer "
           + FleetBench.TOKEN
           + (isRead() ? "\r\nMuster-Min-Revision: " + revision + "\r\nMuster-Client: " + name : "")
           + "\r\nContent-Length: "
