@@ -12,20 +12,6 @@ record PushWait(ConnectionOptions connection, ChangeWait waiter) {
 
   private static final Set<String> IN_REQUEST = Set.of("in-review", "rolling-out", "halted");
 
-  /** Returns the commit that is checked out in the working directory, or null if there is none. */
-  static @Nullable String checkedOutCommit() {
-    try {
-      Process git =
-          new ProcessBuilder("git", "rev-parse", "--verify", "--quiet", "HEAD")
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      String id = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-      return id.matches("[0-9a-f]{40}") ? id : null;
-    } catch (IOException gitIsMissing) {
-      return null;
-    }
-  }
-
   /**
    * Waits until the push is published or stops, and returns the source as it then describes it.
    *

@@ -66,11 +66,12 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       @Option(
               names = "--commit",
               description =
-                  "The pushed commit. With --wait, the default is the one that is checked out, or else the newest.")
+                  "The pushed commit, or 'newest'. With --wait in a clone of the source, the default is the one that is checked out.")
           @Nullable String commit,
       @Mixin WaitOptions wait)
       throws IOException {
-    String pushed = commit == null && wait.isRequested() ? PushWait.checkedOutCommit() : commit;
+    var checkout = new Checkout(connection);
+String pushed = commit == null && wait.isRequested() ? checkout.commit() : commit;
     String fallback = wait.isRequested() ? PushWait.NEWEST : null;
     JsonNode source;
     try {
@@ -79,8 +80,12 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       if (commit != null || pushed == null || !failure.hasCode("not-found")) {
         throw failure;
       }
-      terminal.note(
-          "The source does not have the commit that is checked out here. Following its newest.");
+      JsonNode stored = connection.open().json(connection.request("GET", "source"));
+if (checkout.isCloneOf(stored) && !checkout.isAtLabelOf(stored)) {
+  terminal.note("Commit %s is checked out. To wait for the source's newest instead, pass --commit newest.".formatted(pushed));
+  throw failure;
+}
+terminal.note("The checkout is a label or another repository. Following the source's newest commit.");
       pushed = null;
       source = trigger(false, fallback, wait);
     }

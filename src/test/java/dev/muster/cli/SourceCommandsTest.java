@@ -127,6 +127,31 @@ class SourceCommandsTest extends CliFixture {
   }
 
   @Test
+  void waitingFailsForACommitThatTheSourceDoesNotFollow() throws IOException {
+    ok("source", "set", settings(Map.of("ref", "main", "labels", List.of("next"))));
+    sync();
+    var clone = new TestRepository(directory, "clone");
+    environment.put("GIT_DIR", clone.directory().resolve(".git").toString());
+    clone.commit("Unrelated", "pom.xml", "");
+    assertContains("another repository", ok("source", "sync", "--wait").err());
+
+    // It has none of the source's commits, like a shallow clone.
+    clone.git("remote", "add", "origin", daemon.url("shop") + ".git");
+    assertContains("Push it to 'main'", exits(1, "source", "sync", "--wait").err());
+
+    clone.git("remote", "set-url", "origin", repository.directory().toString());
+    clone.git("fetch", "origin");
+    clone.git("checkout", "-b", "next", "origin/main");
+    clone.commit("Grow", "cart.yml", "size: 2");
+    clone.git("push", "origin", "next:other");
+    assertContains("Push it to 'main'", exits(1, "source", "sync", "--wait").err());
+    ok("source", "sync", "--wait", "--commit", "newest");
+
+    clone.git("push", "origin", "next");
+    assertContains("next", ok("source", "sync", "--wait").out());
+  }
+
+  @Test
   void waitingReportsAnEarlierHaltLikeALaterOne() throws IOException {
     ok("source", "set", settings(Map.of()));
     sync();
