@@ -1,15 +1,14 @@
 package dev.muster.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-
-import java.util.regex.Pattern;
 import java.util.regex.Matcher;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Git repository in the working directory. Without one, or without the {@code git} command, it
@@ -42,7 +41,8 @@ record Checkout(ConnectionOptions connection) {
   boolean isAtLabelOf(JsonNode source) {
     List<String> labels = source.path("servedLabels").findValuesAsText("label");
     // Unlike a local branch, a remote one moves only when the commit has been pushed.
-    return git("for-each-ref", "--points-at=HEAD", "--format=%(refname)", "refs/remotes", "refs/tags")
+    return git(
+            "for-each-ref", "--points-at=HEAD", "--format=%(refname)", "refs/remotes", "refs/tags")
         .anyMatch(ref -> labels.contains(ref.replaceFirst("refs/(remotes/[^/]+|tags)/", "")));
   }
 

@@ -1,10 +1,7 @@
 package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Syncs a Git source and follows one push, whatever becomes of other teams' commits. */
 record PushWait(ConnectionOptions connection, ChangeWait waiter) {

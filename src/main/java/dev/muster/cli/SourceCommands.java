@@ -71,7 +71,7 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       @Mixin WaitOptions wait)
       throws IOException {
     var checkout = new Checkout(connection);
-String pushed = commit == null && wait.isRequested() ? checkout.commit() : commit;
+    String pushed = commit == null && wait.isRequested() ? checkout.commit() : commit;
     String fallback = wait.isRequested() ? PushWait.NEWEST : null;
     JsonNode source;
     try {
@@ -81,11 +81,14 @@ String pushed = commit == null && wait.isRequested() ? checkout.commit() : commi
         throw failure;
       }
       JsonNode stored = connection.open().json(connection.request("GET", "source"));
-if (checkout.isCloneOf(stored) && !checkout.isAtLabelOf(stored)) {
-  terminal.note("Commit %s is checked out. To wait for the source's newest instead, pass --commit newest.".formatted(pushed));
-  throw failure;
-}
-terminal.note("The checkout is a label or another repository. Following the source's newest commit.");
+      if (checkout.isCloneOf(stored) && !checkout.isAtLabelOf(stored)) {
+        terminal.note(
+            "Commit %s is checked out. To wait for the source's newest instead, pass --commit newest."
+                .formatted(pushed));
+        throw failure;
+      }
+      terminal.note(
+          "The checkout is a label or another repository. Following the source's newest commit.");
       pushed = null;
       source = trigger(false, fallback, wait);
     }

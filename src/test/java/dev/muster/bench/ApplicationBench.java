@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,8 +24,8 @@ import java.util.stream.IntStream;
 
 /**
  * Measures the server's CPU time for changes to a namespace of many applications that share a file.
- * Arguments: the jar of a release to compare with, and the numbers of applications, by default 100
- * and 1,000. See {@code docs/reference/performance.md}.
+ * Arguments: optionally the jar of a release to compare with, and the numbers of applications, by
+ * default 100 and 1,000. See {@code docs/reference/performance.md}.
  */
 public final class ApplicationBench {
   private static final String GIT = "/api/v1/namespaces/git";
@@ -60,15 +61,14 @@ public final class ApplicationBench {
   }
 
   public static void main(String[] arguments) throws Exception {
-    if (arguments.length == 0) {
-      throw new IllegalArgumentException("Usage: ApplicationBench RELEASE_JAR [APPLICATIONS]...");
+    List<String> sizes = new ArrayList<>(List.of(arguments));
+    Map<String, Path> builds = new LinkedHashMap<>();
+    if (!sizes.isEmpty() && sizes.get(0).endsWith(".jar")) {
+      builds.put("Release", Path.of(sizes.remove(0)).toAbsolutePath());
     }
-    Map<String, Path> builds =
-        Map.of(
-            "Release", Path.of(arguments[0]).toAbsolutePath(), "This build", MusterProcess.jar());
-    List<String> subjects = new ArrayList<>(List.of("Release", "This build"));
-    List<String> sizes = List.of(arguments).subList(1, arguments.length);
-    Results results = new Results("Release");
+    builds.put("This build", MusterProcess.jar());
+    List<String> subjects = new ArrayList<>(builds.keySet());
+    Results results = new Results(subjects.get(0));
     for (int round = 0; round < Integer.getInteger("bench.rounds", 3); round++) {
       for (String size : sizes.isEmpty() ? List.of("100", "1000") : sizes) {
         for (String subject : subjects) {
