@@ -159,6 +159,7 @@ SetupAccess:
   roles: The roles that have grants in the namespace
   tokens: The tokens that have one of those roles
   revoked: The tokens that came with the namespace's cut-over, and have been deleted since
+  inheritedRoles: A hash of each role that came with the cut-over, by name. An old primary whose role has this hash follows its later edits
   administrators: The names of the tokens that administer the cluster, which are not followed
 
 SetupRole:

@@ -27,7 +27,8 @@ record CutOver(Terminal terminal, boolean isDryRun, boolean anyway) {
       BridgeClient.syncBriefly(clients);
     }
     List<Standby> standbys = clients.stream().map(CutOver::read).toList();
-    boolean promotes = !isDryRun && (anyway || standbys.stream().allMatch(Standby::isSynced));
+    boolean isSynced = standbys.stream().allMatch(Standby::isSynced);
+    boolean promotes = !isDryRun && (anyway || isSynced);
     ArrayNode results = ApiClient.JSON.createArrayNode();
     List<String> lines = new ArrayList<>();
     boolean hasFailed = false;
@@ -55,12 +56,16 @@ record CutOver(Terminal terminal, boolean isDryRun, boolean anyway) {
           "These namespaces also follow that region, and need --all: " + String.join(", ", others));
     }
     boolean isReady = standbys.stream().allMatch(each -> each.check.path("ready").asBoolean());
-    lines.add(conclusion(promotes, isReady, hasFailed));
+    lines.add(conclusion(promotes, isReady, isSynced, hasFailed));
     terminal.result(all ? results : results.get(0), String.join("\n", lines));
     return (isDryRun ? isReady : promotes && !hasFailed) ? 0 : Cli.EXIT_CHECK_FAILED;
   }
 
-  private String conclusion(boolean promotes, boolean isReady, boolean hasFailed) {
+  private String conclusion(
+      boolean promotes, boolean isReady, boolean isSynced, boolean hasFailed) {
+    if (isDryRun && !isSynced) {
+      return "Not ready: the standby is not synced, so a cut-over needs --anyway and can lose changes.";
+    }
     if (isDryRun) {
       return isReady ? "Ready to fail over." : "Not ready: a failover would lack the above.";
     }

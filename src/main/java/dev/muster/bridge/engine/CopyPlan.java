@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * and a new leader needs no state from the previous one.
  *
  * @param updates the copies that keep their id, address and port, but are out of date
- * @param removals the copies that no original needs
+ * @param removals the copies that no original needs, and the registrations that a process has left
+ *     behind when it moved to the other region
  * @param additions the copies that are new, or that reuse the id of a copy at another address or
  *     port
  * @param unplaced the originals that get no copy, because all their possible ids are taken
@@ -77,7 +78,7 @@ record CopyPlan(
             .filter(Entry::isOriginal)
             .sorted(Comparator.comparing(Entry::id).thenComparing(Entry::endpoint))
             .toList();
-    Planner planner = new Planner(adopting(target, originals), mark, ids);
+    Planner planner = new Planner(adopting(target, originals), originals, mark, ids);
     // Originals that receive traffic are placed first, so that they win a contested id.
     planner.place(originals.stream().filter(Entry::isServing).toList());
     planner.place(originals.stream().filter(original -> !original.isServing()).toList());
@@ -131,7 +132,8 @@ record CopyPlan(
 
   /** Returns the plan for a source side that has only the changed originals. */
   CopyPlan removingOnly(Predicate<String> id) {
-    List<Entry> named = removals.stream().filter(copy -> id.test(copy.id())).toList();
+    List<Entry> named =
+        removals.stream().filter(entry -> entry.isKept() || id.test(entry.id())).toList();
     return new CopyPlan(updates, named, additions, unplaced, unchanged);
   }
 
@@ -162,14 +164,22 @@ record CopyPlan(
 
     Planner(
         List<Entry> target,
+        List<Entry> originals,
         Function<Entry, OriginMark> mark,
         BiFunction<String, Instance, List<String>> ids) {
       this.mark = mark;
       this.ids = ids;
+      Set<List<String>> alive =
+          target.stream().noneMatch(Entry::isKept)
+              ? Set.of()
+              : originals.stream()
+                  .filter(original -> original.role() == Role.ORIGINAL)
+                  .map(Planner::identity)
+                  .collect(Collectors.toSet());
       for (Entry entry : target) {
         if (entry.role() == Role.OWN_COPY) {
           unclaimed.put(entry.id(), entry);
-        } else if (entry.role() == Role.ABANDONED_COPY) {
+        } else if (entry.role() == Role.ABANDONED_COPY || hasMoved(entry, alive)) {
           // Its successor gets another id, so that the two writes can be sent in any order.
           takenIds.add(entry.id());
           abandoned.add(entry);
@@ -178,6 +188,18 @@ record CopyPlan(
           othersByEndpoint.computeIfAbsent(entry.endpoint(), key -> new ArrayList<>()).add(entry);
         }
       }
+    }
+
+    /**
+     * Returns whether an instance has stopped its heartbeats because it sends them to the other
+     * region. A whole service does so in a failover, which its old region takes for a mass failure.
+     */
+    private static boolean hasMoved(Entry entry, Set<List<String>> alive) {
+      return entry.isKept() && alive.contains(identity(entry));
+    }
+
+    private static List<String> identity(Entry entry) {
+      return List.of(entry.id(), entry.endpoint());
     }
 
     /**

@@ -144,7 +144,9 @@ record Entry(
     if (mark != null && !mark.origin().equals(BridgeSettings.Type.KUBERNETES.text())) {
       role = Role.OTHER_COPY;
     } else {
-      role = health == Health.CRITICAL && isDead(node) ? Role.DEAD_ORIGINAL : Role.ORIGINAL;
+      boolean isSilent =
+          InstanceStatus.isProtected(node) || (health == Health.CRITICAL && isDead(node));
+      role = isSilent ? Role.DEAD_ORIGINAL : Role.ORIGINAL;
     }
     int weight = settings.weight(id, instance);
     return new Entry(
@@ -179,6 +181,11 @@ record Entry(
 
   boolean isOriginal() {
     return role == Role.ORIGINAL || role == Role.DEAD_ORIGINAL;
+  }
+
+  /** Returns whether only mass-failure protection keeps a region's original in traffic. */
+  boolean isKept() {
+    return role == Role.DEAD_ORIGINAL && health != Health.CRITICAL;
   }
 
   /** Returns whether the instance receives traffic. */

@@ -50,7 +50,10 @@ final class RegionExporter {
         (service, plan) -> {
           result.copies += plan.unchanged();
           result.addUnplaced(service, plan);
-          plan.removals().forEach(copy -> batch.remove(service, copy));
+          // The other region removes a registration that is left behind once it gets the put.
+          plan.removals().stream()
+              .filter(entry -> !entry.isKept())
+              .forEach(copy -> batch.remove(service, copy));
           plan.updates().forEach(put -> batch.put(service, put));
         });
     plans.forEach((service, plan) -> plan.additions().forEach(put -> batch.put(service, put)));

@@ -104,7 +104,7 @@ public class RegionImporter {
         decoded.instance(),
         sent.health(),
         sent.drained(),
-        Entry.Role.ORIGINAL,
+        sent.kind() == RegionInstance.Kind.DEAD ? Entry.Role.DEAD_ORIGINAL : Entry.Role.ORIGINAL,
         "",
         decoded.payload());
   }

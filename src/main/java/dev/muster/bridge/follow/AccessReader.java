@@ -77,7 +77,13 @@ record AccessReader(State state, String namespace, String caller) {
                 gaps.add(gap("user", name, "Users and their passwords are not followed."));
               }
             });
-    return new SetupAccess(List.copyOf(roles.values()), tokens, revoked(), administrators);
+    var record = new StandbyRecord(state, namespace);
+    return new SetupAccess(
+        List.copyOf(roles.values()),
+        tokens,
+        revoked(record),
+        record.texts(StandbyRecord.INHERITED_ROLES),
+        administrators);
   }
 
   private Set<String> namesOfRolesWithAdminOn(Address address) {
@@ -92,12 +98,7 @@ record AccessReader(State state, String namespace, String caller) {
     List<String> grants =
         role.grants().stream()
             .filter(grant -> grant.on().overlaps(home))
-            .map(
-                grant ->
-                    new Grant(
-                            grant.verbs(),
-                            new Address(grant.on().segments().stream().skip(2).toList()))
-                        .toLine())
+            .map(AccessReader::relativeLine)
             .toList();
     if (grants.isEmpty()) {
       return;
@@ -114,8 +115,7 @@ record AccessReader(State state, String namespace, String caller) {
   }
 
   /** The region that this one was promoted from may still have these, and may follow it later. */
-  private List<SetupToken> revoked() {
-    var record = new StandbyRecord(state, namespace);
+  private List<SetupToken> revoked(StandbyRecord record) {
     Map<String, Node> current = Tokens.nodes(state);
     List<SetupToken> revoked = new ArrayList<>();
     new TreeMap<>(record.inheritedTokens())
@@ -127,6 +127,12 @@ record AccessReader(State state, String namespace, String caller) {
               }
             });
     return revoked;
+  }
+
+  /** Formats a grant with its address relative to the namespace that it reaches. */
+  static String relativeLine(Grant grant) {
+    return new Grant(grant.verbs(), new Address(grant.on().segments().stream().skip(2).toList()))
+        .toLine();
   }
 
   static FailoverGap gap(String what, String name, String detail) {

@@ -62,8 +62,9 @@ final class FollowedAccess {
 
   private final State state;
   private final String namespace;
+  private final Address home;
   private final StandbyRecord record;
-  private final Marks before;
+  private Marks before;
   private final Marks after =
       new Marks(new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
   private final Map<String, Role> localRoles = new HashMap<>();
@@ -76,6 +77,7 @@ final class FollowedAccess {
   FollowedAccess(State state, String namespace) {
     this.state = state;
     this.namespace = namespace;
+    this.home = Address.of(TreeAddresses.NAMESPACES, namespace);
     this.record = new StandbyRecord(state, namespace);
     this.before = record.accessMarks();
     Roles.all(state).forEach(role -> localRoles.put(role.name(), role));
@@ -84,6 +86,9 @@ final class FollowedAccess {
 
   /** Writes what differs, and returns what cannot be followed. Blocks. */
   List<FailoverGap> sync(ReplicatedStore store, FollowPlan.Target target, SetupAccess wanted) {
+    if (!record.has(StandbyRecord.ACCESS)) {
+      before = handedOver(wanted.inheritedRoles());
+    }
     wanted.roles().forEach(this::followRole);
     Set<String> managed = new HashSet<>(before.roles.keySet());
     managed.addAll(after.roles.keySet());
@@ -118,11 +123,28 @@ final class FollowedAccess {
           target.audit(
               Map.of("roles", "" + after.roles.size(), "tokens", "" + after.tokens.size())));
     }
-    if (!changes.isEmpty() || !after.equals(before)) {
+    if (!changes.isEmpty() || !after.equals(record.accessMarks())) {
       changes.addAll(record.put(StandbyRecord.ACCESS, after));
       write(store);
     }
     return gaps;
+  }
+
+  /**
+   * Returns the marks with which an old primary starts to follow. Its roles that are still as the
+   * new primary inherited them count as followed, so that they get the edits made since the
+   * promotion.
+   */
+  private Marks handedOver(Map<String, String> inherited) {
+    Map<String, String> roles = new TreeMap<>();
+    localRoles.forEach(
+        (name, role) -> {
+          if (role.grants().stream().allMatch(grant -> home.covers(grant.on()))
+              && hash(role).equals(inherited.get(name))) {
+            roles.put(name, hash(role));
+          }
+        });
+    return new Marks(roles, Map.of(), roles.keySet(), Set.of());
   }
 
   /** Removes what the following has added, because its revocations no longer arrive. Blocks. */
@@ -186,14 +208,22 @@ final class FollowedAccess {
 
   private Grant inNamespace(String line) {
     Grant relative = Grant.parseLine(line);
-    List<String> segments = new ArrayList<>(List.of(TreeAddresses.NAMESPACES, namespace));
+    List<String> segments = new ArrayList<>(home.segments());
     segments.addAll(relative.on().segments());
     return new Grant(relative.verbs(), Address.parse(new Address(segments).toString()));
   }
 
-  private static String hash(Role role) {
+  /** The hash is the same in a region where the namespace has another name. */
+  private String hash(Role role) {
     return FollowRecord.hash(
-        role.grants().stream().map(Grant::toLine).sorted().toList()
+        role.grants().stream()
+                .map(
+                    grant ->
+                        home.covers(grant.on())
+                            ? "in " + AccessReader.relativeLine(grant)
+                            : grant.toLine())
+                .sorted()
+                .toList()
             + "\n"
             + role.principals().stream().map(Object::toString).sorted().toList());
   }
@@ -225,17 +255,25 @@ final class FollowedAccess {
       gaps.add(AccessReader.gap("token", name, "This cluster has a different token of that name."));
       return;
     }
-    if (!assigned.containsKey(name)) {
-      AccessLimits.checkCount("tokens", assigned.size(), AccessLimits.TOKENS_MAX);
-    } else if (!before.tokens.containsKey(name) || before.ownTokens.contains(name)) {
-      after.ownTokens.add(name);
-    }
     Set<String> roles = new TreeSet<>(assigned.getOrDefault(name, List.of()));
     roles.removeAll(managed);
     token.roles().stream().filter(after.roles::containsKey).forEach(roles::add);
     Limits.requireAtMost(
         "access.roles", roles.size(), AccessLimits.ROLES_PER_IDENTITY_MAX, "roles");
-    after.tokens.put(name, token.digest());
+    for (String role : token.roles()) {
+      if (!roles.contains(role)) {
+        gaps.add(AccessReader.gap("token", name, "Its role '" + role + "' is not followed."));
+      }
+    }
+    // A token that is marked but not stored would count as revoked after a promotion.
+    if (!roles.isEmpty()) {
+      after.tokens.put(name, token.digest());
+      if (!assigned.containsKey(name)) {
+        AccessLimits.checkCount("tokens", assigned.size(), AccessLimits.TOKENS_MAX);
+      } else if (!before.tokens.containsKey(name) || before.ownTokens.contains(name)) {
+        after.ownTokens.add(name);
+      }
+    }
     putToken(name, token.digest(), List.copyOf(roles), token.expiresMillis());
   }
 

@@ -64,7 +64,7 @@ final class FollowedSetup {
     if (target.followsAccess()) {
       FailoverGap.attempt(gaps, FailoverGap.ACCESS, "", () -> followAccess(setup, access));
     }
-    RoleChanges.demoteIfReplaced(store, namespace, setup);
+    RoleChanges.demoteIfReplaced(store, target, setup);
     FailoverGap.attempt(gaps, FailoverGap.SETTINGS, "", () -> followSettings(setup));
   }
 

@@ -44,14 +44,17 @@ public record NamespaceSetup(
    * Who may use the namespace.
    *
    * @param revoked tokens that came with the namespace's promotion, and have been deleted since
+   * @param inheritedRoles a hash of each role that came with the promotion, as it was then
    * @param administrators the names of the tokens that administer the cluster, and so stay in it
    */
   public record SetupAccess(
       List<SetupRole> roles,
       List<SetupToken> tokens,
       List<SetupToken> revoked,
+      Map<String, String> inheritedRoles,
       List<String> administrators) {
-    static final SetupAccess NONE = new SetupAccess(List.of(), List.of(), List.of(), List.of());
+    static final SetupAccess NONE =
+        new SetupAccess(List.of(), List.of(), List.of(), Map.of(), List.of());
   }
 
   /** A role with only its grants in the namespace, whose addresses are relative to that. */

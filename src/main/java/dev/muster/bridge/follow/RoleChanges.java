@@ -6,10 +6,16 @@ import dev.muster.bridge.engine.BridgeWriter;
 import dev.muster.bridge.follow.NamespaceSetup.SetupWebhook;
 import dev.muster.config.JsonRecords;
 import dev.muster.config.WriteResult;
+import dev.muster.config.change.ConfigWrites;
+import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.change.RolloutEnd;
 import dev.muster.config.change.source.SourceTransfer;
 import dev.muster.config.change.source.SourceTransfer.SourceCopy;
+import dev.muster.config.history.ChangeRecord;
+import dev.muster.config.item.Publication;
 import dev.muster.config.label.SharedLabel;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
@@ -137,6 +143,7 @@ public class RoleChanges {
                 own)));
     if (target.followsAccess()) {
       changes.addAll(record.putTexts(StandbyRecord.INHERITED, record.accessMarks().tokens()));
+      changes.addAll(record.putTexts(StandbyRecord.INHERITED_ROLES, record.accessMarks().roles()));
       changes.addAll(record.delete(StandbyRecord.ACCESS));
     }
     changes.addAll(record.deleteFollowed());
@@ -243,9 +250,11 @@ public class RoleChanges {
   /**
    * Turns a former primary that has begun to follow into a standby. Its source, and the webhooks
    * that the new primary has too, become dormant. Its gates become those that it last had as a
-   * standby, or none. Blocks.
+   * standby, or none. Its own rollouts are aborted. Blocks.
    */
-  static void demoteIfReplaced(ReplicatedStore store, String namespace, NamespaceSetup setup) {
+  static void demoteIfReplaced(
+      ReplicatedStore store, FollowPlan.Target target, NamespaceSetup setup) {
+    String namespace = target.namespace();
     State state = store.local();
     var record = new StandbyRecord(state, namespace);
     StandbyRecord.Promoted promoted = record.promoted();
@@ -257,6 +266,7 @@ public class RoleChanges {
     if (!wasPrimary || record.demotion() != null) {
       return;
     }
+    abortOwnRollouts(store, target);
     var settings =
         FollowedSettings.of(state, namespace, promoted == null ? Map.of() : promoted.ownSettings());
     List<Change> changes =
@@ -279,6 +289,7 @@ public class RoleChanges {
             StandbyRecord.PROMOTED,
             StandbyRecord.OLD_PRIMARY,
             StandbyRecord.INHERITED,
+            StandbyRecord.INHERITED_ROLES,
             StandbyRecord.WAITING_WEBHOOKS));
     // The labels keep their files, and get sources again after the next promotion.
     SharedLabel.list(state, namespace).stream()
@@ -288,6 +299,24 @@ public class RoleChanges {
     Follower.write(
         new GuardedStore(store, record.unchanged(), ChangeRule.unchanged(state, namespace)),
         changes);
+  }
+
+  /** They would hold up the new primary's changes, or publish a change that it does not have. */
+  private static void abortOwnRollouts(ReplicatedStore store, FollowPlan.Target target) {
+    var reason = new Publication(target.author(), "This region has become a standby");
+    for (ChangeRollout rollout : ChangeRollout.list(store.local(), target.namespace())) {
+      if (!rollout.first().publication().author().equals(target.author())) {
+        State state = store.local();
+        PlannedWrite abort = RolloutEnd.abort(state, rollout, ChangeRecord.End.ABORTED, reason);
+        WriteResult result = ConfigWrites.submit(store, state, abort).join();
+        if (result instanceof WriteResult.Rejected rejected) {
+          throw rejected.toException();
+        }
+        if (result == null) { // The rollout has changed, and the next sync tries again.
+          throw new GuardedStore.ObsoleteSyncException();
+        }
+      }
+    }
   }
 
   /**

@@ -35,6 +35,7 @@ record StandbyRecord(State state, String namespace) {
   static final String REPORT = "report";
   static final String PROMOTED = "promoted";
   static final String INHERITED = "inherited";
+  static final String INHERITED_ROLES = "inherited-roles";
   static final String OLD_PRIMARY = "old-primary";
   static final String KNOWN_PROMOTION = "known-promotion";
   static final String WAITING_WEBHOOKS = "waiting-webhooks";

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.bridge.engine.BridgeStatus.Phase;
+import dev.muster.bridge.engine.RemoteRegistry.Listing;
 import dev.muster.bridge.remote.ListingBuilder;
 import dev.muster.compat.zookeeper.model.CuratorInstances;
 import dev.muster.discovery.catalog.Failover;
@@ -20,6 +21,7 @@ import dev.muster.discovery.instance.Instance;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.discovery.instance.InstanceStatus.ProtectionScope;
 import dev.muster.outbound.RemoteException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -88,6 +90,12 @@ class RegionsTest {
 
     void drain(String id, boolean isDrained) {
       changeStatus(key(id), status -> status.withDraining(isDrained ? 1L : null));
+    }
+
+    /** Marks an instance as the leader does when its lease expires in a mass failure. */
+    void keep(String id) {
+      setHealth(id, Health.CRITICAL);
+      changeStatus(key(id), status -> status.withProtection(ProtectionScope.SERVICE));
     }
 
     void failOverBelow(int count) {
@@ -379,6 +387,29 @@ class RegionsTest {
       passes(1);
       assertTrue(InstanceStatus.isDrained(a.node(key("2"))));
       assertEquals(isDrained, InstanceStatus.isDrained(a.node(key("1@" + B1 + ":80"))));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ab", "ba"})
+  void aProcessThatMovesLeavesNoProtectedRegistrationBehind(String link) {
+    for (Region region : List.of(a, b)) {
+      region.add("moved", "10.9.0.1");
+      region.add("cut-off", "10.9.0.2");
+      region.keep("cut-off");
+    }
+    join(link);
+    a.keep("1");
+    a.keep("moved");
+    passes(2);
+    assertEquals(List.of(A1, "10.9.0.2"), a.addresses(Failover.OWN, true));
+    assertEquals(List.of(B1, "10.9.0.1", "10.9.0.2"), b.addresses(Failover.OWN, true));
+    assertEquals(List.of(A1, B1, "10.9.0.1", "10.9.0.2"), a.addresses(Failover.REACHABLE, true));
+
+    b.registry.deregister(key("moved"), null).join();
+    passes(2);
+    for (Region region : List.of(a, b)) {
+      assertEquals(List.of(A1, B1, "10.9.0.2"), region.all());
     }
   }
 

@@ -14,11 +14,13 @@ import dev.muster.config.NamespaceAttributes;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.SchemaWriter;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.schema.Schemas;
@@ -100,6 +102,25 @@ class FailoverTest {
     assertEquals(OldPrimaryState.SUPERSEDED, east.upkeep().state());
     assertStatus("synced", west.follow(east, true, true));
     assertNull(ChangeRule.rejection(west.store.local(), NS));
+  }
+
+  @Test
+  void theOldPrimarysCanariesEndWhenItFollows() {
+    done(put(east, "pay.json", "1"));
+    west.follow(east, true, true);
+    for (String item : List.of("cart.json", "pay.json")) {
+      done(
+          new RolloutWriter(east.store)
+              .put(NS, item, RegionFixture.text("2"), CANARY, 0, Publication.ANONYMOUS, NONE));
+    }
+    west.promote();
+    west.upkeep();
+    done(put(west, "cart.json", "3"));
+
+    east.follow(west, true, true);
+    assertStatus("synced", east.force());
+    assertEquals("3 1", east.content("cart.json") + " " + east.content("pay.json"));
+    assertEquals(List.of(), ChangeRollout.list(east.store.local(), NS));
   }
 
   @Test

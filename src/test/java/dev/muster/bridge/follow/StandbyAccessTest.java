@@ -127,7 +127,8 @@ class StandbyAccessTest {
     putRole(west, "ops", "admin /cluster");
     String own = createToken(west, "ci", "ops");
     west.follow(east, true, true);
-    assertEquals(List.of("access role ops", "access token ci"), west.gaps());
+    assertEquals(
+        List.of("access role ops", "access token ci", "access token operator"), west.gaps());
     assertEquals(List.of("admin /cluster"), grants(west, own));
     assertInvalid(west, theirs);
     assertInvalid(west, operator);
@@ -174,6 +175,47 @@ class StandbyAccessTest {
     east.upkeep();
     assertEquals(List.of("read /namespaces/shop/configs"), grants(east, kept));
     assertInvalid(east, added);
+  }
+
+  @Test
+  void editsOfRolesAfterThePromotionReachTheOldPrimary() {
+    putRole(east, "unused", "read /namespaces/shop");
+    failOver(east, west);
+    putRole(west, "app", "register /namespaces/copy/services");
+    new Roles(writer(west)).delete("unused", RegionFixture.NONE, EVENT).join();
+    String added = createToken(west, "added", "app");
+
+    failOver(west, east);
+    assertEquals(List.of("register /namespaces/shop/services"), grants(east, added));
+    assertEquals(grants(east, added), grants(east, token));
+    assertEquals(Role.BUILT_IN.size() + 1, Roles.all(east.store.local()).size());
+
+    putRole(east, "app", "read /namespaces/shop/configs");
+    west.follow(east, true, true);
+    assertEquals(List.of(), west.gaps());
+    assertEquals(READS_COPY, grants(west, added));
+  }
+
+  @Test
+  void aRoleThatBothRegionsHaveEditedIsAGapAndCostsNoToken() {
+    failOver(east, west);
+    putRole(east, "app", "publish /namespaces/shop/configs");
+    putRole(west, "app", "register /namespaces/copy/services");
+    String added = createToken(west, "added", "app");
+
+    east.follow(west, true, true);
+    assertEquals(List.of("access role app", "access token added"), east.gaps());
+    assertEquals(List.of("publish /namespaces/shop/configs"), grants(east, token));
+    east.promote();
+    west.follow(east, true, true);
+    assertEquals(List.of("register /namespaces/copy/services"), grants(west, added));
+  }
+
+  private static void failOver(Standby from, Standby to) {
+    to.follow(from, true, true);
+    assertEquals(List.of(), to.gaps());
+    to.promote();
+    to.upkeep();
   }
 
   private static OptimisticWriter writer(Standby region) {
