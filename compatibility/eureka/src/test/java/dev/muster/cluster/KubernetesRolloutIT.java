@@ -269,7 +269,9 @@ class KubernetesRolloutIT {
     AtomicLong lastFetchMillis = new AtomicLong(nowMillis());
     client.registerEventListener(
         event -> {
-          if (event instanceof CacheRefreshedEvent) {
+          // While the application shuts down, its proxy would create a new client with an empty
+          // cache.
+          if (event instanceof CacheRefreshedEvent && !isDone) {
             long since = lastFetchMillis.getAndSet(nowMillis());
             for (String service : SERVICES) {
               var instances = client.getInstancesByVipAddress(service, false);
