@@ -43,12 +43,16 @@ final class EffectiveWatcher implements EffectiveWatch {
   private final EffectivePoll poll;
   private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
   private final PendingRestart pendingRestart = new PendingRestart();
+  private final FailureCauses causes = new FailureCauses();
   private @Nullable EffectiveConfig accepted;
 
   /** The cluster that the revisions of the accepted version belong to. */
   private String acceptedCluster = "";
 
   private boolean isClosed;
+
+  /** Why the listener is being offered the cache. The poll may recover before it asks. */
+  private volatile @Nullable MusterException fallbackCause;
 
   /** The reports by item, and the cache write by "", that wait for the application's start. */
   private final Map<String, Runnable> deferred = new LinkedHashMap<>();
@@ -99,11 +103,11 @@ final class EffectiveWatcher implements EffectiveWatch {
       report(version, null); // Supersedes a report about a canary that did not load.
     }
     if (failure != null) {
-      if (earlier == null || !earlier.code().equals(failure.code())) {
+      if (causes.add(failure)) {
         LOG.log(Level.WARNING, "Cannot load " + path + ", retrying: " + failure.getMessage());
       }
       recover(failure);
-    } else if (earlier != null) {
+    } else if (causes.clear()) {
       LOG.log(Level.INFO, "Resumed watching " + path);
     }
   }
@@ -120,8 +124,14 @@ final class EffectiveWatcher implements EffectiveWatch {
     String rejection = apply(version);
     // If the cached version failed too, the next start tries the latest one again.
     record(REJECTED, rejection == null || (triedCache && accepted == null) ? null : version);
-    if (accepted == null && !ready.isDone() && !triedCache && !offerCached()) {
-      writeCache(version); // Cache the rejected version, since an offline start has no other.
+    if (accepted == null
+        && !ready.isDone()
+        && !triedCache
+        && !offerCached()
+        && !listener.startsOnCanary()) {
+      // If the application starts although its listener has rejected this version, an offline start
+      // needs it too. For a listener that starts on any version, a rejection is a failed start.
+      onceStarted("", () -> writeCache(version));
     }
     report(version, rejection);
     if (accepted == null) {
@@ -143,11 +153,19 @@ final class EffectiveWatcher implements EffectiveWatch {
     }
     if (failure.status() == UNMERGEABLE) {
       ready.completeExceptionally(failure);
-    } else if (!ready.isDone() && (offerUntried() || offerCached())) {
+    } else if (!ready.isDone() && fallBackOnCache(failure)) {
       ready.complete(null);
     } else if (failure.status() == INVALID_QUERY) {
       ready.completeExceptionally(failure);
     }
+  }
+
+  /** Returns whether the cache had a version to offer in place of the one that failed to load. */
+  private boolean fallBackOnCache(MusterException failure) {
+    fallbackCause = failure;
+    boolean wasOffered = offerUntried() || offerCached();
+    fallbackCause = null;
+    return wasOffered;
   }
 
   /**
@@ -334,7 +352,9 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   @Override
   public Optional<MusterException> failure() {
-    return Optional.ofNullable(state()).map(State::failure);
+    return Optional.ofNullable(state())
+        .map(State::failure)
+        .or(() -> Optional.ofNullable(fallbackCause));
   }
 
   @Override

@@ -46,7 +46,7 @@ final class InstanceRegistration implements Registration {
   private String session = "";
   private long leaseMillis;
   private long renewedMillis;
-  private String lastWarningCode = "";
+  private final FailureCauses causes = new FailureCauses();
 
   /** Whether the next heartbeat is a periodic one, which a health change may send early. */
   private boolean isRoutine;
@@ -228,9 +228,8 @@ final class InstanceRegistration implements Registration {
       // An operator may have changed the weight, for example.
       modified = Math.max(modified, response.etag());
     }
-    if (!lastWarningCode.isEmpty()) {
+    if (causes.clear()) {
       LOG.log(Level.INFO, this + " is registered again");
-      lastWarningCode = "";
     }
     isRegistered = true;
     state = State.REGISTERED;
@@ -286,8 +285,7 @@ final class InstanceRegistration implements Registration {
     if (closing != null) {
       return;
     }
-    if (!failure.code().equals(lastWarningCode)) {
-      lastWarningCode = failure.code();
+    if (causes.add(failure)) {
       LOG.log(Level.WARNING, this + " could not be renewed, retrying: " + failure.getMessage());
     }
     // A proxy's Retry-After may be longer than the lease.

@@ -13,6 +13,7 @@ final class OutageLog {
 
   private static final Logger LOG = System.getLogger(OutageLog.class.getName());
 
+  private final FailureCauses causes = new FailureCauses();
   private int failing;
   private int warnings;
 
@@ -28,6 +29,16 @@ final class OutageLog {
     if (failing == 0) {
       LOG.log(Level.INFO, "No watch is failing any more; the last was " + path);
       warnings = 0;
+      causes.clear();
+    }
+  }
+
+  /** Warns of a failure. The limit does not hide one whose cause is new in this outage. */
+  synchronized void warn(String message, MusterException failure) {
+    if (causes.add(failure) && warnings >= WARNINGS_MAX) {
+      LOG.log(Level.WARNING, message);
+    } else {
+      warn(message);
     }
   }
 
@@ -35,7 +46,7 @@ final class OutageLog {
     warnings++;
     LOG.log(warnings <= WARNINGS_MAX ? Level.WARNING : Level.DEBUG, message);
     if (warnings == WARNINGS_MAX) {
-      LOG.log(Level.WARNING, "Further watch failures in this outage are logged at DEBUG");
+      LOG.log(Level.WARNING, "Further watch failures with the same causes are logged at DEBUG");
     }
   }
 }

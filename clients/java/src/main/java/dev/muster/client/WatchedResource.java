@@ -30,6 +30,7 @@ final class WatchedResource {
   private final OutageLog outages;
   private final EmptyCluster emptyCluster;
   private final Set<Mailbox<ResourceView>> mailboxes = new LinkedHashSet<>();
+  private final FailureCauses causes = new FailureCauses();
   private @Nullable ResourceView view;
 
   /** Whether the version came from a poll, so that the next poll can wait for a change to it. */
@@ -203,8 +204,8 @@ final class WatchedResource {
       startsWaiting = mayWait && !canWait;
       canWait = mayWait;
       view = new ResourceView(snapshot, isStale);
-      if (cutOff != null && failure == null) {
-        outages.warn(resource.path() + " may be outdated: " + cutOff.getMessage());
+      if (cutOff != null && causes.add(cutOff)) {
+        outages.warn(resource.path() + " may be outdated: " + cutOff.getMessage(), cutOff);
       }
       setFailure(cutOff);
       discardFallback();
@@ -308,18 +309,21 @@ final class WatchedResource {
         return;
       }
       ResourceView before = view;
+      boolean isNewCause = causes.add(latest);
       if (before != null && !before.stale()) {
         outages.warn(
             resource.path()
                 + " cannot be watched; keeping revision "
                 + before.snapshot().asOf()
                 + ": "
-                + latest.getMessage());
+                + latest.getMessage(),
+            latest);
         view = new ResourceView(before.snapshot(), true);
       } else if (before == null && cached != null) {
         serveCached(String.valueOf(latest.getMessage()));
-      } else if (failure == null || !failure.code().equals(latest.code())) {
-        outages.warn(resource.path() + " cannot be watched, retrying: " + latest.getMessage());
+      } else if (isNewCause) {
+        outages.warn(
+            resource.path() + " cannot be watched, retrying: " + latest.getMessage(), latest);
       }
       setFailure(latest);
     }
@@ -331,6 +335,7 @@ final class WatchedResource {
       outages.onFailure();
     } else if (failure != null && latest == null) {
       outages.onRecovery(resource.path());
+      causes.clear();
     }
     failure = latest;
   }

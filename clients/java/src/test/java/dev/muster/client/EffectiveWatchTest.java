@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.client.FakeServer.Response;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the requests and reports that an effective configuration watch sends. */
 @Timeout(60)
@@ -126,6 +128,31 @@ class EffectiveWatchTest extends ClientFixture {
     start.complete(null);
 
     expectReport("revision=12");
+  }
+
+  @Test
+  void doesNotCacheAVersionWithWhichTheStartHasFailed(@TempDir Path cache) throws Exception {
+    List<Boolean> wasCached = new CopyOnWriteArrayList<>();
+    ConfigApplier failsToStart =
+        new ConfigApplier() {
+          @Override
+          public Set<String> apply(EffectiveConfig config) {
+            wasCached.add(config.isStale());
+            throw new ConfigRejectedException("The application failed to start");
+          }
+
+          @Override
+          public boolean startsOnCanary() {
+            return true;
+          }
+        };
+    server.always(FakeServer.json(200, 7, "{\"layers\":[],\"ignored\":[],\"properties\":[]}"));
+    for (int start = 0; start < 2; start++) {
+      try (Muster process = builder().cacheDirectory(cache).build()) {
+        process.applyEffective(EffectiveQuery.ofApp("cart"), failsToStart).ready().get();
+      }
+    }
+    assertEquals(List.of(false, false), wasCached);
   }
 
   @Test

@@ -28,7 +28,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Loads an application's values from Muster and keeps them current. The first version is reported
- * and cached only once the application has started with it, or has failed to.
+ * once the application has started with it or has failed to, and cached only if it has started.
  */
 public final class LiveConfiguration {
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(6);
@@ -131,12 +131,11 @@ public final class LiveConfiguration {
   private void onLoaded(EffectiveConfig config) {
     layers = config.layers();
     if (config.isStale()) {
-      log.warn(
-          "Starting with the cached "
-              + layers
-              + ", because "
-              + location()
-              + " is unreachable or its version was rejected");
+      String reason =
+          failure()
+              .map(cause -> location() + " cannot be read: " + cause.getMessage())
+              .orElse("an earlier process rejected the current version in " + location());
+      log.warn("Starting with the cached " + layers + ", because " + reason);
     } else if (layers.isEmpty()) {
       log.warn(location() + " has no items for this application");
     } else {
