@@ -79,6 +79,7 @@ public class SourceDryRun {
           new ChangePipeline.Route(
               ChangePipeline.ReviewMode.AUTO,
               canary == null || plan.asRollback() != null ? null : canary,
+              source.settings().canary() == null,
               CommitPlan.EDITOR,
               0);
       return describe(

@@ -264,6 +264,11 @@ final class SourceSync {
     }
 
     @Override
+    public boolean usesDefaultRollout() {
+      return atStart.settings().canary() == null;
+    }
+
+    @Override
     public void check(Plan change) {
       plan.check(change);
     }

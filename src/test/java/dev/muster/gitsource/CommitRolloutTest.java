@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.cluster.Await;
 import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.history.Releases;
+import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.discovery.instance.Health;
@@ -37,6 +39,23 @@ class CommitRolloutTest extends CanaryFixture {
             NS, "application.yml", plan -> plan.withStatus(RolloutStatus.RUNNING, ""), NONE));
     advance(0);
     assertEquals("0", values("cart", true).get("pool"));
+  }
+
+  @Test
+  void theFirstFilesOfAnApplicationSkipTheDefaultRollout() {
+    var none = ruleUpdate(ChangeRule.Update.NONE);
+    var update =
+        new Namespaces.NamespaceUpdate(
+            null, none.history(), null, none.quota(), none.rule(), null, canary("").toPlan());
+    done(new Namespaces(store).put(NS, update, NONE));
+
+    follow("application.yml", "timeout: 5", "cart.yml", "pool: 1");
+    push("pay.yml", "fee: 1");
+    assertNoRollout();
+    assertEquals("fee: 1", content("pay.yml"));
+
+    push("cart-prod.yml", "pool: 2");
+    assertEquals(List.of("cart-prod.yml"), rollout().itemNames());
   }
 
   @Test

@@ -349,6 +349,11 @@ final class RegionSync {
       return isFirstCopy ? null : DefaultRollout.resolve(at, namespace, target.canary());
     }
 
+    @Override
+    public boolean usesDefaultRollout() {
+      return target.canary() == null;
+    }
+
     /** Without a review or canary nothing waits, and one change keeps the order of all writes. */
     @Override
     public boolean combinesChanges(State at) {

@@ -44,7 +44,7 @@ public record ChangeTimeline(
     PAUSED,
     HALTED,
     ABORTED,
-    /** A later change of the same source took the place of its canary. */
+    /** A later commit or upload took the place of its canary. */
     REPLACED,
     PUBLISHED,
     PARTLY_ROLLED_BACK,
@@ -58,7 +58,8 @@ public record ChangeTimeline(
   /**
    * One change.
    *
-   * @param revision the revision that published or aborted it, or started its running canary
+   * @param revision the revision that published, aborted or replaced it, or started its running
+   *     canary
    * @param record has only the selected items
    * @param size the number of all of its items
    * @param releases those of the selected items; empty unless it was published

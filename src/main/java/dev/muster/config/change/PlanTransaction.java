@@ -212,13 +212,12 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
 
     /** Ends the rollout of a changed item, for all of its items. */
     private void end(Rollout part, ItemChange change) {
-      // A replaced canary keeps its node, whose creation decides which clients are targeted.
-      if (!part.isWholeChange() && change.replacesRollout() && change.canary() != null) {
-        return;
-      }
       ChangeRollout rollout =
           Objects.requireNonNull(ChangeRollout.find(state, namespace, part.item()));
-      if (!change.promotesRollout()) {
+      if (!part.isWholeChange() && change.replacesRollout() && change.canary() != null) {
+        // A replaced canary keeps its node, whose creation decides which clients are targeted.
+        changes.addAll(RolloutEnd.record(state, rollout, ChangeRecord.End.REPLACED, ""));
+      } else if (!change.promotesRollout()) {
         abort(rollout);
       } else if (endedRollouts.add(rollout.path())) {
         changes.addAll(rollout.delete());

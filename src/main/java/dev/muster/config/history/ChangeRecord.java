@@ -58,7 +58,7 @@ public record ChangeRecord(
     /** Promoted, although not every affected application had tried it. */
     UNTRIED,
     ABORTED,
-    /** A later change of the same source took its place. */
+    /** A later commit or upload took its place. */
     REPLACED
   }
 

@@ -114,17 +114,16 @@ public final class ProcessStatuses {
   }
 
   /**
-   * Returns the status of an application: the worst of its processes and its files' rollouts, which
-   * may be paused or halted. Without a process, nothing shows that its configuration works.
+   * Returns the status of an application: the worst of its processes. Without a process, nothing
+   * shows that its configuration works.
+   *
+   * @param hasRollout whether a rollout, which may be paused or halted, changes or adds a file of
+   *     it
    */
-  public Status overall(List<ProcessStatus> rows, Collection<String> files) {
+  public static Status overall(List<ProcessStatus> rows, boolean hasRollout) {
     Status worst =
         rows.stream().map(ProcessStatus::status).reduce(Status::worse).orElse(Status.UNKNOWN);
-    Node rollouts = state.tree().find(Rollouts.path(namespace));
-    return rollouts != null
-            && files.stream().anyMatch(item -> Rollouts.find(rollouts, item) != null)
-        ? worst.worse(Status.ROLLING_OUT)
-        : worst;
+    return hasRollout ? worst.worse(Status.ROLLING_OUT) : worst;
   }
 
   private Map<String, List<ClientProcess>> unattributedByItem() {
@@ -155,6 +154,12 @@ public final class ProcessStatuses {
       status = Status.UNKNOWN;
     }
     List<ItemStatus> items = items(process, instance);
+    if (items.isEmpty()
+        && instance == null
+        && process.identity().kind() == Kind.OWN
+        && process.readings().anyMatch(Reading::isEffective)) {
+      status = status.worse(Status.UNKNOWN); // It has no item on which to report a failed start.
+    }
     Status worst = items.stream().map(ItemStatus::status).reduce(status, Status::worse);
     return new ProcessStatus(process, instance, profiles(process), items, worst);
   }

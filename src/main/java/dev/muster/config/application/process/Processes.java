@@ -96,7 +96,7 @@ public final class Processes {
   }
 
   /** Returns a process per client and application, which includes its reads that name none. */
-  private static List<ClientProcess> unjoined(State state, String namespace) {
+  public static List<ClientProcess> unjoined(State state, String namespace) {
     Map<String, List<Node>> nodesByClient = new LinkedHashMap<>();
     for (Node node : children(state, NamespaceNodes.processes(namespace)).values()) {
       nodesByClient

@@ -2,6 +2,7 @@ package dev.muster.config.change.request;
 
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.Plan;
+import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -33,11 +34,20 @@ public class ChangePipeline {
    * How changes reach the clients.
    *
    * @param canary the rollout that delivers the changes, which always needs a change request
+   * @param isDefault whether the canary is the namespace's default, which {@link FirstFiles} skip
    * @param editor the identity that creates the request, and so cannot approve it
    * @param replaces a request that gets these changes as a new version if it is still open, or 0
    */
   public record Route(
-      ReviewMode review, @Nullable RolloutPlan canary, String editor, long replaces) {}
+      ReviewMode review,
+      @Nullable RolloutPlan canary,
+      boolean isDefault,
+      String editor,
+      long replaces) {
+    public Route(ReviewMode review, @Nullable RolloutPlan canary, String editor, long replaces) {
+      this(review, canary, false, editor, replaces);
+    }
+  }
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public ChangePipeline withStore(ReplicatedStore other) {
@@ -54,9 +64,30 @@ public class ChangePipeline {
   }
 
   /** Routes a plan that the caller has inspected or reduced. */
-  public Submission prepare(Plan requested, Route route) {
+  public Submission prepare(Plan requested, Route proposed) {
+    Route route =
+        skipsCanary(requested, proposed)
+            ? new Route(proposed.review, null, proposed.editor, 0)
+            : proposed;
     Plan plan = route.canary == null ? requested : requested.withCanary(route.canary);
     return new Submission(requests, route, plan, plan.pinnedChanges());
+  }
+
+  /**
+   * Returns whether a change is published at once despite the default rollout. One that has to wait
+   * in a request keeps the rollout, because its applications may start in the meantime.
+   */
+  private static boolean skipsCanary(Plan plan, Route route) {
+    if (route.canary == null
+        || !route.isDefault
+        || route.review == ReviewMode.ALWAYS
+        || route.replaces != 0) {
+      return false;
+    }
+    ChangeRule rule = ChangeRule.of(plan.state(), plan.namespace());
+    return rule.approvals() == 0
+        && rule.freezeRejection(plan.state(), plan.namespace()) == null
+        && FirstFiles.matches(plan);
   }
 
   /** Plans a change set for {@link #prepare(Plan, Route)}. */

@@ -34,6 +34,9 @@ public interface ChangeSource {
   /** Returns the rollout that delivers each change, or null if all clients get it at once. */
   @Nullable RolloutPlan canary(State state);
 
+  /** Returns whether the source has no rollout of its own, and so takes the namespace's. */
+  boolean usesDefaultRollout();
+
   /** Returns whether all changes that can go on become one, although they are independent. */
   default boolean combinesChanges(State state) {
     return false;

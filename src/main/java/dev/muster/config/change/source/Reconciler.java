@@ -279,6 +279,7 @@ public final class Reconciler {
         new Route(
             freeze == null ? ReviewMode.AUTO : ReviewMode.ALWAYS,
             plan.isRollback() ? null : source.canary(state),
+            source.usesDefaultRollout(),
             source.editor(),
             first);
     var requests = new ChangeRequests(fenced(open), secrets);

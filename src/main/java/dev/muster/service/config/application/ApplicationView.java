@@ -36,7 +36,10 @@ final class ApplicationView {
   private final ApplicationIndex index;
   private final ProcessStatuses statuses;
 
-  /** One visible item of each rollout, by the applications that the rollout affects. */
+  /**
+   * One visible item of each rollout, by the applications that the rollout affects. The list is
+   * empty if the caller may see none of an application's rollouts.
+   */
   private final Map<String, List<String>> rollouts = new HashMap<>();
 
   ApplicationView(Call call, State state, String namespace, EffectiveConfigs configs) {
@@ -51,11 +54,14 @@ final class ApplicationView {
 
   private void addRollout(State state, ChangeRollout rollout) {
     List<String> visible = visibleItems(rollout.itemNames());
-    if (!visible.isEmpty()) {
-      for (String name : PlanReaders.of(state, rollout)) {
-        rollouts.computeIfAbsent(name, first -> new ArrayList<>()).add(visible.get(0));
-      }
+    for (String name : PlanReaders.of(state, rollout)) {
+      List<String> named = rollouts.computeIfAbsent(name, first -> new ArrayList<>());
+      visible.stream().findFirst().ifPresent(named::add);
     }
+  }
+
+  private String status(Application application, List<ProcessStatus> rows) {
+    return ProcessStatuses.overall(rows, rollouts.containsKey(application.name())).text();
   }
 
   ApplicationList list(long revision) {
@@ -71,7 +77,7 @@ final class ApplicationView {
     List<ProcessStatus> visible = visible(rows);
     return new ApplicationService.Application(
         application.name(),
-        statuses.overall(rows, application.files()).text(),
+        status(application, rows),
         loader(application),
         profiles(application, visible),
         visibleItems(application.items()),
@@ -89,7 +95,7 @@ final class ApplicationView {
     List<ProcessStatus> visible = visible(rows);
     return new ApplicationDetail(
         name,
-        statuses.overall(rows, application.files()).text(),
+        status(application, rows),
         loader(application),
         profiles(application, visible),
         visibleItems(application.items()),

@@ -194,6 +194,7 @@ public class HistoryService {
         namespace,
         rollback -> rollback.undo(revision),
         "the state before revision " + revision,
+        "Ask someone who may read and publish all items of this change to roll it back.",
         options);
   }
 
@@ -214,20 +215,36 @@ public class HistoryService {
         namespace,
         rollback -> rollback.to(point, application),
         "the state at " + point,
+        "The rollback covers every file that has changed since that point, including shared ones."
+            + " Roll back only your own change with 'muster config undo REVISION' (the parameter"
+            + " 'revision'), or ask someone who may read and publish all of those files.",
         options);
   }
 
+  /**
+   * Authorizes each item of a rollback, and submits it.
+   *
+   * @param advice what a caller can do who lacks a permission on one of the items
+   */
   private Uni<Versioned<Transfer>> rollBack(
       Call call,
       String namespace,
       Function<Rollback, List<ItemChange>> target,
       String origin,
+      String advice,
       ChangeOptions options) {
     Address items = Addresses.configs(NamespaceChecks.requireName(namespace));
     Consumer<String> authorizer =
         item -> {
-          call.requireOnUnnamedItem(Verb.PUBLISH, namespace, item);
-          call.requireOnUnnamedItem(Verb.READ, namespace, item);
+          try {
+            call.requireOnUnnamedItem(Verb.PUBLISH, namespace, item);
+            call.requireOnUnnamedItem(Verb.READ, namespace, item);
+          } catch (MusterException denial) {
+            throw denial.code() == ErrorCode.NOT_ALLOWED
+                ? new MusterException(denial.code(), denial.detail() + " " + advice)
+                    .with(denial.members())
+                : denial;
+          }
         };
     return call.perform(rollbackAction(options))
         .requiringWithin(Verb.PUBLISH, items)

@@ -234,12 +234,14 @@ public class TimelineService {
             release.number(),
             isKnown ? diff(item, content(previous), content(release)) : null);
       }
+      // An ended canary can share the revision of its entry with the canary that replaced it.
+      ChangeRecord.Canary own = entry.record().canary();
       Rollout canary = Rollouts.find(state, namespace, item);
       return new TimelineItem(
           item,
           null,
           null,
-          canary == null || canary.revision() != entry.revision()
+          canary == null || own == null || canary.revision() != own.revision()
               ? null
               : diff(
                   item,

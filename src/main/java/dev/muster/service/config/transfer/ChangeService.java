@@ -83,7 +83,12 @@ public class ChangeService {
             .withAbortAuthorizer(call.publishAuthorizer(namespace))
             .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     var route =
-        new ChangePipeline.Route(options.review(), options.canary(), ReviewIdentity.of(call), 0);
+        new ChangePipeline.Route(
+            options.review(),
+            options.canary(),
+            options.allowsDefault(),
+            ReviewIdentity.of(call),
+            0);
     return call.fenced(pipeline, pipeline::withStore).prepare(state, changeSet, route);
   }
 

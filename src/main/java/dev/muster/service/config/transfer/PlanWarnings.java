@@ -55,8 +55,7 @@ final class PlanWarnings {
     if (plan.isRollback()) {
       addRollbackWarnings(plan, warnings);
     }
-    if (options.canary() != null) {
-
+    if (options.canary() != null && submission.opensRequest()) {
       addServiceWarning(submission.plan(), options.canary().service(), warnings);
     }
     submission.requestBlockers().stream()

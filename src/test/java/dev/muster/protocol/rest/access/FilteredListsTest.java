@@ -271,6 +271,20 @@ class FilteredListsTest extends AccessFixture {
     assertDenied(as(team).post(base + "/rollback?dryRun=true&revision=" + mixed));
   }
 
+  @Test
+  void aRollbackThatIncludesASharedFileNamesTheWayOn() {
+    publish(admin, "cart/application.yml", "muster.include: z-hidden.yaml");
+    long point = publish(admin, "z-hidden.yaml", "pool: 1");
+    long own = publish(team, "cart/application.yml", "muster.include: z-hidden.yaml\nbad: 1");
+    publish(admin, "z-hidden.yaml", "pool: 2");
+
+    Response refused = as(team).post(base + "/rollback?app=cart&to=" + point);
+
+    assertDenied(refused);
+    refused.then().body("detail", containsString("muster config undo REVISION"));
+    as(team).post(base + "/rollback?revision=" + own).then().statusCode(200);
+  }
+
   private static void assertDenied(Response response) {
     response.then().statusCode(403).body(not(containsString("hidden")));
   }

@@ -2,10 +2,13 @@ package dev.muster.protocol.rest.config.rollout;
 
 import static io.restassured.RestAssured.given;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Await;
 import dev.muster.config.transfer.Zips;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
@@ -125,6 +128,63 @@ class DefaultRolloutTest {
     send("POST", "/import", Zips.of("cart.yml", "pool: 3"))
         .statusCode(202)
         .body("rollingOut", nullValue());
+  }
+
+  @Test
+  void theFirstFilesOfAnApplicationThatDoesNotRunArePublishedAtOnce() {
+    startProcess("cart", "/effective/cart");
+    send("POST", "/import", Zips.of("till.yml", "a: 1", "till-prod.yml", "a: 2")).statusCode(200);
+    assertEquals("a: 1", given().get(url + "/configs/till.yml").asString());
+
+    // Not the first file, a file that others read too, explicit steps, and a review.
+    send("POST", "/import", Zips.of("till-test.yml", "a: 3")).statusCode(202);
+    send("POST", "/import", Zips.of("gate.yml", "a: 1", "application.yml", "b: 1")).statusCode(202);
+    send("POST", "/import?steps=" + STEPS, Zips.of("desk.yml", "a: 1")).statusCode(202);
+    send("POST", "/import?review=always", Zips.of("door.yml", "a: 1"))
+        .statusCode(202)
+        .body("steps.canary", contains(true));
+  }
+
+  @Test
+  void theFirstFileOfARunningApplicationTakesTheRollout() {
+    startProcess("till", "/effective/till");
+    // The process has no item to report on, so nothing shows that it has started.
+    given().get(url + "/applications/till").then().body("status", equalTo("unknown"));
+
+    send("POST", "/import", Zips.of("till.yml", "a: 1")).statusCode(202);
+    given().get(url + "/applications/till").then().body("status", equalTo("rolling-out"));
+  }
+
+  @Test
+  void aNewItemTakesTheRolloutWhileAProcessReadsSingleItems() {
+    startProcess("cart", "/configs/cart.yml");
+    send("POST", "/import", Zips.of("till.yml", "a: 1")).statusCode(202);
+  }
+
+  private void startProcess(String application, String path) {
+    given().header("Muster-Client", application + "@1").get(url + path).then().statusCode(200);
+    Await.that("the process is recorded")
+        .untilAsserted(
+            () ->
+                given()
+                    .get(url + "/applications/" + application)
+                    .then()
+                    .body("counts.total", equalTo(1)));
+  }
+
+  @Test
+  void aHaltedCanaryStaysInTheTimelineWhenItIsCorrected() {
+    send("PUT", "/rollouts/cart.yml?message=bad", "pool: 0".getBytes(UTF_8)).statusCode(201);
+    given().post(url + "/rollouts/cart.yml?state=halted").then().statusCode(200);
+    send("PUT", "/rollouts/cart.yml?message=good", "pool: 2".getBytes(UTF_8)).statusCode(200);
+
+    given()
+        .get(url + "/changes?app=cart&diff=true")
+        .then()
+        .body("changes.outcome", contains("rolling-out", "replaced", "published"))
+        .body("changes.message", contains("good", "bad", ""))
+        .body("changes[0].items[0].unified", containsString("+pool: 2"))
+        .body("changes[1].items[0].unified", nullValue());
   }
 
   @Test

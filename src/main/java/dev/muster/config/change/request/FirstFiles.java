@@ -1,0 +1,47 @@
+package dev.muster.config.change.request;
+
+import dev.muster.config.application.Application;
+import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.application.process.ClientProcess;
+import dev.muster.config.application.process.ProcessRecord;
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.application.process.Reading;
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.PlanReaders;
+import dev.muster.config.rollout.AffectedApplications;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Recognizes a change that only adds the first files of applications that do not run yet. A canary
+ * would protect no process from it, and would keep those applications from starting.
+ */
+final class FirstFiles {
+  private FirstFiles() {}
+
+  /** Returns whether a plan is such a change. Call it on a worker. */
+  static boolean matches(Plan plan) {
+    if (!plan.changedSteps().stream().allMatch(step -> step.action() == Plan.Action.CREATE)) {
+      return false;
+    }
+    AffectedApplications affected = PlanReaders.of(plan);
+    Set<String> names = PlanReaders.names(affected.readers());
+    ApplicationIndex index = ApplicationIndex.of(plan.state(), plan.namespace());
+    return affected.registered().isEmpty()
+        && names.stream()
+            .map(index::find)
+            .filter(Objects::nonNull)
+            .map(Application::items)
+            .allMatch(items -> items.isEmpty())
+        && Processes.unjoined(plan.state(), plan.namespace()).stream()
+            .noneMatch(process -> !process.isEnded() && mayRead(process, names));
+  }
+
+  /** A process that reads single items or lists a folder may be waiting for any new item. */
+  private static boolean mayRead(ClientProcess process, Set<String> applications) {
+    return process.application() == null
+        || applications.contains(process.application())
+        || process.records().stream().anyMatch(ProcessRecord::isPartial)
+        || !process.readings().allMatch(Reading::isEffective);
+  }
+}
