@@ -13,7 +13,8 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
  * Derives the settings for certificates and keys from the files in {@code muster.credentials.dir}.
- * A setting that the operator has made takes precedence.
+ * Such a node requires authentication wherever it listens. A setting that the operator has made
+ * takes precedence.
  */
 public final class CredentialsDirectory implements ConfigSourceFactory {
   private static final String SETTING = "muster.credentials.dir";
@@ -58,6 +59,10 @@ public final class CredentialsDirectory implements ConfigSourceFactory {
     if (settings.containsKey(HTTPS_CERTIFICATE)) {
       settings.put("quarkus.http.insecure-requests", "disabled");
       settings.put("quarkus.tls.reload-period", "1h");
+    }
+    if (!settings.isEmpty()) {
+      // Any file counts, because operators delete the first token once they have replaced it.
+      settings.put("muster.access.tokens-on-loopback", "true");
     }
     return settings;
   }

@@ -64,6 +64,10 @@ class FirstToken {
   void start(@Observes StartupEvent event, AuthenticationMode mode) throws IOException {
     Optional<String> configured = configured(config);
     if (mode != AuthenticationMode.TOKENS) {
+      if (configured.isPresent()) {
+        LOG.warn(
+            "The configured initial admin token is ignored, because authentication is disabled");
+      }
       return;
     }
     if (configured.isPresent()) {

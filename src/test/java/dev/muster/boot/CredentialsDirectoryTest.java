@@ -11,12 +11,16 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CredentialsDirectoryTest {
   @TempDir Path directory;
@@ -41,6 +45,25 @@ class CredentialsDirectoryTest {
     assertEquals("own", config.getValue("muster.secrets.key-file", String.class));
     assertNull(config.getConfigValue("muster.access.first-token-file").getValue());
     assertNull(config.getConfigValue("muster.cluster.tls.ca").getValue());
+  }
+
+  /** The production guide deletes the first token, and the next start must still authenticate. */
+  @ParameterizedTest
+  @CsvSource({"first-token, , true", "master.keys, , true", "first-token, false, false"})
+  void requiresTokensOnLoopbackUnlessTheOperatorDeclines(
+      String file, @Nullable String own, boolean required) throws IOException {
+    Files.createFile(directory.resolve(file));
+    var environment = new HashMap<>(Map.of("MUSTER_CREDENTIALS_DIR", directory.toString()));
+    if (own != null) {
+      environment.put("MUSTER_ACCESS_TOKENS_ON_LOOPBACK", own);
+    }
+    SmallRyeConfig config =
+        new SmallRyeConfigBuilder()
+            .withSources(new EnvConfigSource(environment, EnvConfigSource.ORDINAL))
+            .withSources(new CredentialsDirectory())
+            .build();
+
+    assertEquals(required, config.getValue("muster.access.tokens-on-loopback", Boolean.class));
   }
 
   @Test

@@ -81,13 +81,12 @@ class ProductionIT {
               .replace("/etc/muster/credentials", directory.resolve(name).toString())
               .replace("/var/lib/muster", node.data().toString()));
     }
-    // Loopback addresses would need no token, and a failed first backup is retried after a minute.
+    // A failed first backup is retried after a minute.
     return node.command(
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx256m",
             "-XX:TieredStopAtLevel=1",
-            "-Dmuster.access.tokens-on-loopback=true",
             "-Dmuster.backup.interval=2s",
             "-Dmuster.zookeeper.enabled=false",
             "-Dquarkus.http.ssl-port=" + HTTPS_PORT,
