@@ -20,6 +20,16 @@ public final class Errors {
 
   private Errors() {}
 
+  /** Returns the retryable error for a request that this node has not executed. */
+  public static MusterException unavailable(String detail) {
+    return of(new UnavailableException(UnavailableException.Outcome.NOT_DONE, detail));
+  }
+
+  /** Returns the retryable error of a node that has not caught up since its disk was empty. */
+  public static MusterException noState() {
+    return unavailable("This node has not received the cluster's state yet. Try another node.");
+  }
+
   public static ErrorCode code(RejectionReason reason) {
     return switch (reason) {
       case NODE_EXISTS -> ErrorCode.ALREADY_EXISTS;

@@ -1,5 +1,6 @@
 package dev.muster.service.access;
 
+import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.identity.Principal;
 import dev.muster.access.identity.ServiceAccountTokens;
@@ -13,6 +14,7 @@ import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Errors;
+import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ public class AuthenticationService {
   public static final String JWT_PREFIX = "eyJ";
 
   private final ReplicatedStore store;
+  private final AuthenticationMode mode;
   private final Tokens tokens;
   private final SignIns signIns;
   private final RoleBindings bindings;
@@ -37,12 +40,14 @@ public class AuthenticationService {
 
   public AuthenticationService(
       ReplicatedStore store,
+      AuthenticationMode mode,
       Tokens tokens,
       SignIns signIns,
       RoleBindings bindings,
       Authorizer authorizer,
       Optional<ServiceAccountTokens> serviceAccounts) {
     this.store = store;
+    this.mode = mode;
     this.tokens = tokens;
     this.signIns = signIns;
     this.bindings = bindings;
@@ -52,7 +57,7 @@ public class AuthenticationService {
 
   /**
    * Identifies the owner of an API token, a sign-in secret or a service account token, or fails
-   * with {@link ErrorCode#INVALID_TOKEN}.
+   * with {@link ErrorCode#INVALID_TOKEN}. The error is retryable if this node cannot know yet.
    */
   public Identity bySecret(String secret) {
     return bySecret(secret, 0);
@@ -65,7 +70,9 @@ public class AuthenticationService {
    * @param seenRevision the newest revision that the caller has seen
    */
   public Identity bySecret(String secret, long seenRevision) {
-    boolean behind = store.local().revision() < seenRevision;
+    // Both are read first, because the node may catch up during the attempt.
+    boolean hadState = store.hasState();
+    State state = store.local();
     try {
       if (serviceAccounts.isPresent() && secret.startsWith(JWT_PREFIX)) {
         return byServiceAccount(serviceAccounts.get().verify(secret));
@@ -74,8 +81,44 @@ public class AuthenticationService {
           ? signIns.authenticate(secret)
           : tokens.authenticate(secret).identity();
     } catch (MusterException invalid) {
-      throw behind ? notReplicated(seenRevision) : Errors.of(invalid);
+      if (!hadState) {
+        throw Errors.noState();
+      }
+      if (state.revision() < seenRevision) {
+        throw notReplicated(seenRevision);
+      }
+      throw secret.startsWith(JWT_PREFIX) || SignIns.isSessionSecret(secret)
+          ? Errors.of(invalid)
+          : tokenError(state, invalid);
     }
+  }
+
+  /**
+   * Names the cause if a token fails because of the node's setup, or because it comes too early.
+   */
+  private MusterException tokenError(State state, MusterException invalid) {
+    if (mode != AuthenticationMode.TOKENS) {
+      return new MusterException(
+          ErrorCode.INVALID_TOKEN,
+          "The token is unknown or has expired. Authentication is disabled on this node, so it"
+              + " ignores a configured first token. Send no token, or "
+              + (mode == AuthenticationMode.THIS_MACHINE
+                  ? "set muster.access.tokens-on-loopback=true."
+                  : "remove muster.insecure.no-tokens."));
+    }
+    return state.tree().find(Tokens.PATH) == null
+        ? Errors.unavailable("This node has not received the cluster's first token yet. Try again.")
+        : invalid;
+  }
+
+  /** Returns the roles of some names. A node without state cannot tell that they have none. */
+  private List<String> rolesOf(List<Principal> principals) {
+    boolean hadState = store.hasState();
+    List<String> roles = bindings.roles(store.local(), principals);
+    if (roles.isEmpty() && !principals.isEmpty() && !hadState) {
+      throw Errors.noState();
+    }
+    return roles;
   }
 
   /** Returns whether a JSON Web Token is for {@link #bySecret}, and not for single sign-on. */
@@ -108,7 +151,7 @@ public class AuthenticationService {
    * Caller#UNAUTHENTICATED} if no role is assigned to any of them.
    */
   public Identity byCertificate(List<Principal> principals) {
-    List<String> roles = bindings.roles(store.local(), principals);
+    List<String> roles = rolesOf(principals);
     return roles.isEmpty()
         ? Caller.UNAUTHENTICATED
         : new Identity(Identity.Kind.CERTIFICATE, principals.get(0).toString(), roles);
@@ -119,7 +162,7 @@ public class AuthenticationService {
    * groups.
    */
   public Identity bySingleSignOn(List<Principal> principals) {
-    List<String> roles = bindings.roles(store.local(), principals);
+    List<String> roles = rolesOf(principals);
     return new Identity(
         Identity.Kind.SINGLE_SIGN_ON,
         principals.get(0).toString(),

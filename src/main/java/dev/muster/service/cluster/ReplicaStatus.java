@@ -9,7 +9,6 @@ import dev.muster.service.watch.WaitingCalls;
 import dev.muster.store.replicated.ClusterIdentity;
 import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.store.replicated.UnavailableException;
 import io.quarkus.runtime.Startup;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
@@ -108,7 +107,7 @@ public class ReplicaStatus {
     isCutOff = isInOutage();
     waiting.setCutOff(isCutOff);
     if (isCutOff) {
-      waitingReads.forEach(read -> read.fail(unavailable("This node has no quorum.")));
+      waitingReads.forEach(read -> read.fail(Errors.unavailable("This node has no quorum.")));
     }
   }
 
@@ -147,10 +146,7 @@ public class ReplicaStatus {
     return failingInOutage(
             () -> Workers.resumeOnEventLoop(Uni.createFrom().completionStage(store::linearizable)))
         .onFailure()
-        .transform(
-            failure ->
-                unavailable(
-                    "This node has not received the cluster's state yet. Try another node."))
+        .transform(failure -> Errors.noState())
         .replaceWithVoid();
   }
 
@@ -166,7 +162,7 @@ public class ReplicaStatus {
   /** Runs a read that needs a quorum, and fails it as soon as this node notices an outage. */
   private <T> Uni<T> failingInOutage(Supplier<Uni<T>> read) {
     if (isInOutage()) {
-      return Uni.createFrom().failure(unavailable("This node has no quorum."));
+      return Uni.createFrom().failure(Errors.unavailable("This node has no quorum."));
     }
     Uni<T> outage =
         Uni.createFrom()
@@ -176,10 +172,6 @@ public class ReplicaStatus {
                   emitter.onTermination(() -> waitingReads.remove(emitter));
                 });
     return Uni.combine().any().of(Workers.resumeOnEventLoop(outage), read.get());
-  }
-
-  private static MusterException unavailable(String detail) {
-    return Errors.of(new UnavailableException(UnavailableException.Outcome.NOT_DONE, detail));
   }
 
   /** Returns whether the cluster was restored from a backup after a revision. */

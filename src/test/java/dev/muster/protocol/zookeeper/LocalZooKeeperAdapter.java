@@ -95,7 +95,13 @@ final class LocalZooKeeperAdapter implements ProtocolServer {
         new ZnodeAuthenticator(
             new Policy(store, authorizer, rateLimits, auditLog),
             new AuthenticationService(
-                store, tokens, signIns, new RoleBindings(), authorizer, Optional.empty()),
+                store,
+                AuthenticationMode.TOKENS,
+                tokens,
+                signIns,
+                new RoleBindings(),
+                authorizer,
+                Optional.empty()),
             tokens,
             authenticationOff,
             settings.superUser());
