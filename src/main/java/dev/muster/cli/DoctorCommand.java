@@ -55,7 +55,7 @@ final class DoctorCommand implements Callable<Integer> {
         connection.servers().stream().allMatch(server -> server.getScheme().equals("https"));
     setup.checkNodes(cluster, members.path("nodes"), isEncrypted);
     setup.checkTokens(api, Instant.now());
-    setup.checkDefaultRollouts(api);
+    setup.checkNamespaces(api);
 
     terminal.result(checks.rows(), Terminal.table(checks.rows(), "check", "status", "advice"));
     return checks.hasFailure() ? Cli.EXIT_CHECK_FAILED : 0;
@@ -86,7 +86,11 @@ final class DoctorCommand implements Callable<Integer> {
         WARN,
         "Members run different versions. Finish the upgrade.");
     List<String> lagging = names(nodes, node -> node.path("lag").asLong() > LAG_ENTRIES_MAX);
-    checks.add("replication", lagging.isEmpty(), WARN, "Far behind the leader: " + lagging);
+    checks.add(
+        "replication",
+        lagging.isEmpty(),
+        WARN,
+        "Far behind the leader: " + lagging + ". Check their disks and the network.");
     List<String> skewed =
         nodes
             .valueStream()
@@ -120,7 +124,10 @@ final class DoctorCommand implements Callable<Integer> {
                 node.path("diskFreeBytes").asLong(Long.MAX_VALUE)
                     < DISK_FREE_BYTES_MIN + node.path("snapshotBytes").asLong());
     checks.add(
-        "disk", full.isEmpty(), FAIL, "Less than 1 GiB free after the next snapshot: " + full);
+        "disk",
+        full.isEmpty(),
+        FAIL,
+        "Less than 1 GiB free after the next snapshot: " + full + ". Free or add disk space.");
     checks.add(
         "data",
         cluster.path("dataBytes").asDouble()

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,23 +35,52 @@ record ProductionChecks(Checks checks, String severity) {
         "voters",
         roles.stream().filter("voter"::equals).count() >= VOTERS_MIN,
         severity,
-        "The cluster has fewer than three voters.");
-    checkGap(nodes, "authentication", severity, "These nodes accept requests without credentials");
+        "The cluster has fewer than three voters. Add members (docs/operations/cluster.md).");
+    checkGap(
+        nodes,
+        "authentication",
+        severity,
+        "These nodes accept requests without credentials: %s."
+            + " Set muster.credentials.dir or muster.access.tokens-on-loopback=true, and remove muster.insecure.no-tokens.");
     // If a node serves plain HTTP although this command has used HTTPS, a proxy provides it.
-    checkGap(nodes, "https", isEncrypted ? WARN : severity, "These nodes serve plain HTTP");
-    checkGap(nodes, "member-tls", severity, "These nodes have no member certificate");
-    checkGap(nodes, "certificate-renewal", WARN, "A certificate expires soon on these nodes");
-    checkGap(nodes, "master-key", severity, "These nodes have no master key for secrets");
+    checkGap(
+        nodes,
+        "https",
+        isEncrypted ? WARN : severity,
+        "These nodes serve plain HTTP: %s."
+            + " Put https.crt and https.key in muster.credentials.dir, and restart them.");
+    checkGap(
+        nodes,
+        "member-tls",
+        severity,
+        "These nodes have no member certificate: %s."
+            + " Put member.crt, member.key and member-ca.crt in muster.credentials.dir, and restart them.");
+    checkGap(
+        nodes,
+        "certificate-renewal",
+        WARN,
+        "A certificate expires soon on these nodes: %s."
+            + " Replace its files with a new certificate and key.");
+    checkGap(
+        nodes,
+        "master-key",
+        severity,
+        "These nodes have no master key for secrets: %s."
+            + " Put master.keys in muster.credentials.dir, and restart them.");
     // Any node's backup has all data.
     checks.add(
         "backups",
         nodes.valueStream().anyMatch(node -> node.has(GAPS) && !hasGap(node, "backups")),
         severity,
         "No node reports a recent backup. Check muster.backup.dir and the log.");
-    checkGap(nodes, "monitoring", severity, "Nothing has scraped these nodes in five minutes");
+    checkGap(
+        nodes,
+        "monitoring",
+        severity,
+        "Nothing has scraped these nodes in five minutes: %s. Let Prometheus scrape /q/metrics on each.");
   }
 
-  private void checkGap(JsonNode nodes, String gap, String status, String problem) {
+  private void checkGap(JsonNode nodes, String gap, String status, String advice) {
     List<String> lacking = DoctorCommand.names(nodes, node -> hasGap(node, gap));
     List<String> older = DoctorCommand.names(nodes, node -> !node.has(GAPS));
     checks.add(
@@ -58,8 +88,8 @@ record ProductionChecks(Checks checks, String severity) {
         lacking.isEmpty() && older.isEmpty(),
         status,
         lacking.isEmpty()
-            ? "Not checked, because these nodes run an older version: " + older
-            : problem + ": " + lacking);
+            ? "Not checked, because these nodes run an older version: " + older + ". Upgrade them."
+            : advice.formatted(lacking));
   }
 
   private static boolean hasGap(JsonNode node, String gap) {
@@ -91,7 +121,8 @@ record ProductionChecks(Checks checks, String severity) {
         "token-expiry",
         expiring.isEmpty(),
         WARN,
-        "These tokens expire within %d days: %s".formatted(TOKEN_NOTICE.toDays(), expiring));
+        "These tokens expire within %d days: %s. Create new ones, and revoke these."
+            .formatted(TOKEN_NOTICE.toDays(), expiring));
   }
 
   private static boolean expiresSoon(JsonNode token, Instant now) {
@@ -102,24 +133,53 @@ record ProductionChecks(Checks checks, String severity) {
     return end.isAfter(now) && end.isBefore(now.plus(TOKEN_NOTICE));
   }
 
-  /** Warns of namespaces that have items, but neither a default canary nor a bake time. */
-  void checkDefaultRollouts(ApiClient api) {
+  /** Warns of namespaces that refuse changes after a cut-over, or that publish without a canary. */
+  void checkNamespaces(ApiClient api) {
+    checkEach(
+        api,
+        "superseded",
+        namespace -> isSuperseded(api, namespace),
+        "These namespaces refuse changes, because their standby has become the primary: %s."
+            + " Let this region follow it (docs/guides/regions.md), or run 'muster -n NAMESPACE bridge resume-writes'.");
+    checkEach(
+        api,
+        "default-rollout",
+        namespace ->
+            namespace.path("items").asInt() > 0
+                && !namespace.hasNonNull("rollout")
+                && !isStandby(api, namespace),
+        "These namespaces have no default rollout: %s. Set their 'rollout' (docs/operations/production.md, step 6).");
+  }
+
+  private void checkEach(
+      ApiClient api, String check, Predicate<JsonNode> hasProblem, String advice) {
     try {
-      List<String> lacking =
+      List<String> found =
           DoctorCommand.names(
               api.list(
                   "namespaces", () -> new ApiRequest("GET", "namespaces").param("counts", true)),
               namespace ->
-                  namespace.path("items").asInt() > 0
-                      && !namespace.hasNonNull("rollout")
-                      && !LABEL.matcher(namespace.path("name").asText()).matches());
-      checks.add(
-          "default-rollout",
-          lacking.isEmpty(),
-          WARN,
-          "These namespaces have no default rollout: " + lacking);
-    } catch (CliException unlisted) {
-      checks.addUnchecked("default-rollout", WARN, unlisted);
+                  !LABEL.matcher(namespace.path("name").asText()).matches()
+                      && hasProblem.test(namespace));
+      checks.add(check, found.isEmpty(), WARN, advice.formatted(found));
+    } catch (CliException unread) {
+      checks.addUnchecked(check, WARN, unread);
     }
+  }
+
+  /** Returns whether a namespace follows another region, whose rollouts its changes have passed. */
+  private static boolean isStandby(ApiClient api, JsonNode namespace) {
+    return api.json(new ApiRequest("GET", "namespaces", namespace.path("name").asText(), "bridges"))
+        .path("bridges")
+        .valueStream()
+        .anyMatch(
+            bridge -> bridge.path("type").asText().equals("muster") && bridge.hasNonNull("config"));
+  }
+
+  private static boolean isSuperseded(ApiClient api, JsonNode namespace) {
+    String name = namespace.path("name").asText();
+    return api.json(new ApiRequest("GET", "namespaces", name, "region", "superseded"))
+        .path("superseded")
+        .asBoolean();
   }
 }

@@ -70,6 +70,9 @@ class AdminCommandsTest extends CliFixture {
       assertEquals("warn", usual.get(step).path("status").asText(), step);
       assertEquals("fail", strict.get(step).path("status").asText(), step);
     }
+    for (String step : List.of("authentication", "https", "member-tls")) {
+      assertContains("muster.credentials.dir", strict.get(step).path("advice").asText());
+    }
   }
 
   @Test
@@ -98,6 +101,30 @@ class AdminCommandsTest extends CliFixture {
         .then()
         .statusCode(200);
     assertFalse(namesIt.test(doctor()));
+  }
+
+  @Test
+  void doctorNamesNamespacesThatRefuseChangesAfterACutOver() throws IOException {
+    RestAssured.given()
+        .contentType("application/json")
+        .body(Map.of("promotion", "west"))
+        .put(api("/region/superseded"))
+        .then()
+        .statusCode(200);
+    assertTrue(isNamedBy("superseded"));
+
+    ok("bridge", "resume-writes");
+    assertFalse(isNamedBy("superseded"));
+  }
+
+  private boolean isNamedBy(String check) throws IOException {
+    String advice =
+        checks(run(new ByteArrayOutputStream(), "doctor", "--json"))
+            .get(check)
+            .path("advice")
+            .asText();
+    assertFalse(advice.startsWith("Not checked"), advice);
+    return advice.matches(".*\\b" + namespace + "\\b.*");
   }
 
   private static Map<String, JsonNode> checks(Run run) throws IOException {
