@@ -61,7 +61,8 @@ public class TransferService {
   }
 
   /**
-   * Imports a bundle.
+   * Imports a bundle. The caller must be allowed to read and publish each of its items. An import
+   * that deletes the other items needs those permissions on its whole destination.
    *
    * @param folder the destination folder, or empty for the whole namespace
    * @param source subscribed to only after authorization, and within the concurrency limit
@@ -80,17 +81,24 @@ public class TransferService {
                     namespace,
                     namespace,
                     options,
-                    state ->
-                        apply(
-                            call,
-                            state,
-                            namespace,
-                            prefix,
-                            bundle.inFolder(folder),
-                            options.withDefaultRollout(state, namespace),
-                            () -> {})));
-    return operation(call, Action.CONFIG_IMPORT, namespace, options)
-        .run(() -> limit.run(() -> work));
+                    state -> {
+                      Bundle placed = bundle.inFolder(folder);
+                      for (String item : placed.items().keySet()) {
+                        call.require(Verb.PUBLISH, Addresses.item(namespace, item));
+                        call.require(Verb.READ, Addresses.item(namespace, item));
+                      }
+                      TransferOptions routed = options.withDefaultRollout(state, namespace);
+                      return apply(call, state, namespace, prefix, placed, routed, () -> {});
+                    }));
+    Address scope =
+        folder.isEmpty() ? Addresses.configs(namespace) : Addresses.item(namespace, folder);
+    ServiceOperation operation =
+        options.mode() == BundleChanges.Mode.MIRROR
+            ? operation(call, Action.CONFIG_IMPORT, scope, options)
+            : call.perform(actionOf(Action.CONFIG_IMPORT, options))
+                .requiringWithin(Verb.PUBLISH, scope)
+                .requiringWithin(Verb.READ, scope);
+    return operation.run(() -> limit.run(() -> work));
   }
 
   /** Imports the items with a prefix from another namespace. */
@@ -129,7 +137,7 @@ public class TransferService {
     if (from.equals(to)) {
       throw MusterException.invalidParameter("from", "must differ from the destination namespace");
     }
-    return operation(call, action, to, options)
+    return operation(call, action, Addresses.configs(to), options)
         .requiring(Verb.READ, Addresses.configs(from))
         .run(() -> limit.run(() -> run(from, to, options, work)));
   }
@@ -202,10 +210,12 @@ public class TransferService {
 
   /** Also requires the read permission, because the result discloses existing content. */
   private static ServiceOperation operation(
-      Call call, Action action, String namespace, TransferOptions options) {
-    Address configs = Addresses.configs(namespace);
-    return call.perform(options.dryRun() ? Action.IMPORT_OR_COPY_DRY_RUN : action, configs)
-        .requiring(Verb.READ, configs);
+      Call call, Action action, Address scope, TransferOptions options) {
+    return call.perform(actionOf(action, options), scope).requiring(Verb.READ, scope);
+  }
+
+  private static Action actionOf(Action action, TransferOptions options) {
+    return options.dryRun() ? Action.IMPORT_OR_COPY_DRY_RUN : action;
   }
 
   private static Bundle read(State state, String namespace, String prefix) {
