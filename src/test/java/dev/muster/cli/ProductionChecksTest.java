@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
@@ -28,7 +29,8 @@ class ProductionChecksTest {
             "/api/v1/namespaces", "{'namespaces':[{'name':'shop','items':1}]}",
             "/api/v1/namespaces/shop/region/superseded", "{'superseded':false}",
             "/api/v1/namespaces/shop/bridges", "{'bridges':[" + bridge + "]}");
-    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     responses.forEach(
         (path, json) ->
             server.createContext(
