@@ -48,6 +48,7 @@
     <tests.included>any() | none()</tests.included>
     <tests.excluded>extended | upgrade | native | staged | release | soak</tests.excluded>
     <tests.soak>false</tests.soak>
+    <tests.it-forks>3</tests.it-forks>
     <tests.timeout-seconds>2100</tests.timeout-seconds>
     <!-- The tag of tests that start the server in their own JVM. -->
     <tests.of-application>io.quarkus.test.junit.QuarkusTest</tests.of-application>
@@ -447,7 +448,7 @@
         <configuration>
           <groups>${tests.included}</groups>
           <excludedGroups>${tests.excluded}</excludedGroups>
-          <forkCount>3</forkCount>
+          <forkCount>${tests.it-forks}</forkCount>
           <runOrder>alphabetical</runOrder>
           <forkedProcessTimeoutInSeconds>${tests.timeout-seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
@@ -559,6 +560,8 @@
       <properties>
         <tests.excluded>upgrade | native | staged</tests.excluded>
         <tests.soak>true</tests.soak>
+        <!-- At full size, a single test can keep two cores busy. -->
+        <tests.it-forks>2</tests.it-forks>
         <tests.timeout-seconds>0</tests.timeout-seconds>
       </properties>
     </profile>

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the last stage of {@code Dockerfile.jvm} outside a container. Skipped without a JDK 25. */
-@Tag("release")
+@Tag("staged")
 class ImageIT {
   private static final Path LOGS = Path.of("target", "cluster-logs", "ImageIT");
   private static final String CHECKOUT_IN_IMAGE = "/muster/";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Unpacks the release archive outside the checkout and follows docs/reference/cli.md with it. */
-@Tag("release")
+@Tag("staged")
 class PackageIT {
   @TempDir Path directory;
   private MusterProcess node;
