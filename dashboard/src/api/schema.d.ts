@@ -7581,6 +7581,10 @@ export interface components {
         SetupAccess: {
             /** @description The names of the tokens that administer the cluster, which are not followed */
             administrators: string[];
+            /** @description A hash of each role that came with the cut-over, by name. An old primary whose role has this hash follows its later edits */
+            inheritedRoles: {
+                [key: string]: string;
+            };
             /** @description The tokens that came with the namespace's cut-over, and have been deleted since */
             revoked: components["schemas"]["SetupToken"][];
             /** @description The roles that have grants in the namespace */

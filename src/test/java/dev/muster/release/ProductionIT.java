@@ -55,7 +55,9 @@ class ProductionIT {
       Await.until(
           MusterProcess.READY_WITHIN.multipliedBy(2),
           node::output,
-          () -> node.output().contains("initial admin token is valid"));
+          () ->
+              node.output().contains("initial admin token is valid")
+                  && node.output().contains("Listening on"));
     }
 
     shell.run(
