@@ -39,6 +39,7 @@ ServedLabel:
   label: The branch or tag
   namespace: The namespace that holds its items
   state: The state of that namespace's source
+  fetched: The ID of the newest commit that a sync has accepted for it; absent before the first one
 
 SourcePreview:
   commit: The id of the commit that was planned

@@ -37,15 +37,6 @@ record Checkout(ConnectionOptions connection) {
                     || has(repository.at("/commit/id").asText()));
   }
 
-  /** Returns whether the commit that is checked out is that of one of a source's labels. */
-  boolean isAtLabelOf(JsonNode source) {
-    List<String> labels = source.path("servedLabels").findValuesAsText("label");
-    // Unlike a local branch, a remote one moves only when the commit has been pushed.
-    return git(
-            "for-each-ref", "--points-at=HEAD", "--format=%(refname)", "refs/remotes", "refs/tags")
-        .anyMatch(ref -> labels.contains(ref.replaceFirst("refs/(remotes/[^/]+|tags)/", "")));
-  }
-
   private boolean has(String commit) {
     return commit.matches("[0-9a-f]{40}")
         && git("cat-file", "-t", commit).anyMatch("commit"::equals);

@@ -80,8 +80,9 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       if (commit != null || pushed == null || !failure.hasCode("not-found")) {
         throw failure;
       }
-      JsonNode stored = connection.open().json(connection.request("GET", "source"));
-      if (checkout.isCloneOf(stored) && !checkout.isAtLabelOf(stored)) {
+      source = trigger(false, fallback, wait);
+      boolean isLabel = source.path("servedLabels").findValuesAsText("fetched").contains(pushed);
+      if (!isLabel && checkout.isCloneOf(source)) {
         terminal.note(
             "Commit %s is checked out. To wait for the source's newest instead, pass --commit newest."
                 .formatted(pushed));
@@ -90,7 +91,6 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       terminal.note(
           "The checkout is a label or another repository. Following the source's newest commit.");
       pushed = null;
-      source = trigger(false, fallback, wait);
     }
     if (wait.isRequested()) {
       source =

@@ -149,6 +149,9 @@ class SourceCommandsTest extends CliFixture {
 
     clone.git("push", "origin", "next");
     assertContains("next", ok("source", "sync", "--wait").out());
+    clone.commit("Grow again", "cart.yml", "size: 3");
+    clone.git("tag", "next");
+    exits(1, "source", "sync", "--wait");
   }
 
   @Test

@@ -34,6 +34,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.pcollections.TreePMap;
 
@@ -108,6 +109,18 @@ abstract class CanaryFixture extends SourceFixture {
         Reading.ofItem(item, revision));
     processes.flush();
     done(deliveries.recordReport(NS, item, client, revision, failure));
+  }
+
+  /** Records a process that has loaded its application's only file. */
+  void startProcess(String application) {
+    String item = application + ".yml";
+    long revision = Configs.find(store.local(), NS, item).stat().modifiedRevision();
+    processes.record(
+        NS,
+        new Identity(application + "@1", application, "10.0.0.1", "rest", Kind.OWN),
+        Reading.ofEffective(
+            ClientSpec.of(NS, application, List.of()), new TreeMap<>(Map.of(item, revision))));
+    processes.flush();
   }
 
   void halt(String item) {

@@ -42,14 +42,28 @@ class CommitRolloutTest extends CanaryFixture {
   }
 
   @Test
-  void theFirstFilesOfAnApplicationSkipTheDefaultRollout() {
+  void aNewItemThatASecretMayIncludeTakesTheDefaultRollout() {
+    follow("cart.yml", "muster.include: pay.yml?");
+    setDefaultRollout();
+    makeSecret("cart.yml");
+    startProcess("cart");
+    push("pay.yml", "fee: 1");
+    assertEquals(List.of("pay.yml"), rollout().itemNames());
+  }
+
+  private void setDefaultRollout() {
     var none = ruleUpdate(ChangeRule.Update.NONE);
     var update =
         new Namespaces.NamespaceUpdate(
             null, none.history(), null, none.quota(), none.rule(), null, canary("").toPlan());
     done(new Namespaces(store).put(NS, update, NONE));
+  }
 
+  @Test
+  void theFirstFilesOfAnApplicationSkipTheDefaultRollout() {
+    setDefaultRollout();
     follow("application.yml", "timeout: 5", "cart.yml", "pool: 1");
+    startProcess("cart");
     push("pay.yml", "fee: 1");
     assertNoRollout();
     assertEquals("fee: 1", content("pay.yml"));

@@ -78,12 +78,10 @@ record AccessReader(State state, String namespace, String caller) {
               }
             });
     var record = new StandbyRecord(state, namespace);
+    Map<String, String> inherited = new TreeMap<>(record.texts(StandbyRecord.INHERITED_ROLES));
+    inherited.keySet().removeAll(staying); // These are not sent, although they still exist.
     return new SetupAccess(
-        List.copyOf(roles.values()),
-        tokens,
-        revoked(record),
-        record.texts(StandbyRecord.INHERITED_ROLES),
-        administrators);
+        List.copyOf(roles.values()), tokens, revoked(record), inherited, administrators);
   }
 
   private Set<String> namesOfRolesWithAdminOn(Address address) {

@@ -94,12 +94,15 @@ public record GitSource(
     }
   }
 
-  public record ServedLabel(String label, String namespace, String state) {
+  public record ServedLabel(
+      String label, String namespace, String state, @Nullable String fetched) {
     static ServedLabel of(State state, Source source) {
+      Commit latest = source.status().latest();
       return new ServedLabel(
           source.settings().ref(),
           source.namespace(),
-          SourceProgress.of(state, source).phase().text());
+          SourceProgress.of(state, source).phase().text(),
+          latest == null ? null : latest.id());
     }
   }
 

@@ -211,6 +211,14 @@ class StandbyAccessTest {
     assertEquals(List.of("register /namespaces/copy/services"), grants(west, added));
   }
 
+  @Test
+  void aRoleThatHasBecomeTheNewPrimarysOwnStaysInTheOldOne() {
+    failOver(east, west);
+    putRole(west, "app", "admin /access");
+    east.follow(west, true, true);
+    assertEquals(List.of("read /namespaces/shop/configs"), grants(east, token));
+  }
+
   private static void failOver(Standby from, Standby to) {
     to.follow(from, true, true);
     assertEquals(List.of(), to.gaps());

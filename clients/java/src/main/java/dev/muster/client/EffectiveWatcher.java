@@ -124,13 +124,9 @@ final class EffectiveWatcher implements EffectiveWatch {
     String rejection = apply(version);
     // If the cached version failed too, the next start tries the latest one again.
     record(REJECTED, rejection == null || (triedCache && accepted == null) ? null : version);
-    if (accepted == null
-        && !ready.isDone()
-        && !triedCache
-        && !offerCached()
-        && !listener.startsOnCanary()) {
+    if (accepted == null && !ready.isDone() && !triedCache && !offerCached()) {
       // If the application starts although its listener has rejected this version, an offline start
-      // needs it too. For a listener that starts on any version, a rejection is a failed start.
+      // needs it too.
       onceStarted("", () -> writeCache(version));
     }
     report(version, rejection);

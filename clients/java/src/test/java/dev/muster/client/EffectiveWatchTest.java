@@ -145,6 +145,11 @@ class EffectiveWatchTest extends ClientFixture {
           public boolean startsOnCanary() {
             return true;
           }
+
+          @Override
+          public CompletionStage<?> started() {
+            return CompletableFuture.failedStage(new IllegalStateException());
+          }
         };
     server.always(FakeServer.json(200, 7, "{\"layers\":[],\"ignored\":[],\"properties\":[]}"));
     for (int start = 0; start < 2; start++) {

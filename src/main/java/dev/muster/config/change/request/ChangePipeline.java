@@ -77,7 +77,7 @@ public class ChangePipeline {
    * Returns whether a change is published at once despite the default rollout. One that has to wait
    * in a request keeps the rollout, because its applications may start in the meantime.
    */
-  private static boolean skipsCanary(Plan plan, Route route) {
+  private boolean skipsCanary(Plan plan, Route route) {
     if (route.canary == null
         || !route.isDefault
         || route.review == ReviewMode.ALWAYS
@@ -87,7 +87,7 @@ public class ChangePipeline {
     ChangeRule rule = ChangeRule.of(plan.state(), plan.namespace());
     return rule.approvals() == 0
         && rule.freezeRejection(plan.state(), plan.namespace()) == null
-        && FirstFiles.matches(plan);
+        && FirstFiles.matches(plan, requests.store().capacityBytes());
   }
 
   /** Plans a change set for {@link #prepare(Plan, Route)}. */

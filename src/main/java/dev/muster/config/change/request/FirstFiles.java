@@ -8,6 +8,8 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.change.Plan;
 import dev.muster.config.change.PlanReaders;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
 import dev.muster.config.rollout.AffectedApplications;
 import java.util.Objects;
 import java.util.Set;
@@ -19,22 +21,29 @@ import java.util.Set;
 final class FirstFiles {
   private FirstFiles() {}
 
-  /** Returns whether a plan is such a change. Call it on a worker. */
-  static boolean matches(Plan plan) {
-    if (!plan.changedSteps().stream().allMatch(step -> step.action() == Plan.Action.CREATE)) {
+  /** Returns whether a plan is known to be such a change. Call it on a worker. */
+  static boolean matches(Plan plan, long capacityBytes) {
+    boolean mayLackProcesses = Processes.freeBytes(plan.state(), capacityBytes) <= 0;
+    if (mayLackProcesses
+        || !plan.changedSteps().stream().allMatch(step -> step.action() == Plan.Action.CREATE)) {
       return false;
     }
     AffectedApplications affected = PlanReaders.of(plan);
     Set<String> names = PlanReaders.names(affected.readers());
     ApplicationIndex index = ApplicationIndex.of(plan.state(), plan.namespace());
-    return affected.registered().isEmpty()
+    // A client that watches an absent item is not recorded, so any registered service may be one.
+    boolean areReadersKnown =
+        plan.changedSteps().stream().allMatch(step -> affected.readers().containsKey(step.item()));
+    return (areReadersKnown ? affected.registered() : index.registered()).isEmpty()
         && names.stream()
             .map(index::find)
             .filter(Objects::nonNull)
             .map(Application::items)
             .allMatch(items -> items.isEmpty())
         && Processes.unjoined(plan.state(), plan.namespace()).stream()
-            .noneMatch(process -> !process.isEnded() && mayRead(process, names));
+            .noneMatch(
+                process ->
+                    !process.isEnded() && (mayRead(process, names) || readsSecret(plan, process)));
   }
 
   /** A process that reads single items or lists a folder may be waiting for any new item. */
@@ -43,5 +52,13 @@ final class FirstFiles {
         || applications.contains(process.application())
         || process.records().stream().anyMatch(ProcessRecord::isPartial)
         || !process.readings().allMatch(Reading::isEffective);
+  }
+
+  /** The index cannot see which items a secret includes. */
+  private static boolean readsSecret(Plan plan, ClientProcess process) {
+    return process
+        .items()
+        .map(item -> Configs.find(plan.state(), plan.namespace(), item))
+        .anyMatch(node -> node != null && Content.of(node).isEncrypted());
   }
 }

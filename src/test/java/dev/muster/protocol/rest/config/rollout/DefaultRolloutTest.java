@@ -161,6 +161,18 @@ class DefaultRolloutTest {
     send("POST", "/import", Zips.of("till.yml", "a: 1")).statusCode(202);
   }
 
+  @Test
+  void aNewItemThatARegisteredServiceMayWatchTakesTheRollout() {
+    given()
+        .contentType("application/json")
+        .body(Map.of("address", "10.0.0.1", "port", 80))
+        .put(url + "/services/cart/instances/1")
+        .then()
+        .statusCode(201);
+    send("POST", "/import", Zips.of("till.yml", "a: 1")).statusCode(200);
+    send("POST", "/import", Zips.of("config/cart/data", "a: 1")).statusCode(202);
+  }
+
   private void startProcess(String application, String path) {
     given().header("Muster-Client", application + "@1").get(url + path).then().statusCode(200);
     Await.that("the process is recorded")

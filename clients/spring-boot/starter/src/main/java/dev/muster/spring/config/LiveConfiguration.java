@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -243,6 +244,11 @@ public final class LiveConfiguration {
     @Override
     public boolean startsOnCanary() {
       return true;
+    }
+
+    @Override
+    public CompletionStage<?> started() {
+      return started;
     }
 
     @Override
