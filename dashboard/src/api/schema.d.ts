@@ -7251,6 +7251,8 @@ export interface components {
             waiters: number;
         };
         ServedLabel: {
+            /** @description The ID of the newest commit that a sync has accepted for it; absent before the first one */
+            fetched?: string;
             /** @description The branch or tag */
             label: string;
             /** @description The namespace that holds its items */
