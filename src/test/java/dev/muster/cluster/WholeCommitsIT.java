@@ -212,7 +212,7 @@ class WholeCommitsIT {
         };
     Await.until(
         TIMEOUT,
-        () -> progress + " is " + expected,
+        () -> expected + ", but " + send("GET", progress, null).text(),
         () -> send("GET", progress, null).json().path("state").asText().matches(expected));
     if (ending == Ending.ROLL_BACK) {
       JsonNode revision = send("GET", progress, null).json().path("publishedRevision");
@@ -247,12 +247,15 @@ class WholeCommitsIT {
   private void read() {
     for (URI node : cluster.uris()) {
       for (String app : APPS) {
-        String name = app + "@" + ThreadLocalRandom.current().nextInt(8);
-        for (String route :
+        List<String> routes =
             List.of(
                 API + "/effective/" + app + "?profile=prod",
                 "/spring/" + app + "/prod",
-                "/v1/kv/?recurse&stale")) {
+                "/v1/kv/?recurse&stale");
+        for (String route : routes) {
+          // A name keeps to one route, because its first request decides which evidence it owes.
+          String name =
+              app + "@" + routes.indexOf(route) + "-" + ThreadLocalRandom.current().nextInt(8);
           try {
             var response = client.get(node, route, "Muster-Client", name);
             if (response.status() == 200) {
