@@ -22,12 +22,18 @@ class ScheduledBackups {
   private final Scheduler scheduler = new Scheduler("muster-backups");
   private volatile @Nullable BackupSchedule running;
 
+  /** Used only on the scheduler's thread. */
+  private boolean hasJoined;
+
   void start(
       @Observes StartupEvent event,
       MusterConfig config,
       ReplicatedStore store,
       MeterRegistry registry) {
-    config.backup().dir().ifPresent(directory -> run(open(directory, config, store), registry));
+    config
+        .backup()
+        .dir()
+        .ifPresent(directory -> run(open(directory, config, store), store, registry));
   }
 
   void stop(@Observes ShutdownEvent event) {
@@ -58,7 +64,7 @@ class ScheduledBackups {
     }
   }
 
-  private void run(BackupSchedule schedule, MeterRegistry registry) {
+  private void run(BackupSchedule schedule, ReplicatedStore store, MeterRegistry registry) {
     running = schedule;
     Gauge.builder(
             "muster.backup.last.success.timestamp", () -> schedule.lastSuccess().getEpochSecond())
@@ -68,6 +74,14 @@ class ScheduledBackups {
     FunctionCounter.builder("muster.backup.failures", schedule, BackupSchedule::failures)
         .description("Scheduled backups that failed")
         .register(registry);
-    scheduler.repeat(Duration.ofSeconds(1), schedule::runIfDue);
+    scheduler.repeat(
+        Duration.ofSeconds(1),
+        () -> {
+          // A starting node may wait long for the others, and that is no failure of a backup.
+          hasJoined = hasJoined || store.status().leader() != null;
+          if (hasJoined) {
+            schedule.runIfDue();
+          }
+        });
   }
 }

@@ -199,15 +199,35 @@ class BackupIT {
     Await.until(
         TIMEOUT,
         () -> "a scheduled backup",
-        () -> metric("muster_backup_last_success_timestamp_seconds") > 0);
+        () -> metric(node, "muster_backup_last_success_timestamp_seconds") > 0);
     Backup saved =
         BackupFiles.read(directory.resolve("scheduled").toFile().listFiles()[0].toPath());
     assertEquals(
-        saved.createdAt().getEpochSecond(), metric("muster_backup_last_success_timestamp_seconds"));
-    assertEquals(0, metric("muster_backup_failures_total"));
+        saved.createdAt().getEpochSecond(),
+        metric(node, "muster_backup_last_success_timestamp_seconds"));
+    assertEquals(0, metric(node, "muster_backup_failures_total"));
   }
 
-  private static long metric(String name) throws IOException {
+  @Test
+  void aNodeThatWaitsForItsClusterReportsNoFailedBackup(@TempDir Path data) throws Exception {
+    try (var cluster =
+        new MusterCluster(2, data, Path.of("target", "cluster-logs", "BackupIT-waiting"))) {
+      MusterProcess first = cluster.nodes().get(0);
+      first.set("muster.backup.dir", data.resolve("scheduled").toString()).start().awaitStarted();
+      // These reads outlast the one with which a backup would have begun.
+      for (int i = 0; i < 2; i++) {
+        CLIENT.get(first.uri(), API + "/namespaces?consistency=linearizable").expect(503);
+      }
+      cluster.start();
+      Await.until(
+          TIMEOUT,
+          () -> "a scheduled backup",
+          () -> metric(first, "muster_backup_last_success_timestamp_seconds") > 0);
+      assertEquals(0, metric(first, "muster_backup_failures_total"));
+    }
+  }
+
+  private static long metric(MusterProcess node, String name) throws IOException {
     String line =
         CLIENT
             .get(node.uri(), "/q/metrics")
