@@ -90,7 +90,12 @@ public record Connection(
 
   public Connection {
     if (token.isPresent() && tokenFile.isPresent()) {
-      throw new IllegalArgumentException("Set only one of " + TOKEN + " and " + TOKEN_FILE);
+      throw new IllegalArgumentException(
+          "Set only one of "
+              + TOKEN
+              + " and "
+              + TOKEN_FILE
+              + ". The environment variable MUSTER_TOKEN, which the muster command also uses, sets the former.");
     }
     servers = List.copyOf(servers);
     labels = Map.copyOf(labels);

@@ -2,6 +2,7 @@ package dev.muster.quarkus.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.quarkus.Connection;
 import dev.muster.quarkus.DeclaredSettings;
@@ -46,6 +47,14 @@ class SettingsTest {
   @Test
   void usesTheDeclaredDefaults() {
     assertEquals(parse(Map.of(), MINIMAL), parse(DeclaredSettings.others(), MINIMAL));
+  }
+
+  @Test
+  void twoTokensAreRejectedWithTheLikelyCause() {
+    Map<String, String> both = Map.of("muster.token", "secret", "muster.token-file", "token");
+    String message =
+        assertThrows(IllegalArgumentException.class, () -> parse(MINIMAL, both)).getMessage();
+    assertTrue(message.contains("MUSTER_TOKEN"), message);
   }
 
   @Test

@@ -72,7 +72,8 @@ final class Clients {
     String token = settings.token();
     if (token != null && !token.isBlank()) {
       if (settings.tokenFile() != null) {
-        throw new IllegalArgumentException("Set only one of muster.token and muster.token-file");
+        throw new IllegalArgumentException(
+            "Set only one of muster.token and muster.token-file. The environment variable MUSTER_TOKEN, which the muster command also uses, sets the former.");
       }
       builder.token(token);
     } else if (settings.tokenFile() != null) {
