@@ -115,7 +115,8 @@ final class ChangesCommand implements Callable<Integer> {
             .map(
                 item ->
                     item.path("unified").asText("").isEmpty()
-                        ? item.path("name").asText() + ": no diff"
+                        ? item.path("name").asText()
+                            + ": no diff; the content is unchanged, secret, binary, very large or not retained"
                         : item.path("unified").asText().stripTrailing())
             .collect(Collectors.joining("\n", "\n", ""));
   }

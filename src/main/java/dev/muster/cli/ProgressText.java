@@ -35,6 +35,9 @@ final class ProgressText {
           "Continue with 'muster rollout resume %1$s', or discard the change with 'muster rollout abort %1$s'."
               .formatted(progress.at("/rollout/name").asText()));
     }
+    if (state.equals("halted")) {
+      lines.add("A corrected change can also take its place.");
+    }
     return String.join("\n", lines);
   }
 
