@@ -154,7 +154,8 @@ public class RolloutWriter {
   }
 
   /**
-   * Publishes the current canary to all clients. Fails if it is replaced concurrently.
+   * Publishes the current canary to all clients. Fails if it is replaced, paused or halted
+   * concurrently, but not if the rollout merely advances or starts to wait.
    *
    * @param publication empty fields default to the rollout's author and message
    * @param precondition applies to the rollout
@@ -166,32 +167,46 @@ public class RolloutWriter {
       Publication publication,
       Precondition precondition,
       BiPredicate<State, ChangeRollout> wasTried) {
-    Rollout current = Rollouts.find(store.local(), namespace, item);
-    Precondition effectivePrecondition =
-        current != null && precondition instanceof Precondition.None
-            ? new Precondition.Modified(current.node().stat().modifiedRevision())
-            : precondition;
-    return ConfigWrites.runOnWorker(
-        store,
-        ConfigWrites.ATTEMPTS_MAX,
-        state -> {
-          Preconditions.requireNamespace(state, namespace);
-          ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
-          if (rollout == null) {
-            throw Rollouts.notFound(item).toException();
-          }
-          rollout.itemNames().forEach(authorizer);
-          Preconditions.checkRollout(effectivePrecondition, item, rollout.first());
-          boolean tried = wasTried.test(state, rollout);
-          PlannedWrite write = planPromotion(state, rollout, item, publication, tried);
-          // The approved steps of such a rollout are over, and only an operator can end it.
-          if (!tried && rollout.plan().isPausedForLackOfClients()) {
-            return write.withReviewStatus(
-                ChangeRule.reviewStatus(state, namespace, rollout.plan()));
-          }
-          rejectEarlyPromotion(state, rollout);
-          return write;
-        });
+    return store
+        .linearizable()
+        .thenCompose(
+            initial ->
+                ConfigWrites.runOnWorker(
+                    store,
+                    ConfigWrites.ATTEMPTS_MAX,
+                    state -> {
+                      Preconditions.requireNamespace(state, namespace);
+                      ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
+                      if (rollout == null) {
+                        throw Rollouts.notFound(item).toException();
+                      }
+                      rollout.itemNames().forEach(authorizer);
+                      Preconditions.checkRollout(
+                          precondition instanceof Precondition.None
+                              ? sameCanary(ChangeRollout.find(initial, namespace, item), rollout)
+                              : precondition,
+                          item,
+                          rollout.first());
+                      boolean tried = wasTried.test(state, rollout);
+                      PlannedWrite write = planPromotion(state, rollout, item, publication, tried);
+                      // The approved steps of such a rollout are over, and only an operator can end
+                      // it.
+                      if (!tried && rollout.plan().isPausedForLackOfClients()) {
+                        return write.withReviewStatus(
+                            ChangeRule.reviewStatus(state, namespace, rollout.plan()));
+                      }
+                      rejectEarlyPromotion(state, rollout);
+                      return write;
+                    }));
+  }
+
+  /** Returns a precondition that fails if the content or the status has changed. */
+  private static Precondition sameCanary(@Nullable ChangeRollout before, ChangeRollout now) {
+    return before == null
+            || (before.first().revision() == now.first().revision()
+                && before.plan().status() == now.plan().status())
+        ? new Precondition.None()
+        : new Precondition.Modified(before.first().node().stat().modifiedRevision());
   }
 
   /** An approval covers a rollout's steps, so skipping them needs another review. */

@@ -20,6 +20,7 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
@@ -35,7 +36,9 @@ import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ForwardingStore;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
@@ -46,12 +49,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -143,18 +149,53 @@ class ConcurrentWritesTest {
     put(configs, "x", "1");
     startRollout("2");
     concurrentWrites.add(() -> startRollout("3"));
-    WriteResult rejected =
-        new RolloutWriter(interleaving)
-            .promote(
-                "n",
-                "x",
-                Publication.ANONYMOUS,
-                NO_PRECONDITION,
-                CanaryProgress.trialCheck(new RegisteredInstances()))
-            .join();
-    assertEquals(ErrorCode.REVISION_CONFLICT, errorCode(rejected));
+    assertEquals(ErrorCode.REVISION_CONFLICT, errorCode(promote(interleaving)));
     assertEquals(Bytes.utf8("1"), item("x").data());
-    new RolloutWriter(interleaving)
+
+    promote(interleaving);
+    assertEquals(Bytes.utf8("3"), item("x").data());
+    assertNull(Rollouts.find(store.local(), "n", "x"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RUNNING,2", "PAUSED,1", "HALTED,1"})
+  void promotionFailsOnlyIfAConcurrentUpdateStopsTheRollout(
+      RolloutStatus status, String published) {
+    put(configs, "x", "1");
+    startRollout("2");
+    concurrentWrites.add(
+        () ->
+            new RolloutWriter(store)
+                .updatePlan("n", "x", plan -> plan.withStatus(status, "A reason"), NO_PRECONDITION)
+                .join());
+    promote(interleaving);
+    assertEquals(published, item("x").data().utf8());
+  }
+
+  @Test
+  void aLaggingNodePromotesTheCurrentCanary() {
+    put(configs, "x", "1");
+    startRollout("2");
+    AtomicReference<State> applied = new AtomicReference<>(store.local());
+    startRollout("3");
+    promote(
+        new ForwardingStore(store) {
+          @Override
+          public State local() {
+            return applied.get();
+          }
+
+          @Override
+          public CompletableFuture<State> linearizable() {
+            applied.set(store.local());
+            return super.linearizable();
+          }
+        });
+    assertEquals("3", item("x").data().utf8());
+  }
+
+  private static WriteResult promote(ReplicatedStore node) {
+    return new RolloutWriter(node)
         .promote(
             "n",
             "x",
@@ -162,8 +203,6 @@ class ConcurrentWritesTest {
             NO_PRECONDITION,
             CanaryProgress.trialCheck(new RegisteredInstances()))
         .join();
-    assertEquals(Bytes.utf8("3"), item("x").data());
-    assertNull(Rollouts.find(store.local(), "n", "x"));
   }
 
   @AfterEach
