@@ -125,6 +125,7 @@ final class ApiClient {
     request.header("Authorization", bearer == null ? null : "Bearer " + bearer);
     String named = cluster;
     request.header("Muster-Cluster", named.isEmpty() ? null : named);
+    int attemptsMax = servers.size();
     for (int attempt = 1; ; attempt++) {
       int index = current;
       URI server = servers.get(index);
@@ -145,7 +146,16 @@ final class ApiClient {
         } else {
           return response;
         }
-      } catch (ConnectException | HttpConnectTimeoutException e) {
+      } catch (HttpConnectTimeoutException e) {
+        // The timeout includes the TLS handshake, and the first one is slow on a busy machine.
+        attemptsMax = 2 * servers.size();
+        repeatable = true;
+        failure =
+            new CliException(
+                "Cannot connect to "
+                    + server
+                    + " in time. Check --url or MUSTER_URL, and the server's load.");
+      } catch (ConnectException e) {
         repeatable = true;
         failure = new CliException("Cannot connect to " + server + ". Check --url or MUSTER_URL.");
       } catch (IOException e) {
@@ -164,7 +174,7 @@ final class ApiClient {
       if (failure.isTransient()) {
         current = (index + 1) % servers.size();
       }
-      if (!failure.isTransient() || !repeatable || attempt == servers.size()) {
+      if (!failure.isTransient() || !repeatable || attempt >= attemptsMax) {
         throw failure;
       }
     }
