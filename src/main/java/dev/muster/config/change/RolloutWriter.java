@@ -27,6 +27,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
+import dev.muster.store.replicated.write.RetryLoop;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -42,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 /** Starts, updates, promotes and aborts canary rollouts. Any of its items identifies a rollout. */
 @Singleton
 public class RolloutWriter {
+  /** Each process that starts may change the roster, and a deployment must not defeat an abort. */
+  private static final int ATTEMPTS_MAX = RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX;
+
   private final ReplicatedStore store;
   private final Planner planner;
   private final Consumer<String> authorizer;
@@ -102,7 +106,7 @@ public class RolloutWriter {
         new ChangeSet(namespace, List.of(change), publication).withAbortAuthorizer(authorizer);
     return ConfigWrites.runOnWorker(
         store,
-        ConfigWrites.ATTEMPTS_MAX,
+        ATTEMPTS_MAX,
         state -> {
           Rollout rollout = Rollouts.find(state, namespace, item);
           if (rollout != null && rollout.isWholeChange()) {
@@ -173,7 +177,7 @@ public class RolloutWriter {
             initial ->
                 ConfigWrites.runOnWorker(
                     store,
-                    ConfigWrites.ATTEMPTS_MAX,
+                    ATTEMPTS_MAX,
                     state -> {
                       Preconditions.requireNamespace(state, namespace);
                       ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
@@ -295,8 +299,9 @@ public class RolloutWriter {
       String item,
       Precondition precondition,
       BiFunction<State, ChangeRollout, PlannedWrite> planner) {
-    return ConfigWrites.run(
+    return ConfigWrites.runAsync(
         store,
+        ATTEMPTS_MAX,
         state -> {
           ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
           if (rollout == null) {
@@ -305,7 +310,7 @@ public class RolloutWriter {
           }
           rollout.itemNames().forEach(authorizer);
           Preconditions.checkRollout(precondition, item, rollout.first());
-          return planner.apply(state, rollout);
+          return CompletableFuture.completedFuture(planner.apply(state, rollout));
         });
   }
 }

@@ -19,10 +19,12 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.rollout.Roster;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
@@ -170,6 +172,32 @@ class ConcurrentWritesTest {
                 .join());
     promote(interleaving);
     assertEquals(published, item("x").data().utf8());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void manyStartingCanariesDefeatNeitherAPromotionNorAnAbort(boolean promotes) {
+    put(configs, "x", "1");
+    startRollout("2");
+    for (int i = 0; i < 50; i++) {
+      concurrentWrites.add(
+          () ->
+              store
+                  .submit(
+                      new Command.Transact(
+                          List.of(),
+                          ChangeRollout.find(store.local(), "n", "x").setRoster(Roster.EMPTY)))
+                  .join());
+    }
+    if (promotes) {
+      promote(interleaving);
+    } else {
+      new RolloutWriter(interleaving)
+          .abort("n", "x", Publication.ANONYMOUS, NO_PRECONDITION)
+          .join();
+    }
+    assertNull(Rollouts.find(store.local(), "n", "x"));
+    assertEquals(promotes ? "2" : "1", item("x").data().utf8());
   }
 
   @Test
