@@ -19,10 +19,7 @@ public final class ConfigLimits {
   /** Larger contents are parsed on a worker thread, because parsing can take milliseconds. */
   public static final int INLINE_PARSE_BYTES_MAX = 16 << 10;
 
-  /**
-   * The attempts for a schema or a conditional write. Each failed attempt means that a concurrent
-   * write succeeded.
-   */
+  /** The attempts for a schema. Each failed attempt means that a concurrent write succeeded. */
   public static final int EDIT_ATTEMPTS_MAX = 32;
 
   public static final int PROPERTY_KEY_CHARS_MAX = FormatLimits.SINGLE_KEY_CHARS_MAX;

@@ -29,6 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigWrites {
   public static final int ATTEMPTS_MAX = 8;
 
+  /**
+   * The attempts of a write of items or rollouts. Each process that starts may change the roster of
+   * a rollout, and a deployment must not defeat an abort or a rollback.
+   */
+  public static final int CHANGE_ATTEMPTS_MAX = RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX;
+
   private ConfigWrites() {}
 
   /** What a planner decided: how to submit its write, or else a rejection. */

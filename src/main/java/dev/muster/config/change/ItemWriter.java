@@ -1,6 +1,5 @@
 package dev.muster.config.change;
 
-import dev.muster.config.ConfigLimits;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
@@ -28,7 +27,6 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.Precondition;
-import dev.muster.store.replicated.write.RetryLoop;
 import dev.muster.store.replicated.write.WriteQueues;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -224,7 +222,7 @@ public class ItemWriter {
     ChangeSet deletion = changeSet(namespace, item, ItemEdits.DELETE, publication, precondition);
     return ConfigWrites.runAsync(
         store,
-        attemptsMax(precondition),
+        ConfigWrites.CHANGE_ATTEMPTS_MAX,
         state -> {
           Preconditions.requireItem(state, namespace, item);
           return planner.planOne(state, deletion);
@@ -262,17 +260,13 @@ public class ItemWriter {
     Supplier<CompletableFuture<WriteResult>> write =
         () ->
             ConfigWrites.runAsync(
-                store, attemptsMax(precondition), state -> planner.planOne(state, changeSet));
+                store,
+                ConfigWrites.CHANGE_ATTEMPTS_MAX,
+                state -> planner.planOne(state, changeSet));
     // Of concurrent edits of the content only one succeeds, so this node's edits take turns.
     return edit.dependsOnContent()
         ? edits.enqueue(Configs.path(namespace, item), write)
         : write.get();
-  }
-
-  private static int attemptsMax(Precondition precondition) {
-    return precondition instanceof Precondition.None
-        ? RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX
-        : ConfigLimits.EDIT_ATTEMPTS_MAX;
   }
 
   private ChangeSet changeSet(

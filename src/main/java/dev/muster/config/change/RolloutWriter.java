@@ -27,7 +27,6 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.write.Precondition;
-import dev.muster.store.replicated.write.RetryLoop;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -37,15 +36,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Starts, updates, promotes and aborts canary rollouts. Any of its items identifies a rollout. */
 @Singleton
 public class RolloutWriter {
-  /** Each process that starts may change the roster, and a deployment must not defeat an abort. */
-  private static final int ATTEMPTS_MAX = RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX;
-
   private final ReplicatedStore store;
   private final Planner planner;
   private final Consumer<String> authorizer;
@@ -106,7 +103,7 @@ public class RolloutWriter {
         new ChangeSet(namespace, List.of(change), publication).withAbortAuthorizer(authorizer);
     return ConfigWrites.runOnWorker(
         store,
-        ATTEMPTS_MAX,
+        ConfigWrites.CHANGE_ATTEMPTS_MAX,
         state -> {
           Rollout rollout = Rollouts.find(state, namespace, item);
           if (rollout != null && rollout.isWholeChange()) {
@@ -171,37 +168,42 @@ public class RolloutWriter {
       Publication publication,
       Precondition precondition,
       BiPredicate<State, ChangeRollout> wasTried) {
-    return store
-        .linearizable()
-        .thenCompose(
-            initial ->
-                ConfigWrites.runOnWorker(
-                    store,
-                    ATTEMPTS_MAX,
-                    state -> {
-                      Preconditions.requireNamespace(state, namespace);
-                      ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
-                      if (rollout == null) {
-                        throw Rollouts.notFound(item).toException();
-                      }
-                      rollout.itemNames().forEach(authorizer);
-                      Preconditions.checkRollout(
-                          precondition instanceof Precondition.None
-                              ? sameCanary(ChangeRollout.find(initial, namespace, item), rollout)
-                              : precondition,
-                          item,
-                          rollout.first());
-                      boolean tried = wasTried.test(state, rollout);
-                      PlannedWrite write = planPromotion(state, rollout, item, publication, tried);
-                      // The approved steps of such a rollout are over, and only an operator can end
-                      // it.
-                      if (!tried && rollout.plan().isPausedForLackOfClients()) {
-                        return write.withReviewStatus(
-                            ChangeRule.reviewStatus(state, namespace, rollout.plan()));
-                      }
-                      rejectEarlyPromotion(state, rollout);
-                      return write;
-                    }));
+    Function<State, CompletableFuture<WriteResult>> promotion =
+        initial ->
+            ConfigWrites.runOnWorker(
+                store,
+                ConfigWrites.CHANGE_ATTEMPTS_MAX,
+                state -> {
+                  Preconditions.requireNamespace(state, namespace);
+                  ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
+                  if (rollout == null) {
+                    throw Rollouts.notFound(item).toException();
+                  }
+                  rollout.itemNames().forEach(authorizer);
+                  Preconditions.checkRollout(
+                      precondition instanceof Precondition.None
+                          ? sameCanary(ChangeRollout.find(initial, namespace, item), rollout)
+                          : precondition,
+                      item,
+                      rollout.first());
+                  return planManualPromotion(
+                      state, rollout, item, publication, wasTried.test(state, rollout));
+                });
+    return precondition instanceof Precondition.None
+        ? store.linearizable().thenCompose(promotion)
+        : promotion.apply(store.local());
+  }
+
+  private PlannedWrite planManualPromotion(
+      State state, ChangeRollout rollout, String item, Publication publication, boolean wasTried) {
+    PlannedWrite write = planPromotion(state, rollout, item, publication, wasTried);
+    // The approved steps of such a rollout are over, and only an operator can end it.
+    if (!wasTried && rollout.plan().isPausedForLackOfClients()) {
+      return write.withReviewStatus(
+          ChangeRule.reviewStatus(state, rollout.namespace(), rollout.plan()));
+    }
+    rejectEarlyPromotion(state, rollout);
+    return write;
   }
 
   /** Returns a precondition that fails if the content or the status has changed. */
@@ -301,7 +303,7 @@ public class RolloutWriter {
       BiFunction<State, ChangeRollout, PlannedWrite> planner) {
     return ConfigWrites.runAsync(
         store,
-        ATTEMPTS_MAX,
+        ConfigWrites.CHANGE_ATTEMPTS_MAX,
         state -> {
           ChangeRollout rollout = ChangeRollout.find(state, namespace, item);
           if (rollout == null) {

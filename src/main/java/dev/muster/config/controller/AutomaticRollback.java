@@ -17,6 +17,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.State;
+import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import java.util.ArrayList;
@@ -68,11 +69,11 @@ public final class AutomaticRollback {
             halt.reason().split("(?<=\\.) ", 2)[0].replace("canary instance", "instance"));
     List<Change> audit = AuditOutbox.recordSuccess(auditEvent(trial, reason));
     return ConfigWrites.runOnWorker(
-            store,
-            ConfigWrites.ATTEMPTS_MAX,
+            new GuardedStore(store, fence),
+            ConfigWrites.CHANGE_ATTEMPTS_MAX,
             state ->
                 plan(state, trial, reason)
-                    .with(List.of(fence), audit)
+                    .with(List.of(), audit)
                     .withEvent(RolloutEvents.rolledBack(trial, reason)))
         .handle((result, failure) -> problem(result, failure))
         .thenCompose(

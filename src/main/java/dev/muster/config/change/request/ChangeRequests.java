@@ -326,7 +326,7 @@ public class ChangeRequests {
       BiFunction<State, ChangeRequest, PlannedWrite> planner) {
     return ConfigWrites.runOnWorker(
         store,
-        ConfigWrites.ATTEMPTS_MAX,
+        ConfigWrites.CHANGE_ATTEMPTS_MAX,
         state -> {
           Preconditions.requireNamespace(state, namespace);
           ChangeRequest request = ChangeRequest.find(state, namespace, number);

@@ -254,7 +254,7 @@ public final class Submission {
         result ->
             result != null
                 ? CompletableFuture.completedFuture(result)
-                : ConfigWrites.runOnWorker(store, ConfigWrites.ATTEMPTS_MAX, replan));
+                : ConfigWrites.runOnWorker(store, ConfigWrites.CHANGE_ATTEMPTS_MAX, replan));
   }
 
   private ChangeRule rule() {

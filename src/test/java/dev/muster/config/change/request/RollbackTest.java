@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Await;
+import dev.muster.config.InterleavingStore;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ChangeTimeline;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion;
+import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.PastStates;
 import dev.muster.config.change.Rollback;
 import dev.muster.config.change.RolloutWriter;
@@ -24,6 +26,7 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.Roster;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.selector.Selector;
@@ -34,6 +37,7 @@ import dev.muster.store.core.Feature;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +49,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Going back to a revision or a time, and the records that this needs. */
 class RollbackTest extends PipelineFixture {
@@ -246,5 +252,34 @@ class RollbackTest extends PipelineFixture {
             .entries()
             .get(0);
     assertTrue(aborted.record().canary().reason().contains("rollback"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void manyStartingCanariesDoNotDefeatARollback(boolean isOfOneItem) {
+    long before = publishFiles("till.yml", "a: 1");
+    long latest = publishFiles("till.yml", "a: 2");
+    var plan = RolloutPlan.of(RolloutSteps.parse("10:1h,100"), Selector.all(), 0);
+    new RolloutWriter(store)
+        .put(
+            "n", "till.yml", new Content("application/yaml", Bytes.utf8("a: 3")), plan, 0, ANN, ANY)
+        .join();
+    for (int i = 0; i < 50; i++) {
+      concurrentWrites.add(
+          () -> {
+            List<Change> seat =
+                ChangeRollout.find(store.local(), "n", "till.yml").setRoster(Roster.EMPTY);
+            store.submit(new Command.Transact(List.of(), seat)).join();
+          });
+    }
+    if (isOfOneItem) {
+      new ItemWriter(InterleavingStore.wrap(store, concurrentWrites))
+          .rollback("n", "till.yml", 1, ANN, new Precondition.Modified(latest))
+          .join();
+    } else {
+      to(before, null);
+    }
+    assertEquals(Map.of("till.yml", "a: 1"), contents());
+    assertEquals(List.of(), ChangeRollout.list(store.local(), "n"));
   }
 }
