@@ -83,7 +83,6 @@ class ProductionIT {
               .replace("/etc/muster/credentials", directory.resolve(name).toString())
               .replace("/var/lib/muster", node.data().toString()));
     }
-    // A failed first backup is retried after a minute.
     return node.command(
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
