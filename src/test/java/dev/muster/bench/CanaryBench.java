@@ -23,22 +23,27 @@ import java.util.stream.IntStream;
 
 /**
  * Measures server CPU per client during a canary, which should not depend on the fleet's size.
- * Every size serves the same total number of clients, after an unreported warm-up. Arguments: the
- * fleet sizes, by default 1,000, 2,500 and 10,000. See {@code docs/reference/performance.md}.
+ * Every size serves the same total number of clients, in one namespace per fleet, after an
+ * unreported warm-up. Arguments: the fleet sizes, by default 1,000, 2,500 and 10,000. See {@code
+ * docs/reference/performance.md}.
  */
 public final class CanaryBench {
-  private static final String NAMESPACE = "/api/v1/namespaces/bench";
+  private static final String ITEM = "item";
   private static final String CLIENT = "Muster-Client";
   private static final int CLIENTS_PER_SIZE = 10_000;
   private static final int WARM_UP_FLEET = 1_000;
   private static final int WARM_UP_RUNS = 3;
-  private static final Duration IDLE_FOR = Duration.ofMillis(600);
+
+  /** A server with a rollout is never idle, so each phase gets a fixed time for its last writes. */
+  private static final Duration SETTLE_FOR = Duration.ofSeconds(3);
+
+  private static final Duration OBSERVE_FOR = Duration.ofSeconds(10);
 
   private final MusterClient admin = new MusterClient(Duration.ofSeconds(60));
   private final MusterCluster cluster;
   private final Load load;
   private final URI node;
-  private int items;
+  private int namespaces;
 
   private CanaryBench(MusterCluster cluster, Load load) {
     this.cluster = cluster;
@@ -53,11 +58,12 @@ public final class CanaryBench {
         Load load = new Load()) {
       cluster.jvm(System.getProperty("bench.jvm", "-Xmx2g").split(" +")).start();
       var bench = new CanaryBench(cluster, load);
-      bench.admin.putJson(bench.node, NAMESPACE, Map.of()).expect(201);
+
       for (int i = 0; i < WARM_UP_RUNS; i++) {
         bench.measure(WARM_UP_FLEET);
       }
-      print("server CPU per client, in microseconds%nclients    renew  deliver   report    total");
+      print(
+          "server CPU per client, in microseconds%nclients    renew  deliver   report    total  per second");
       for (String size : arguments.length > 0 ? arguments : "1000 2500 10000".split(" ")) {
         print("%s", bench.measure(Integer.parseInt(size)));
       }
@@ -72,30 +78,32 @@ public final class CanaryBench {
     }
     all(fleets, fleet -> fleet.report(fleet.published)).join();
 
-    long start = cpuNanosOnceIdle();
+    long start = cpuNanosAfter(SETTLE_FOR);
     all(fleets, fleet -> fleet.poll(0, 304)).join();
-    long renewed = cpuNanosOnceIdle();
+    long renewed = cpuNanosAfter(SETTLE_FOR);
     CompletableFuture<Void> polls = all(fleets, fleet -> fleet.poll(60, 200));
-    cpuNanosOnceIdle();
+    cpuNanosAfter(SETTLE_FOR);
     for (Fleet fleet : fleets) {
       fleet.startCanary();
     }
     polls.join();
-    long delivered = cpuNanosOnceIdle();
+    long delivered = cpuNanosAfter(SETTLE_FOR);
     all(fleets, fleet -> fleet.report(fleet.canary)).join();
-    long reported = cpuNanosOnceIdle();
+    long reported = cpuNanosAfter(SETTLE_FOR);
+    long observed = cpuNanosAfter(OBSERVE_FOR);
 
     for (Fleet fleet : fleets) {
       fleet.verifyAndClose();
     }
     double divisor = 1e3 * fleets.size() * size;
-    return "%7d %8.0f %8.0f %8.0f %8.0f"
+    return "%7d %8.0f %8.0f %8.0f %8.0f %11.1f"
         .formatted(
             size,
             (renewed - start) / divisor,
             (delivered - renewed) / divisor,
             (reported - delivered) / divisor,
-            (reported - start) / divisor);
+            (reported - start) / divisor,
+            (observed - reported) / divisor / OBSERVE_FOR.toSeconds());
   }
 
   private static CompletableFuture<Void> all(
@@ -119,21 +127,23 @@ public final class CanaryBench {
         .toList();
   }
 
-  private long cpuNanosOnceIdle() throws InterruptedException {
-    return Jvm.cpuNanosOnceIdle(Measurement.handles(cluster), IDLE_FOR);
+  private long cpuNanosAfter(Duration pause) throws InterruptedException {
+    Thread.sleep(pause.toMillis());
+    return Jvm.cpuNanos(Measurement.handles(cluster));
   }
 
   /** Named clients that watch one item, with one connection each. */
   private final class Fleet {
-    private final String item = "item-" + items++;
-    private final String config = NAMESPACE + "/configs/" + item;
-    private final String rollout = NAMESPACE + "/rollouts/" + item;
+    private final String namespace = "/api/v1/namespaces/fleet-" + namespaces++;
+    private final String config = namespace + "/configs/" + ITEM;
+    private final String rollout = namespace + "/rollouts/" + ITEM;
     private final List<Connection> connections;
     private final List<String> names;
     private final long published;
     private long canary;
 
     Fleet(int size) throws Exception {
+      admin.putJson(node, namespace, Map.of()).expect(201);
       connections = load.connect(List.of(node), size);
       names = namesDueForRenewal(size);
       String etag = admin.put(node, config, "old", "Content-Type", "text/plain").expect(201).etag();
@@ -165,7 +175,7 @@ public final class CanaryBench {
     }
 
     CompletableFuture<Void> report(long revision) {
-      String path = NAMESPACE + "/reports/" + item + "?revision=" + revision;
+      String path = namespace + "/reports/" + ITEM + "?revision=" + revision;
       return send(200, client -> Connection.encode("PUT", node, path, "", CLIENT, client));
     }
 
@@ -174,6 +184,7 @@ public final class CanaryBench {
       if (applied != names.size()) {
         throw new IllegalStateException(applied + " of " + names.size() + " clients applied");
       }
+      admin.delete(node, rollout).expect(200);
       load.close(connections);
     }
 
