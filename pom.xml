@@ -20,8 +20,15 @@
     <!-- Builds the dashboard with the machine's Node.js and serves it; -Dquarkus.quinoa=false leaves it out. -->
     <quinoa.version>2.8.3</quinoa.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
-    <!-- The version that jgroups-raft was built and measured with; the Quarkus BOM does not manage it. -->
-    <jgroups.version>5.4.11.Final</jgroups.version>
+    <!-- The line that jgroups-raft was built with; the Quarkus BOM does not manage it. -->
+    <jgroups.version>5.4.13.Final</jgroups.version>
+    <!-- Newer patch releases of the parsers in the Quarkus BOM. Remove each once the BOM has caught up. -->
+    <netty.version>4.1.141.Final</netty.version>
+    <jackson.version>2.21.9</jackson.version>
+    <vertx.version>4.5.35</vertx.version>
+    <protobuf.version>4.33.6</protobuf.version>
+    <jose4j.version>0.9.7</jose4j.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <pcollections.version>5.0.0</pcollections.version>
     <!-- The formats of items; Jackson comes with the Quarkus BOM. -->
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -34,12 +41,12 @@
     <curator.version>5.9.0</curator.version>
     <!-- ZooKeeper's server needs Dropwizard Metrics and Snappy, but its POM does not bring them in. -->
     <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
-    <dnsjava.version>3.6.3</dnsjava.version>
+    <dnsjava.version>3.6.5</dnsjava.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <picocli.version>4.7.7</picocli.version>
     <bucket4j.version>8.21.0</bucket4j.version>
     <jgit.version>7.8.1.202611041320-r</jgit.version>
-    <sshd.version>2.19.0</sshd.version>
+    <sshd.version>2.20.1</sshd.version>
     <archunit.version>1.4.1</archunit.version>
     <!-- The BOM's version is missing from some repositories. -->
     <certmanager-model.version>7.5.2</certmanager-model.version>
@@ -58,6 +65,48 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bitbucket.b_c</groupId>
+        <artifactId>jose4j</artifactId>
+        <version>${jose4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <!-- The first BOM that names a library decides its version. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bc-jdk18on-bom</artifactId>
+        <version>${bouncycastle.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>

@@ -28,7 +28,6 @@
   </modules>
 
   <properties>
-    <quarkus.version>3.33.2</quarkus.version>
     <!-- People copy the examples, so no check is turned off. -->
     <lint.main>${lint.error-prone}</lint.main>
     <lint.test>${lint.error-prone}</lint.test>

@@ -76,14 +76,8 @@
     </plugins>
   </build>
 
-  <!-- Other versions of Quarkus for the application. The extension stays compiled against the parent's. -->
+  <!-- A newer Quarkus for the application. The extension stays compiled against the parent's. -->
   <profiles>
-    <profile>
-      <id>oldest-quarkus</id>
-      <properties>
-        <quarkus.version>3.33.2</quarkus.version>
-      </properties>
-    </profile>
     <profile>
       <id>newest-quarkus</id>
       <properties>
