@@ -22,10 +22,10 @@
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <!-- The line that jgroups-raft was built with; the Quarkus BOM does not manage it. -->
     <jgroups.version>5.4.13.Final</jgroups.version>
-    <!-- Newer patch releases of the parsers in the Quarkus BOM. Remove each once the BOM has caught up. -->
+    <!-- Newer patch releases of the parsers in the Quarkus BOM. Remove each once the BOM has caught up.
+         Vert.x is not among them, because Quarkus's native support fits only the BOM's version. -->
     <netty.version>4.1.141.Final</netty.version>
     <jackson.version>2.21.9</jackson.version>
-    <vertx.version>4.5.35</vertx.version>
     <protobuf.version>4.33.6</protobuf.version>
     <jose4j.version>0.9.7</jose4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -74,16 +74,6 @@
         <groupId>org.bitbucket.b_c</groupId>
         <artifactId>jose4j</artifactId>
         <version>${jose4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-core</artifactId>
-        <version>${vertx.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-web</artifactId>
-        <version>${vertx.version}</version>
       </dependency>
       <!-- The first BOM that names a library decides its version. -->
       <dependency>
