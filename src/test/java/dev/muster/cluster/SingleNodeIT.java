@@ -143,11 +143,20 @@ class SingleNodeIT {
 
   @Test
   void rejectsMalformedHttpWithProblem() throws IOException {
+    assertRejected("hello\r\n\r\n", "malformed-request");
+    String head = "POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n";
+    for (String coding : List.of("gzip", "xchunked", "identity")) {
+      assertRejected(head + "Transfer-Encoding: " + coding + "\r\n\r\n{}", "ambiguous-length");
+    }
+  }
+
+  private void assertRejected(String request, String code) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.httpPort())) {
       socket.setSoTimeout(20_000);
-      socket.getOutputStream().write("hello\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertTrue(response.contains("\"code\":\"malformed-request\""), response);
+      assertTrue(response.startsWith("HTTP/1.1 400"), response);
+      assertTrue(response.contains("\"code\":\"" + code + "\""), response);
     }
   }
 

@@ -12,7 +12,6 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.impl.ContextInternal;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -129,25 +128,6 @@ public final class Bodies {
   private static boolean isJson(String contentType) {
     String type = contentType.toLowerCase(Locale.ROOT).replace(" ", "").replace("\"", "");
     return type.equals("application/json") || type.equals("application/json;charset=utf-8");
-  }
-
-  /**
-   * Rejects a request with both length headers, or a transfer coding other than chunked. A proxy
-   * could disagree on where the body ends, which allows request smuggling.
-   */
-  static void checkUnambiguousLength(HttpServerRequest request) {
-    List<String> codings = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
-    if (codings.isEmpty()) {
-      return;
-    }
-    if (request.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
-      throw new MusterException(
-          ErrorCode.AMBIGUOUS_LENGTH, "Send Content-Length or Transfer-Encoding, not both.");
-    }
-    if (codings.size() > 1 || !codings.get(0).trim().equalsIgnoreCase("chunked")) {
-      throw new MusterException(
-          ErrorCode.AMBIGUOUS_LENGTH, "The only supported Transfer-Encoding is 'chunked'.");
-    }
   }
 
   /** Rejects a compressed body: stored as sent, it would not match its Content-Type. */

@@ -17,7 +17,6 @@ final class RequestChecks {
     if (code != null) {
       throw unreadable(code);
     }
-    Bodies.checkUnambiguousLength(request);
   }
 
   /** Fails if the target is not a path, such as {@code *} or the host and port of a CONNECT. */

@@ -68,16 +68,6 @@ class BodiesTest {
     given().get(Http.itemPath(namespace, "x")).then().statusCode(404);
   }
 
-  @Test
-  void rejectsAmbiguousLength() throws IOException {
-    String head = "POST /api/v1/sessions HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n";
-    for (String coding : new String[] {"gzip", "xchunked", "identity"}) {
-      String response = Http.sendRaw(head + "Transfer-Encoding: " + coding + "\r\n\r\n{}");
-      assertTrue(response.startsWith("HTTP/1.1 400"), response);
-      assertTrue(response.contains("\"code\":\"ambiguous-length\""), response);
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"garbage;;", "a", "application/json;q=x", "/", "a/b/c;q"})
   void rejectsMalformedAcceptWith400(String accept) throws IOException {
