@@ -27,7 +27,7 @@ final class SshSubstitutions {
     }
   }
 
-  /** Needs a newer Bouncy Castle than the one that Quarkus manages. */
+  /** The executable does not offer this key exchange. */
   @TargetClass(className = "org.apache.sshd.common.kex.MLKEM$Parameters")
   static final class MlKemParameters {
     @Substitute
