@@ -20,7 +20,7 @@ jobs:
     timeout-minutes: 45
     container:
       # .ci/tools.sh installs Debian's packages, and simulated pods need network namespaces.
-      image: node:20-bookworm
+      image: node:24-bookworm
       options: --privileged --init
     strategy:
       matrix:
@@ -42,16 +42,16 @@ jobs:
     env:
       LC_ALL: C.UTF-8
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           # Several stages build the last release from the history.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: /root/.m2
           key: maven-${{ matrix.name }}-${{ hashFiles('**/pom.xml') }}
@@ -64,7 +64,7 @@ jobs:
           git config --global --add safe.directory "$PWD"
           source .ci/tools.sh
           ${{ matrix.command }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: failure()
         with:
           name: logs-${{ matrix.name }}

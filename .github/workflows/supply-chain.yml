@@ -1,0 +1,57 @@
+# Also runs daily, because advisories and base images change without a commit.
+name: Supply chain
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: 17 4 * * *
+
+permissions:
+  contents: read
+
+jobs:
+  dependencies:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: scan
+          create-args: osv-scanner=2
+          init-shell: none
+      - name: Write the SBOMs
+        run: ./mvnw -B -ntp -Dmaven.test.skip -Dassembly.skipAssembly package
+      - name: Scan for known vulnerabilities
+        run: micromamba run -n scan osv-scanner scan source -L target/muster.cdx.json -L dashboard/dashboard.cdx.json
+
+  image:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        kind: [jvm, native]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Build the image
+        run: docker build -f Dockerfile.${{ matrix.kind }} -t muster .
+      - name: Check that it becomes ready
+        run: |
+          docker run -d --name muster -p 127.0.0.1:8080:8080 -e QUARKUS_HTTP_HOST=0.0.0.0 -e MUSTER_INSECURE_PLAIN_HTTP=true muster
+          trap 'docker logs muster' EXIT
+          curl --fail --retry 60 --retry-delay 1 --retry-all-errors http://127.0.0.1:8080/q/health/ready
