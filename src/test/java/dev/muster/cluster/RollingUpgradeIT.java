@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("upgrade")
 class RollingUpgradeIT {
   /** Features are numbered from 1, so the release's newest feature gives their count. */
-  private static final int RELEASED_FEATURES = Feature.REGIONS.number();
+  private static final int RELEASED_FEATURES = Feature.STANDBY.number();
 
   private static final int ALL_FEATURES = Feature.values().length;
   private static final int WRITES = 100;
