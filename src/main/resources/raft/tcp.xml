@@ -21,7 +21,7 @@
   <pbcast.GMS print_local_addr="false" join_timeout="500" max_join_attempts="20"/>
   <UFC max_credits="32M" min_threshold="0.4"/>
   <MFC max_credits="64M" min_threshold="0.4"/>
-  <FRAG2 frag_size="60K"/>
+  <raft.GuardedFrag frag_size="60K"/>
   <!-- Without raft_id, the library looks up the local host name, which may not resolve. -->
   <raft.GuardedRaft raft_id="${muster.raft.id}"/>
 </config>

@@ -149,7 +149,8 @@ public final class MusterProcess implements AutoCloseable {
     return this;
   }
 
-  private List<String> command() {
+  /** Returns the command for the current properties and JVM options. */
+  List<String> command() {
     List<String> command = new ArrayList<>();
     if (executable != null) {
       command.add(Path.of(executable).toAbsolutePath().toString());

@@ -23,7 +23,7 @@ final class PodNetwork implements AutoCloseable {
   private static final int FIRST_POD = 10;
   private static final int LAST_POD = 254;
   private static final List<String> TOOLS =
-      List.of("unshare", "nsenter", "setpriv", "chroot", "ip", "iptables", "dnsmasq");
+      List.of("unshare", "nsenter", "setpriv", "chroot", "ip", "tc", "iptables", "dnsmasq");
 
   private final long jvmPid = ProcessHandle.current().pid();
   // Derived from the pid, so that concurrent JVMs use different subnets.
@@ -158,6 +158,14 @@ final class PodNetwork implements AutoCloseable {
     if (direction != Partition.INBOUND) {
       filter(pod, "-A", "OUTPUT", "-o", "eth0", "!", "-d", subnet + 1, "-j", "DROP");
     }
+  }
+
+  /** Limits the traffic from this machine into the network, to a rate such as {@code 5mbit}. */
+  void limitRate(String rate) {
+    run(
+        List.of(
+            "tc", "qdisc", "replace", "dev", name(), "root", "tbf", "rate", rate, "burst", "32k",
+            "latency", "200ms"));
   }
 
   void heal(MusterProcess pod) {

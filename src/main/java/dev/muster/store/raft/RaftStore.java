@@ -199,6 +199,7 @@ public final class RaftStore implements ReplicatedStore, AutoCloseable {
     peers.register(ChannelPeers.CAPABILITIES, this::onAnnouncement);
     peers.register(ChannelPeers.CLOCK, this::onClockReport);
     hashExchange.listen();
+    peers.admitOnly(raftChannel.raft()::admits);
     peers.setChannel(raftChannel.channel());
     raftChannel.connect();
     peers.restrictTo(name -> configuration().contains(name));

@@ -10,6 +10,7 @@ import dev.muster.store.raft.divergence.DivergenceDetector;
 import dev.muster.store.raft.proposals.Proposals;
 import dev.muster.store.raft.spi.Halt;
 import dev.muster.store.raft.spi.IndexedStateMachine;
+import dev.muster.store.replicated.ClusterIdentity;
 import dev.muster.store.replicated.LiveState;
 import java.io.DataInput;
 import java.io.IOException;
@@ -58,6 +59,11 @@ final class StoreStateMachine implements IndexedStateMachine {
     divergence.onApplied(index, result.state().chain());
     proposals.onApplied(entry, result);
     return null;
+  }
+
+  @Override
+  public String clusterIdentity() {
+    return ClusterIdentity.of(live.local());
   }
 
   @Override

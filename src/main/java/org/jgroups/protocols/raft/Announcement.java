@@ -13,12 +13,17 @@ import org.jspecify.annotations.Nullable;
  * current leader as a member.
  *
  * @param generations see {@link Generations}; null from a version without them
+ * @param identity see {@link IdentityCheck}; null from a version that announces none
  */
 @NullMarked
 record Announcement(
-    Configuration committed, Configuration latest, @Nullable Map<String, Long> generations) {
+    Configuration committed,
+    Configuration latest,
+    @Nullable Map<String, Long> generations,
+    @Nullable Identity identity) {
   /** Stands in for the announcement of a version that sends none. */
-  static final Announcement NONE = new Announcement(Configuration.NONE, Configuration.NONE, null);
+  static final Announcement NONE =
+      new Announcement(Configuration.NONE, Configuration.NONE, null, null);
 
   /** Returns a member's generation, or the maximum if the sender's version has no generations. */
   long generationOf(String member) {
@@ -27,8 +32,13 @@ record Announcement(
 
   byte[] encode() {
     String text = committed.encode() + "\n" + latest.encode();
-    return (generations == null ? text : text + "\n" + Generations.encode(generations))
-        .getBytes(StandardCharsets.UTF_8);
+    if (generations != null) {
+      text +=
+          "\n"
+              + Generations.encode(generations)
+              + (identity == null ? "" : "\n" + identity.encode());
+    }
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   /** Returns null unless the message is a signal with a readable announcement. */
@@ -52,7 +62,8 @@ record Announcement(
           : new Announcement(
               Configuration.decode(lines[0]),
               Configuration.decode(lines[1]),
-              lines.length == 2 ? null : Generations.decode(lines[2]));
+              lines.length == 2 ? null : Generations.decode(lines[2]),
+              lines.length <= 3 ? null : Identity.decode(lines[3]));
     } catch (IllegalArgumentException e) {
       return null; // The sender is then treated like one that runs an unsupported version.
     }

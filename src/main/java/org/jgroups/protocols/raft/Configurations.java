@@ -112,6 +112,7 @@ final class Configurations {
     if (raft.recovery.isRecovered() && !committed.equals(stored)) {
       store.accept(committed);
       stored = committed;
+      raft.recordProgress();
     }
   }
 

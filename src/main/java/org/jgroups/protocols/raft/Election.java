@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * starts with a pre-vote (Raft dissertation, section 9.6), which members with a live leader ignore,
  * so that a returning member cannot depose that leader.
  *
+ * <p>A round follows the voters' progress. A reachable voter that has not reported the new term is
+ * still storing its vote, so the coordinator waits for it. One that has reported the term without
+ * sending a vote has refused.
+ *
  * <p>This replaces the library's {@code ELECTION}, which runs on several threads and:
  *
  * <ul>
@@ -35,8 +39,10 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Election {
-  /** How long a pre-vote or vote round waits for responses. */
+  /** How long a round waits for responses, not counting the time that voters need to store them. */
   static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+  private static final long ROUND_NANOS_MAX = TimeUnit.SECONDS.toNanos(6);
 
   /**
    * How long a member without a leader waits for an existing one, after it starts or regains a
@@ -56,8 +62,11 @@ final class Election {
   /** The delay between the attempts of successive coordinators. */
   private static final long RANK_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Pre-vote requests are repeated, because a voter may notice the leader's failure later. */
-  private static final long PRE_VOTE_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  /**
+   * Requests are repeated, because they can be lost, and a voter may notice the leader's failure
+   * later.
+   */
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final int BACKOFF_MILLIS_MAX = 200;
 
@@ -68,9 +77,15 @@ final class Election {
   private boolean hadLeader;
   private boolean preVoting;
   private long preVoteDeadlineNanos;
-  private long preVoteRetryNanos;
+  private long retryNanos;
   private long roundTerm;
+  private long voteWriteMillis;
+  private long roundStartNanos;
   private long roundDeadlineNanos;
+
+  /** When this member last sent a vote to another coordinator, or null if that round has ended. */
+  private @Nullable Long votedNanos;
+
   private long notBeforeNanos;
   private long lastLogNanos;
   private List<String> abstainers = List.of();
@@ -155,7 +170,7 @@ final class Election {
   void advance(long now) {
     List<Address> live = liveVoters();
     Address leader = raft.leader();
-    if (leader != null && isLost(leader, now)) {
+    if (leader != null && isLost(leader)) {
       raft.setLeader(null);
       leader = null;
     }
@@ -177,21 +192,22 @@ final class Election {
       runPreVote(live, now);
     } else if (now - notBeforeNanos - rank * RANK_DELAY_NANOS >= 0) {
       preVoting = true;
+      preVotes.clear();
       preVoteDeadlineNanos = now + ROUND_NANOS;
-      preVoteRetryNanos = now;
+      retryNanos = now;
       runPreVote(live, now);
     }
   }
 
-  private boolean isLost(Address leader, long now) {
+  private boolean isLost(Address leader) {
     if (raft.isLeader()) {
-      if (liveVoters().size() >= raft.majority()) {
+      if (raft.liveMembers.hasRespondingQuorum()) {
         return false;
       }
       raft.getLog().warn("%s: stepping down because a majority is not responding", raft.raftId());
       return true;
     }
-    boolean silent = now - raft.lastLeaderMessageNanos > TIMEOUT_NANOS;
+    boolean silent = raft.hasPassed(raft.lastLeaderMessageNanos + TIMEOUT_NANOS);
     if (silent) {
       raft.getLog().warn("%s: leader %s is not responding", raft.raftId(), leader);
     }
@@ -222,25 +238,22 @@ final class Election {
   /** Sends and counts pre-votes, which change no member's term or vote. */
   private void runPreVote(List<Address> live, long now) {
     if (now - preVoteDeadlineNanos >= 0) {
-      abandonRound();
+      preVoting = false; // Responses over a slow link still count until the next attempt.
       backOff(now, backoffMillis());
       return;
     }
     preVotes.put(raft.getAddress(), ownVote(RaftSignal.SignalType.PRE_VOTE));
-    if (now - preVoteRetryNanos >= 0) {
-      preVoteRetryNanos = now + PRE_VOTE_RETRY_NANOS;
-      for (Address member : live) {
-        if (!preVotes.containsKey(member)) {
-          raft.send(
-              member,
-              null,
-              new RaftSignal(RaftSignal.SignalType.PRE_VOTE_REQUEST, raft.currentTerm()));
-        }
-      }
-    }
+    request(
+        RaftSignal.SignalType.PRE_VOTE_REQUEST,
+        live.stream().filter(voter -> !preVotes.containsKey(voter)),
+        now);
+    countPreVotes(live);
+  }
+
+  private void countPreVotes(List<Address> live) {
     preVotes.keySet().retainAll(live);
     if (winner(preVotes, live) != null) {
-      startRound(Set.copyOf(preVotes.keySet()), null, now);
+      startRound(Set.copyOf(preVotes.keySet()), null);
     }
   }
 
@@ -251,57 +264,90 @@ final class Election {
   /**
    * Steps down and holds an election without a pre-vote, in favor of a voter with the whole log.
    */
-  void transferTo(String successor, long now) {
+  void transferTo(String successor) {
     Address address = Objects.requireNonNull(raft.liveMembers.reachable().get(successor));
-    startRound(Set.of(address), address, now);
+    startRound(Set.of(address), address);
   }
 
-  /** Grants a pre-vote, unless this member has recently heard from a leader. */
+  /**
+   * Grants a pre-vote, unless this member has recently heard from a leader or takes part in a
+   * round.
+   */
   void onPreVoteRequest(Address from) {
     boolean hasLiveLeader =
         raft.isLeader()
             || (raft.leader() != null
-                && raft.nanoTime() - raft.lastLeaderMessageNanos < LEADER_STICKINESS_NANOS);
-    if (!hasLiveLeader && !isExcludedFromElections()) {
+                && !raft.hasPassed(raft.lastLeaderMessageNanos + LEADER_STICKINESS_NANOS));
+    boolean isInRound =
+        roundTerm != 0 || (votedNanos != null && !raft.hasPassed(votedNanos + ROUND_NANOS));
+    if (!hasLiveLeader && !isInRound && !isExcludedFromElections()) {
       raft.send(from, null, ownVote(RaftSignal.SignalType.PRE_VOTE));
     }
   }
 
   void onPreVote(Address from, RaftSignal preVote) {
-    if (preVoting && raft.liveMembers.live().contains(from)) {
+    if (!preVotes.isEmpty() && raft.leader() == null) {
       preVotes.put(from, preVote);
-      runPreVote(liveVoters(), raft.nanoTime());
+      countPreVotes(liveVoters());
     }
   }
 
-  private void startRound(Set<Address> voters, @Nullable Address successor, long now) {
-    List<Address> live = liveVoters();
+  private void startRound(Set<Address> voters, @Nullable Address successor) {
+    long term =
+        1
+            + preVotes.values().stream()
+                .mapToLong(RaftSignal::currTerm)
+                .reduce(raft.currentTerm(), Math::max);
     abandonRound();
+    voteInNewTerm(term, raft.getAddress());
+    long now = raft.nanoTime(); // The round starts after the write, however long that took.
     preferred = successor;
     expectedVoters = voters;
-    long term = raft.currentTerm() + 1;
-    raft.adoptTerm(term);
-    raft.votedFor(raft.getAddress());
     roundTerm = term;
+    roundStartNanos = now;
     roundDeadlineNanos = now + ROUND_NANOS;
+    retryNanos = now;
     votes.put(raft.getAddress(), ownVote(RaftSignal.SignalType.VOTE));
-    for (Address member : live) {
-      if (!member.equals(raft.getAddress())) {
-        raft.send(member, null, new RaftSignal(RaftSignal.SignalType.VOTE_REQUEST, term));
-      }
+    decide(liveVoters(), now);
+  }
+
+  /** Adopts a newer term, and stores a vote for its coordinator in the same write. */
+  void voteInNewTerm(long term, Address coordinator) {
+    if (isExcludedFromElections()) {
+      raft.adoptTerm(term);
+      return;
     }
-    decide(live, now);
+    long start = raft.nanoTime();
+    raft.durableLog().vote(term, coordinator);
+    voteWriteMillis = TimeUnit.NANOSECONDS.toMillis(raft.nanoTime() - start);
+    raft.adoptTerm(term);
+    raft.votedFor(coordinator);
+  }
+
+  /** Sends a request to these voters, unless the last one was sent a moment ago. */
+  private void request(RaftSignal.SignalType type, Stream<Address> voters, long now) {
+    if (now - retryNanos >= 0) {
+      retryNanos = now + RETRY_NANOS;
+      voters
+          .filter(voter -> !voter.equals(raft.getAddress()))
+          .forEach(voter -> raft.send(voter, null, new RaftSignal(type, raft.currentTerm())));
+    }
   }
 
   private RaftSignal ownVote(RaftSignal.SignalType kind) {
+    // A member that reaches no majority would win with the best log, step down, and win again.
+    long voters =
+        raft.liveMembers.hasRespondingQuorum()
+            ? raft.configurations.votersHash()
+            : VoteTally.NO_CANDIDATE;
     return new RaftSignal(kind, raft.currentTerm())
         .entry(raft.last_appended, raft.durableLog().termAt(raft.last_appended))
-        .part(raft.configurations.votersHash(), raft.durableLog().isWritable() ? 1 : 0)
+        .part(voters, raft.durableLog().isWritable() ? 1 : 0)
         .flag(raft.recovery.isAbstaining());
   }
 
   /** Handles a vote request of the current term, which the caller has adopted if it was newer. */
-  void onVoteRequest(Address from, RaftSignal request) {
+  void onVoteRequest(Address from) {
     if (isExcludedFromElections()) {
       return;
     }
@@ -313,6 +359,8 @@ final class Election {
       raft.votedFor(from);
     }
     raft.announce(from, ownVote(RaftSignal.SignalType.VOTE));
+    abandonRound();
+    votedNanos = raft.nanoTime();
     backOff(raft.nanoTime(), TimeUnit.NANOSECONDS.toMillis(ROUND_NANOS)); // Let this round finish.
   }
 
@@ -330,13 +378,17 @@ final class Election {
       return;
     }
     votes.keySet().retainAll(live);
-    boolean timedOut = now - roundDeadlineNanos >= 0;
+    // Those that have voted are asked again too, which keeps them from starting a round of their
+    // own.
+    request(RaftSignal.SignalType.VOTE_REQUEST, live.stream(), now);
+    Address elected = isTooLate(now) ? null : winner(votes, live);
+    if (isNeededVoterStoring(live, elected != null) && now - roundStartNanos < ROUND_NANOS_MAX) {
+      roundDeadlineNanos = now + ROUND_NANOS;
+    }
+    boolean timedOut = raft.hasPassed(roundDeadlineNanos);
     if (!votes.keySet().containsAll(expectedVoters) && !timedOut) {
       return;
     }
-    // Versions without generations can rule out a vote from a lost disk only by its age.
-    boolean tooLate = now - roundDeadlineNanos >= ROUND_NANOS;
-    Address elected = tooLate ? null : winner(votes, live);
     long term = roundTerm;
     if (elected == null) {
       if (timedOut) {
@@ -353,6 +405,20 @@ final class Election {
       }
     }
     raft.setLeader(elected);
+  }
+
+  /** With enough votes for a winner, only the target of a transfer is still needed. */
+  private boolean isNeededVoterStoring(List<Address> live, boolean hasWinner) {
+    return live.stream()
+        .filter(voter -> !votes.containsKey(voter) && (!hasWinner || voter.equals(preferred)))
+        .anyMatch(voter -> !raft.liveMembers.hasReached(voter, roundTerm));
+  }
+
+  /** Versions without {@link Generations} can rule out a vote from a lost disk only by its age. */
+  private boolean isTooLate(long now) {
+    return now - roundStartNanos >= 2 * ROUND_NANOS
+        && raft.members().stream()
+            .anyMatch(voter -> raft.liveMembers.generationOf(voter) == Long.MAX_VALUE);
   }
 
   /** Returns the elected member, or null if there are too few valid votes. */
@@ -390,12 +456,20 @@ final class Election {
     }
   }
 
-  /** Returns a backoff that differs between members, so that coordinators do not keep colliding. */
+  /**
+   * Returns a backoff that differs between members, so that coordinators do not keep colliding.
+   * They collide if one starts while the other is storing its vote, so the range grows with that
+   * time.
+   */
   private long backoffMillis() {
-    return new Random(Objects.hash(raft.raftId(), raft.currentTerm())).nextInt(BACKOFF_MILLIS_MAX);
+    return new SplittableRandom(Objects.hash(raft.raftId(), raft.currentTerm()))
+        .nextLong(
+            BACKOFF_MILLIS_MAX
+                + Math.min(2 * voteWriteMillis, TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NANOS)));
   }
 
   void abandonRound() {
+    votedNanos = null;
     preferred = null;
     preVoting = false;
     preVotes.clear();

@@ -43,6 +43,7 @@ final class EntryPipeline {
         raft.machine().apply(entry.command(), entry.offset(), entry.length(), false);
       }
       raft.commit_index++;
+      raft.identity.onStateChanged();
       raft.recordProgress();
     }
     raft.configurations.onCommitted(raft.commit_index);

@@ -34,9 +34,6 @@ final class FollowerProgress {
   Mode mode = Mode.REPLICATE;
   long sentNanos;
 
-  /** When the match index last advanced, or the window was last empty. */
-  long progressNanos;
-
   @Nullable SnapshotSender snapshot;
   private final ArrayDeque<InFlight> window = new ArrayDeque<>();
   private long windowBytes;
@@ -57,7 +54,6 @@ final class FollowerProgress {
     this.raftId = raftId;
     this.nextIndex = nextIndex;
 
-    this.progressNanos = nowNanos;
     this.sentNanos = nowNanos;
   }
 
@@ -65,25 +61,15 @@ final class FollowerProgress {
     return mode == Mode.REPLICATE && windowBytes < WINDOW_BYTES && window.size() < WINDOW_MESSAGES;
   }
 
-  boolean hasInFlight() {
-    return !window.isEmpty();
-  }
-
-  void onSent(long lastIndex, long bytes, long nowNanos) {
-    if (window.isEmpty()) {
-      progressNanos = nowNanos;
-    }
+  void onSent(long lastIndex, long bytes) {
     window.add(new InFlight(lastIndex, bytes));
     windowBytes += bytes;
     nextIndex = lastIndex + 1;
   }
 
   /** Records that the follower has stored the log up to the index. */
-  void onMatched(long index, long nowNanos) {
-    if (index > matchIndex) {
-      matchIndex = index;
-      progressNanos = nowNanos;
-    }
+  void onMatched(long index) {
+    matchIndex = Math.max(matchIndex, index);
     nextIndex = Math.max(nextIndex, matchIndex + 1);
     for (InFlight first = window.peek(); first != null && first.lastIndex <= matchIndex; ) {
       windowBytes -= first.bytes;

@@ -108,6 +108,7 @@ final class Generations {
       }
     }
     newest = next;
+    raft.recordProgress();
   }
 
   /** Returns the permanent text form, such as {@code a=4294967301 c=8589934599}. */

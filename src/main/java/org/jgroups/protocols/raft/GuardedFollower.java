@@ -74,6 +74,10 @@ final class GuardedFollower extends RaftImpl {
     if (prevIndex < commit && contradicts(log.termAt(prevIndex), prevTerm)) {
       throw diverged(prevIndex, log.termAt(prevIndex), prevTerm, leader);
     }
+    if (!received.isEmpty()) {
+      // Apply earlier commits first, so that reads do not wait for this fsync.
+      guarded.entries.commitTo(Math.min(leaderCommit, matchIndex));
+    }
     append(prevIndex, received, leader);
     // Committed entries match, because every leader has them (Leader Completeness).
     matchIndex = Math.max(matchIndex, Math.max(last, commit));

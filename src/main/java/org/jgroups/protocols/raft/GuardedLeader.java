@@ -28,10 +28,7 @@ final class GuardedLeader extends RaftImpl {
   static final int CHUNK_BYTES = 2 << 20;
 
   static final int CHUNK_ENTRIES = 16 << 10;
-  private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
-  /** A follower that acknowledges nothing for this long is probed again. */
-  private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(1);
+  static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final GuardedRaft guarded;
   private final long term;
@@ -115,7 +112,7 @@ final class GuardedLeader extends RaftImpl {
   void appendConfiguration(LogEntry entry) {
     guarded.entries.append(List.of(entry));
     onMembersChanged();
-    followers.values().forEach(follower -> replicate(follower, guarded.nanoTime()));
+    followers.values().forEach(this::replicate);
   }
 
   /** Returns the reachable members that have stored the log up to the index, including this one. */
@@ -170,16 +167,22 @@ final class GuardedLeader extends RaftImpl {
         onDivergedFollower(follower, index, now);
         return;
       }
-      follower.onMatched(index, now);
+      follower.onMatched(index);
       if (follower.mode == Mode.PROBE
           || (follower.mode == Mode.SNAPSHOT && canReplicateFrom(follower.nextIndex))) {
         follower.endSnapshot();
         follower.mode = Mode.REPLICATE;
       }
+      if (follower.snapshot != null) {
+        follower.snapshot.onHeartbeatResponse(now);
+      }
       advanceCommit();
-      replicate(follower, now);
+      replicate(follower);
     } else if (follower.mode != Mode.SNAPSHOT) {
-      long next = result.result == AppendResult.Result.FAIL_ENTRY_NOT_FOUND ? index + 1 : index;
+      long next =
+          result.result == AppendResult.Result.FAIL_ENTRY_NOT_FOUND
+              ? index + 1
+              : Math.max(index, follower.matchIndex + 1);
       if (next > follower.matchIndex
           && next < follower.nextIndex) { // Otherwise the response is stale.
         follower.probe(next);
@@ -207,10 +210,10 @@ final class GuardedLeader extends RaftImpl {
   }
 
   /** Sends chunks of missing entries until the follower's window is full (fault 7). */
-  private void replicate(FollowerProgress follower, long now) {
+  private void replicate(FollowerProgress follower) {
     while (follower.canSend() && follower.nextIndex <= guarded.last_appended) {
       if (!canReplicateFrom(follower.nextIndex)) {
-        sendSnapshot(follower, now);
+        sendSnapshot(follower);
         return;
       }
       LogEntries chunk = new LogEntries();
@@ -240,7 +243,7 @@ final class GuardedLeader extends RaftImpl {
   private void send(FollowerProgress follower, long prev, LogEntries entries, long bytes) {
     long now = guarded.nanoTime();
     sendAppend(follower, prev, entries, now);
-    follower.onSent(prev + entries.size(), bytes, now);
+    follower.onSent(prev + entries.size(), bytes);
   }
 
   private void sendAppend(
@@ -262,7 +265,7 @@ final class GuardedLeader extends RaftImpl {
     } else if (follower.mode == Mode.SNAPSHOT) {
       sendAppend(follower, 0, null, now);
     } else if (guarded.durableLog().termAt(follower.nextIndex - 1) == DurableLog.UNKNOWN_TERM) {
-      sendSnapshot(follower, now);
+      sendSnapshot(follower);
     } else {
       sendAppend(follower, follower.nextIndex - 1, null, now);
     }
@@ -286,37 +289,42 @@ final class GuardedLeader extends RaftImpl {
     }
   }
 
-  /** Retries and sends heartbeats on a timer, so that a lost response stalls nothing (fault 7). */
+  /** Tells the followers that this member still leads, without using the log. */
+  void keepAlive(long now) {
+    for (FollowerProgress follower : followers.values()) {
+      if (now - follower.sentNanos > HEARTBEAT_NANOS) {
+        guarded.send(
+            follower.address,
+            null,
+            new AppendEntriesRequest(guarded.getAddress(), term, 0, 0, term, commitIndex));
+      }
+    }
+  }
+
+  /**
+   * Sends heartbeats, whose responses reveal lost entries and replace lost acknowledgments (fault
+   * 7). No timeout resends entries, because that would only add to the queue of a slow disk or
+   * link.
+   */
   void tick(long now) {
     for (FollowerProgress follower : followers.values()) {
-      SnapshotSender sender = follower.snapshot;
-      if (follower.mode == Mode.REPLICATE
-          && follower.hasInFlight()
-          && now - follower.progressNanos > STALLED_NANOS) {
-        follower.probe(follower.matchIndex + 1);
+      if (follower.mode == Mode.SNAPSHOT && follower.snapshot == null) {
+        sendSnapshot(follower);
       }
-      if (follower.mode == Mode.SNAPSHOT) {
-        if (sender == null) {
-          sendSnapshot(follower, now);
-        } else {
-          sender.tick(now);
-        }
-      } else {
-        replicate(follower, now);
-      }
+      replicate(follower);
       if (now - follower.sentNanos > HEARTBEAT_NANOS) {
         heartbeat(follower, now);
       }
     }
   }
 
-  private void sendSnapshot(FollowerProgress follower, long now) {
+  private void sendSnapshot(FollowerProgress follower) {
     follower.endSnapshot();
     follower.mode = Mode.SNAPSHOT;
     Optional<SnapshotFile> newest = guarded.durableLog().snapshot();
     if (newest.isPresent() && canReplicateFrom(newest.get().index() + 1)) {
       follower.snapshot = new SnapshotSender(guarded, follower, newest.get(), term);
-      follower.snapshot.tick(now);
+      follower.snapshot.sendChunk();
     } else {
       var unused = guarded.snapshots().start(); // A later tick sends it.
     }
@@ -329,13 +337,15 @@ final class GuardedLeader extends RaftImpl {
     }
   }
 
-  /** Returns the highest index that may be compacted while snapshots are being sent. */
-  long compactionLimit() {
-    return followers.values().stream()
-        .filter(follower -> follower.snapshot != null)
-        .mapToLong(follower -> follower.snapshot.index())
-        .min()
-        .orElse(Long.MAX_VALUE);
+  /** Returns the indexes of the snapshots whose transfers are making progress. */
+  Set<Long> snapshotsInUse() {
+    Set<Long> indexes = new HashSet<>();
+    for (FollowerProgress follower : followers.values()) {
+      if (follower.snapshot != null && !follower.snapshot.isStalled()) {
+        indexes.add(follower.snapshot.index());
+      }
+    }
+    return indexes;
   }
 
   /** Returns whether all entries are committed and another voter, if any, has the whole log. */

@@ -48,6 +48,7 @@ public class GuardedRaft extends SingleThreadedRaft {
 
   final LiveMembers liveMembers = new LiveMembers(this);
   final Configurations configurations = new Configurations(this);
+  final IdentityCheck identity = new IdentityCheck(this);
   final Generations generations = new Generations(this);
   final Reconfiguration reconfiguration = new Reconfiguration(this);
   final Election election = new Election(this);
@@ -96,6 +97,7 @@ public class GuardedRaft extends SingleThreadedRaft {
     Path directory = abstention.directory();
     if (directory != null) {
       generations.load(directory);
+      identity.load(directory);
     }
     return this;
   }
@@ -168,6 +170,11 @@ public class GuardedRaft extends SingleThreadedRaft {
         : CompletableFuture.completedFuture(false);
   }
 
+  /** Returns whether a process belongs to this member's cluster. Thread-safe. */
+  public boolean admits(Address process) {
+    return identity.admits(process);
+  }
+
   /** Returns a counter that grows several times a second unless the Raft thread hangs. */
   public long progress() {
     return progress.get();
@@ -201,6 +208,17 @@ public class GuardedRaft extends SingleThreadedRaft {
       setLeader(from);
     }
     lastLeaderMessageNanos = nanoTime();
+  }
+
+  /** Counts a part of a slowly arriving message as a sign of life. Thread-safe. */
+  void onSlowMessage(Address from) {
+    post(
+        () -> {
+          liveMembers.onSlowMessage(from);
+          if (from.equals(leader())) {
+            onLeaderMessage(from);
+          }
+        });
   }
 
   /** Publishes the term before any vote in it is sent, because reads trust the status. */
@@ -243,6 +261,7 @@ public class GuardedRaft extends SingleThreadedRaft {
     }
     background = new BackgroundExecutors(this::fail, synchronous);
     loop.start();
+    durableLog().afterFsync(loop::keepAlive);
     election.awaitExistingLeader(nanoTime());
     prepareThread();
     logUseFsync(log_impl.useFsync());
@@ -373,10 +392,15 @@ public class GuardedRaft extends SingleThreadedRaft {
     down_prot.down(new ObjectMessage(to, entries).putHeader(id, header));
   }
 
-  /** Sends a ping, without ordering, retransmission or flow control. */
+  /**
+   * Sends a ping, without ordering, retransmission or flow control. It has the published term,
+   * because a newer one may not be durable yet.
+   */
   void ping(Address to) {
     RaftSignal ping =
-        new RaftSignal(RaftSignal.SignalType.PING, currentTerm()).flag(recovery.isAbstaining());
+        new RaftSignal(RaftSignal.SignalType.PING, status().term())
+            .flag(recovery.isAbstaining())
+            .part(0, liveMembers.hears(to) ? 0 : 1);
     down_prot.down(
         withAnnouncement(to, ping)
             .setFlag(Message.Flag.OOB, Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC));
@@ -394,7 +418,8 @@ public class GuardedRaft extends SingleThreadedRaft {
         new Announcement(
             founding ? Configuration.NONE : configurations.committed(),
             configurations.latest(),
-            generations.all());
+            generations.all(),
+            identity.own());
     return new BytesMessage(to, announcement.encode()).putHeader(id, signal);
   }
 
@@ -405,5 +430,10 @@ public class GuardedRaft extends SingleThreadedRaft {
 
   long nanoTime() {
     return clock.getAsLong();
+  }
+
+  /** Returns whether a deadline has passed and every message that met it has been handled. */
+  boolean hasPassed(long deadlineNanos) {
+    return loop.hasPassed(deadlineNanos);
   }
 }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>A restore at Unix second {@code s} starts the log at index {@code s} and term {@code s}
  * million. Terms that are far apart thus belong to different lineages, whose members ignore each
- * other. Every message already carries a term, and the term is durable, so no separate cluster id
- * is needed.
+ * other. The {@link IdentityCheck} cannot do this, because a restored cluster has no identity
+ * before its first leader.
  *
  * <p>A member that has never received an entry joins the newest lineage it hears from. If several
  * members were restored, the last restore has the best log and replaces the others.
@@ -35,38 +35,45 @@ public final class Lineage {
     return index * TERMS_PER_SECOND;
   }
 
-  /** Returns whether a message is from this member's lineage, after joining it if possible. */
-  boolean accept(Address from, String member, RaftHeader header) {
-    long ahead = header.currTerm() - raft.currentTerm();
-    if (Math.abs(ahead) < TERMS_PER_SECOND / 2) {
-      return true;
-    }
-    if (ahead > 0 && hasNoEntries()) {
+  /** Joins the sender's lineage if it is newer. The message must not be foreign. */
+  void follow(RaftHeader header) {
+    if (isNewer(header)) {
       raft.adoptTerm(header.currTerm());
       raft.recovery.restartAbstention();
       raft.generations.reset();
       if (raft.configurations.latest().version() > 0) {
         raft.configurations.reset();
       }
-      return true;
     }
+  }
+
+  /** Logs once for each process of another lineage why it is ignored. */
+  void reportForeign(Address from, String member, RaftHeader header) {
     // An abstaining member that is behind may be about to join this lineage.
     boolean shouldReport =
         header instanceof RaftSignal signal
             && signal.type == RaftSignal.SignalType.PING
-            && (ahead > 0 || !signal.flag);
+            && (isNewer(header) || !signal.flag);
     if (shouldReport && !from.equals(reported.put(member, from))) {
       raft.getLog()
           .error(
               "%s: ignoring %s, because the data of %s predates a restore from backup. Stop the members"
                   + " whose data you do not want, move their raft directories aside and start them again.",
-              raft.raftId(), member, ahead > 0 ? raft.raftId() : member);
+              raft.raftId(), member, isNewer(header) ? raft.raftId() : member);
     }
-    return false;
+  }
+
+  /** Returns whether a message is from a lineage that this member is not in and cannot join. */
+  boolean isForeign(RaftHeader header) {
+    return isOlder(header) || (isNewer(header) && !hasNoEntries());
+  }
+
+  private boolean isNewer(RaftHeader header) {
+    return header.currTerm() - raft.currentTerm() >= TERMS_PER_SECOND / 2;
   }
 
   /** Returns whether a message is from a cluster that this member's lineage replaced. */
-  boolean isOlder(RaftHeader header) {
+  private boolean isOlder(RaftHeader header) {
     return raft.currentTerm() - header.currTerm() >= TERMS_PER_SECOND / 2;
   }
 

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.View;
@@ -74,6 +75,13 @@ final class LiveMembers {
     final Address address;
     long lastMessageNanos;
     long pingedNanos;
+
+    /** When the process last showed that it receives this member's messages. */
+    long respondedNanos;
+
+    /** The highest term in its messages. */
+    long term;
+
     boolean left;
     boolean warned;
     boolean abstaining;
@@ -83,6 +91,7 @@ final class LiveMembers {
     MemberProcess(Address address, long now) {
       this.address = address;
       this.lastMessageNanos = now;
+      this.respondedNanos = now;
       this.pingedNanos = now - DEAD_PING_INTERVAL_NANOS;
     }
 
@@ -110,6 +119,34 @@ final class LiveMembers {
 
   List<Address> liveVoters() {
     return live(raft.configurations.latest()::isVoter);
+  }
+
+  /** Returns whether messages pass in both directions between this member and a majority. */
+  boolean hasRespondingQuorum() {
+    return raft.configurations
+        .latest()
+        .isQuorum(reachable.keySet().stream().filter(this::responds).toList());
+  }
+
+  private boolean responds(String member) {
+    MemberProcess process = processes.get(member);
+    return process == null
+        ? member.equals(raft.raftId())
+        : !raft.hasPassed(process.respondedNanos + TIMEOUT_NANOS);
+  }
+
+  /** Returns whether a process has sent a message in this term or a later one. */
+  boolean hasReached(Address address, long term) {
+    return processesAt(address).anyMatch(process -> process.term >= term);
+  }
+
+  void onSlowMessage(Address from) {
+    processesAt(from)
+        .forEach(process -> process.lastMessageNanos = process.respondedNanos = raft.nanoTime());
+  }
+
+  private Stream<MemberProcess> processesAt(Address address) {
+    return processes.values().stream().filter(process -> process.address.equals(address));
   }
 
   void onPing(String member, boolean abstaining, @Nullable Announcement announcement) {
@@ -163,8 +200,10 @@ final class LiveMembers {
   /**
    * Records a message. Returns false if it must be ignored, because it is from a replaced process
    * or from a second process with the member's name.
+   *
+   * @param header null if the process has only appeared in a view
    */
-  boolean onMessage(Address from, String member) {
+  boolean onMessage(Address from, String member, @Nullable RaftHeader header) {
     long now = raft.nanoTime();
     MemberProcess process = processes.get(member);
     if (process == null || !process.address.equals(from)) {
@@ -173,13 +212,17 @@ final class LiveMembers {
       }
       process = new MemberProcess(from, now);
       processes.put(member, process);
-      if (joined) {
-        raft.ping(from);
-      }
     }
     process.lastMessageNanos = now;
     process.left = false;
+    process.term = Math.max(process.term, header == null ? 0 : header.currTerm());
+    if (!(header instanceof RaftSignal signal && signal.isOneWayPing())) {
+      process.respondedNanos = now;
+    }
     if (!live.contains(from)) {
+      if (joined) {
+        raft.ping(from);
+      }
       refresh(now);
     }
     return true;
@@ -213,9 +256,7 @@ final class LiveMembers {
   }
 
   private void markLeft(Address address) {
-    for (MemberProcess process : processes.values()) {
-      process.left |= process.address.equals(address);
-    }
+    processesAt(address).forEach(process -> process.left = true);
   }
 
   void onViewChange(View next) {
@@ -227,7 +268,11 @@ final class LiveMembers {
     for (Address address : next) {
       String member = memberName(address);
       if (member != null && !before.contains(address) && !address.equals(raft.getAddress())) {
-        onMessage(address, member);
+        if (raft.admits(address)) {
+          onMessage(address, member, null);
+        } else if (joined) {
+          raft.ping(address);
+        }
       }
     }
     refresh(now);
@@ -260,6 +305,10 @@ final class LiveMembers {
 
   void tick(long now) {
     refresh(now);
+    pingIfDue(now);
+  }
+
+  void pingIfDue(long now) {
     if (joined && now - nextPingNanos >= 0) {
       nextPingNanos = now + PING_INTERVAL_NANOS;
       ping(now);
@@ -302,6 +351,15 @@ final class LiveMembers {
     return found;
   }
 
+  /** Returns whether a process has sent a message recently. */
+  boolean hears(Address address) {
+    return processesAt(address).anyMatch(this::isHeard);
+  }
+
+  private boolean isHeard(MemberProcess process) {
+    return !process.left && !raft.hasPassed(process.lastMessageNanos + TIMEOUT_NANOS);
+  }
+
   private void refresh(long now) {
     processes.keySet().removeIf(member -> !raft.configurations.isMember(member));
     Map<String, Address> next = new TreeMap<>();
@@ -310,7 +368,7 @@ final class LiveMembers {
     }
     processes.forEach(
         (member, process) -> {
-          if (process.isActiveWithin(TIMEOUT_NANOS, now)) {
+          if (isHeard(process)) {
             next.put(member, process.address);
           }
         });

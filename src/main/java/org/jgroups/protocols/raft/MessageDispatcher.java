@@ -30,7 +30,10 @@ final class MessageDispatcher {
     Address from = message.src();
     String member = from == null ? null : Utils.extractRaftId(from);
     Announcement announcement = Announcement.from(message, header);
-    if (from == null || member == null || !accept(from, member, header, announcement)) {
+    if (from == null
+        || member == null
+        || !isSameCluster(from, member, header, announcement)
+        || !accept(from, member, header, announcement)) {
       return;
     }
     if (announcement != null) {
@@ -58,13 +61,35 @@ final class MessageDispatcher {
       return;
     }
     if (header.currTerm() > raft.currentTerm()) {
-      raft.adoptTerm(header.currTerm());
+      if (header instanceof RaftSignal signal
+          && signal.type == RaftSignal.SignalType.VOTE_REQUEST) {
+        raft.election.voteInNewTerm(header.currTerm(), from);
+      } else {
+        raft.adoptTerm(header.currTerm());
+      }
     }
     try {
       handle(from, message, header);
     } catch (NoSpaceException e) {
       raft.onDiskFull(e); // The leader retries when it gets no response.
     }
+  }
+
+  /** Checks the sender's cluster, before anything else in its message has an effect. */
+  private boolean isSameCluster(
+      Address from, String member, RaftHeader header, @Nullable Announcement announcement) {
+    if (lineage.isForeign(header)) {
+      lineage.reportForeign(from, member, header);
+      return false;
+    }
+    if (header instanceof RaftSignal signal && signal.type == RaftSignal.SignalType.PING) {
+      raft.identity.onPing(
+          from, member, Objects.requireNonNullElse(announcement, Announcement.NONE));
+    }
+    if (announcement != null && raft.configurations.isSoleFounder()) {
+      yieldToLargerCluster(from, member, announcement.committed());
+    }
+    return raft.identity.admits(from);
   }
 
   /**
@@ -75,12 +100,6 @@ final class MessageDispatcher {
     Configurations configurations = raft.configurations;
     Configuration announcedConfiguration =
         announcement == null ? Configuration.NONE : announcement.committed();
-    if (announcedConfiguration.contains(raft.raftId())
-        && announcedConfiguration.members().size() > 1
-        && raft.configurations.isSoleFounder()
-        && !lineage.isOlder(header)) {
-      abandonOwnCluster(member, announcedConfiguration);
-    }
     long ahead = announcedConfiguration.version() - configurations.committed().version();
     if (!configurations.isMember(member)
         && !(ahead > 0 && announcedConfiguration.contains(raft.raftId()))) {
@@ -89,25 +108,30 @@ final class MessageDispatcher {
       }
       return false;
     }
-    if (!lineage.accept(from, member, header)) {
-      return false;
-    }
+    lineage.follow(header);
     if (raft.leader() == null || from.equals(raft.leader())) {
       configurations.adopt(announcedConfiguration);
     }
     return configurations.isMember(member)
         && (announcement != null || isCompatible(from, member, header))
-        && raft.liveMembers.onMessage(from, member);
+        && raft.liveMembers.onMessage(from, member, header);
   }
 
-  /** Gives up a cluster of this node alone, because its name belongs to a larger one. */
-  private void abandonOwnCluster(String member, Configuration announcedConfiguration) {
-    if (raft.lastAppended() > 0) {
-      throw new DivergedException(
-          "This node leads a cluster of its own, but %s reports that it belongs to the cluster of %s"
+  /** Gives up a cluster of this node alone, if its name belongs to a larger one. */
+  private void yieldToLargerCluster(
+      Address from, String member, Configuration announcedConfiguration) {
+    if (!announcedConfiguration.contains(raft.raftId())
+        || announcedConfiguration.members().size() == 1) {
+      return;
+    }
+    if (raft.lastAppended() == 0) {
+      raft.configurations.reset();
+    } else if (raft.identity.admits(from)) {
+      throw new WrongClusterException(
+          ("This node leads a cluster of its own, but %s reports that it belongs to the cluster of %s."
+                  + " Move its raft directory aside so that it receives their data.")
               .formatted(member, String.join(", ", announcedConfiguration.members().keySet())));
     }
-    raft.configurations.reset();
   }
 
   /**
@@ -160,7 +184,7 @@ final class MessageDispatcher {
       raft.handleUpRequest(message, header);
     } else if (header instanceof RaftSignal signal) {
       switch (signal.type) {
-        case VOTE_REQUEST -> raft.election.onVoteRequest(from, signal);
+        case VOTE_REQUEST -> raft.election.onVoteRequest(from);
         case VOTE -> raft.election.onVote(from, signal);
         case LEADER_ELECTED -> raft.election.onElectionResult(from, signal);
         case SNAPSHOT_CHUNK -> {

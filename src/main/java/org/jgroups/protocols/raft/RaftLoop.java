@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Raft thread's loop. Each iteration drains the inbox, appends all proposals with one fsync,
  * runs the timers and publishes the status.
+ *
+ * <p>On a slow disk an iteration can take seconds. The loop then sends signs of life between the
+ * fsyncs, and does not count the time in which it read no messages against the other members.
  */
 @NullMarked
 final class RaftLoop {
@@ -21,10 +24,17 @@ final class RaftLoop {
   private final RaftInbox inbox;
   private final MessageDispatcher dispatcher;
   private final StatusReporter reporter;
-  private final List<RaftInbox.Request> batch = new ArrayList<>();
+
   private final List<LogEntry> proposed = new ArrayList<>();
   private long nextTickNanos;
-  private boolean draining;
+  private long nextKeepAliveNanos;
+
+  /** All messages that arrived before this time have been handled. */
+  private long handledUntilNanos;
+
+  /** The thread that is running an iteration. */
+  private volatile @Nullable Thread running;
+
   private @Nullable HandOver handOver;
 
   RaftLoop(
@@ -38,31 +48,47 @@ final class RaftLoop {
   void start() {
     inbox.clear();
     nextTickNanos = raft.nanoTime();
+    nextKeepAliveNanos = nextTickNanos;
+    handledUntilNanos = nextTickNanos;
   }
 
-  void runIteration() throws InterruptedException {
-    inbox.take(batch, Math.max(1, nextTickNanos - raft.nanoTime()));
-    for (RaftInbox.Request request : batch) {
-      handle(request);
-    }
-    batch.clear();
-    finishIteration();
+  long nanosUntilTick() {
+    return nextTickNanos - raft.nanoTime();
   }
 
-  /** Drains the inbox on the caller's thread, for simulations. */
-  void runNow() {
-    if (draining) {
-      return;
-    }
-    draining = true;
+  /** Runs one iteration, after waiting up to this long for a request. */
+  void runIteration(long waitNanos) throws InterruptedException {
+    List<RaftInbox.Request> batch = new ArrayList<>();
+    inbox.take(batch, waitNanos);
+    long takenNanos = raft.nanoTime();
+    running = Thread.currentThread();
     try {
-      for (RaftInbox.Request next = inbox.poll(); next != null && !raft.isHalted(); ) {
-        handle(next);
-        finishIteration();
-        next = inbox.poll();
-      }
+      AppendMerger.merge(batch).forEach(this::handle);
+      handledUntilNanos = takenNanos;
+      finishIteration();
     } finally {
-      draining = false;
+      running = null;
+    }
+  }
+
+  /** Implements {@link GuardedRaft#hasPassed}. */
+  boolean hasPassed(long deadlineNanos) {
+    return handledUntilNanos - deadlineNanos >= 0;
+  }
+
+  /**
+   * Sends pings and heartbeats if the running iteration has held up the timers. It is called in the
+   * middle of a write, so it must not use the log. On other threads it does nothing: their progress
+   * must not hide a hung Raft thread.
+   */
+  void keepAlive() {
+    long now = raft.nanoTime();
+    if (running == Thread.currentThread() && now - nextKeepAliveNanos >= 0) {
+      nextKeepAliveNanos = now + GuardedLeader.HEARTBEAT_NANOS;
+      raft.liveMembers.pingIfDue(now);
+      if (raft.impl() instanceof GuardedLeader leader) {
+        leader.keepAlive(now);
+      }
     }
   }
 
@@ -79,9 +105,8 @@ final class RaftLoop {
   }
 
   private void finishIteration() {
-    long now = raft.nanoTime();
     try {
-      raft.reconfiguration.advance(now);
+      raft.reconfiguration.advance(raft.nanoTime());
       proposed.removeIf(entry -> entry.term() != raft.currentTerm()); // The term may have changed.
       if (raft.impl() instanceof GuardedLeader leader && !proposed.isEmpty()) {
         leader.append(List.copyOf(proposed));
@@ -90,8 +115,10 @@ final class RaftLoop {
       raft.onDiskFull(e);
     }
     proposed.clear();
+    long now = raft.nanoTime();
     if (now - nextTickNanos >= 0) {
       nextTickNanos = now + TICK_NANOS;
+      nextKeepAliveNanos = now + GuardedLeader.HEARTBEAT_NANOS;
       tick(now);
     }
     if (raft.impl() instanceof GuardedLeader leader) {

@@ -28,8 +28,8 @@ public final class RaftSignal extends RaftHeader {
     /**
      * A vote for the coordinator. {@code index} and {@code logTerm} identify the voter's last
      * entry. {@code flag} is set if it abstains. {@code size} is 0 if its disk is too full to lead,
-     * else 1. {@code offset} is a hash of its voter list, or 0 from a version without membership
-     * changes. The payload is an {@link Announcement}.
+     * else 1. {@code offset} is a hash of its voter list, {@link VoteTally#NO_CANDIDATE}, or 0 from
+     * a version without membership changes. The payload is an {@link Announcement}.
      */
     VOTE(2),
     /** Names the elected {@code leader}. The payload is an {@link Announcement}. */
@@ -40,7 +40,8 @@ public final class RaftSignal extends RaftHeader {
     SNAPSHOT_ACK(5),
     /**
      * A liveness ping with an {@link Announcement}. {@code flag} is set if the sender abstains.
-     * Only an abstaining receiver adopts its term. The types below never change the term.
+     * {@code size} is 1 if it has not heard from the receiver recently. Only an abstaining receiver
+     * adopts its term. The types below never change the term.
      */
     PING(6),
     /** The sender is shutting down. */
@@ -103,6 +104,11 @@ public final class RaftSignal extends RaftHeader {
   RaftSignal leader(Address leader) {
     this.leader = leader;
     return this;
+  }
+
+  /** Returns whether this is a ping whose sender does not get the receiver's messages. */
+  boolean isOneWayPing() {
+    return type == SignalType.PING && size == 1;
   }
 
   @Override

@@ -23,6 +23,9 @@ final class Reconfiguration {
   /** How long members get to acknowledge the no-op, and a successor to receive the whole log. */
   private static final long CATCH_UP_NANOS = Election.TIMEOUT_NANOS;
 
+  /** The additional time for a reachable member, whose disk or link may be slow. */
+  private static final long SLOW_MEMBER_NANOS = Election.TIMEOUT_NANOS;
+
   private final GuardedRaft raft;
   private @Nullable Request request;
   private volatile @Nullable String successor;
@@ -73,13 +76,13 @@ final class Reconfiguration {
     } else if (target == null && raft.commitIndex() >= probeIndex) {
       decide(current, leader, now);
     } else if (target != null && leader.membersStoring(raft.lastAppended()).contains(target)) {
-      raft.election.transferTo(target, now);
+      raft.election.transferTo(target);
       finish(
           current,
           current.change.kind() == MembershipChange.ChangeType.TRANSFER
               ? null
               : ChangeFailures.notApplied());
-    } else if (now - deadlineNanos >= 0) {
+    } else if (hasTimedOut(leader)) {
       finish(current, ChangeFailures.notApplied());
     }
   }
@@ -98,7 +101,7 @@ final class Reconfiguration {
     try {
       change.checkHealth(before, health);
     } catch (RuntimeException notYet) {
-      if (now - deadlineNanos >= 0) {
+      if (hasTimedOut(leader)) {
         finish(current, notYet);
       }
       return;
@@ -114,6 +117,14 @@ final class Reconfiguration {
       leader.appendConfiguration(
           ConfigurationCommand.entry(current.term, change.name(), before, after));
     }
+  }
+
+  private boolean hasTimedOut(GuardedLeader leader) {
+    long index = successor == null ? probeIndex : raft.lastAppended();
+    boolean isSettled =
+        raft.commitIndex() >= probeIndex
+            && leader.membersStoring(index).containsAll(raft.liveMembers.reachable().keySet());
+    return raft.hasPassed(deadlineNanos + (isSettled ? 0 : SLOW_MEMBER_NANOS));
   }
 
   private void finish(Request finished, @Nullable RuntimeException failure) {

@@ -101,6 +101,7 @@ final class Recovery {
       throw new UncheckedIOException(e);
     }
     raft.commit_index = snapshot.index();
+    raft.identity.onStateChanged();
   }
 
   /** Counts each read as progress, so that the watchdog tolerates a long restore. */
@@ -212,6 +213,7 @@ final class Recovery {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+      raft.recordProgress();
     }
   }
 }

@@ -60,7 +60,7 @@ abstract class SingleThreadedRaft extends RAFT {
   /** Queues a proposal, or returns false if the inbox is full. Thread-safe. */
   final boolean offer(LogEntry entry) {
     boolean accepted = inbox.propose(entry);
-    runIfSynchronous();
+    onQueued();
     return accepted;
   }
 
@@ -71,7 +71,7 @@ abstract class SingleThreadedRaft extends RAFT {
       if (halted || synchronous || ended.getCount() == 0) {
         TimeUnit.MILLISECONDS.sleep(10);
       } else {
-        loop().runIteration();
+        loop().runIteration(loop().nanosUntilTick());
         if (stopping && inbox.isEmpty()) {
           ended.countDown();
         }
@@ -91,7 +91,7 @@ abstract class SingleThreadedRaft extends RAFT {
       return up_prot.up(message);
     }
     inbox.receive(message, header);
-    runIfSynchronous();
+    onQueued();
     return null;
   }
 
@@ -127,25 +127,20 @@ abstract class SingleThreadedRaft extends RAFT {
   /** Runs the action on the Raft thread. */
   void post(Runnable action) {
     inbox.post(action);
-    runIfSynchronous();
+    onQueued();
   }
 
-  private void runIfSynchronous() {
-    if (synchronous) {
-      try {
-        loop().runNow();
-      } catch (RuntimeException e) {
-        fail(e);
-      }
-    }
-  }
+  /** Called after a request is queued. Tests that have no Raft thread run the loop from here. */
+  void onQueued() {}
 
   boolean isHalted() {
     return halted;
   }
 
+  /** Shows the watchdog and the other members that a long operation is still making progress. */
   void recordProgress() {
     progress.incrementAndGet();
+    loop().keepAlive();
   }
 
   /** Halts the process with the exit code for this failure (fault 5). Thread-safe. */
@@ -154,6 +149,8 @@ abstract class SingleThreadedRaft extends RAFT {
     Halt.Reason reason = Halt.Reason.BUG;
     if (t instanceof DivergedException) {
       reason = Halt.Reason.DIVERGED;
+    } else if (t instanceof WrongClusterException) {
+      reason = Halt.Reason.WRONG_CLUSTER;
     } else if (t instanceof DamagedLogException) {
       reason = Halt.Reason.UNREADABLE;
     } else if (t instanceof UncheckedIOException || t instanceof NoSpaceException) {

@@ -15,15 +15,22 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SnapshotSender {
   static final int CHUNK_BYTES = 2 << 20;
+
+  /**
+   * A chunk is lost if the follower responds to heartbeats for this long without acknowledging it.
+   */
   private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final long STALLED_NANOS = TimeUnit.MINUTES.toNanos(2);
 
   private final GuardedRaft raft;
   private final FollowerProgress follower;
   private final SnapshotFile snapshot;
   private final long term;
   private long offset;
-  private long sentNanos;
-  private boolean started;
+  private long acknowledgedNanos;
+  private long respondedNanos;
+  private long waitedNanos;
   private volatile boolean ended;
 
   SnapshotSender(GuardedRaft raft, FollowerProgress follower, SnapshotFile snapshot, long term) {
@@ -31,6 +38,7 @@ final class SnapshotSender {
     this.follower = follower;
     this.snapshot = snapshot;
     this.term = term;
+    this.acknowledgedNanos = raft.nanoTime();
   }
 
   long index() {
@@ -41,9 +49,21 @@ final class SnapshotSender {
     ended = true;
   }
 
-  void tick(long now) {
-    if (!started || now - sentNanos > RESEND_NANOS) {
-      started = true;
+  /**
+   * Returns whether the transfer has stood still for too long to keep its files from compaction.
+   */
+  boolean isStalled() {
+    return raft.hasPassed(acknowledgedNanos + STALLED_NANOS);
+  }
+
+  /**
+   * Resends a lost chunk. Heartbeats queue behind the chunk, so a long gap between their responses
+   * is the chunk's time on the link, and does not count.
+   */
+  void onHeartbeatResponse(long now) {
+    waitedNanos += Math.min(now - respondedNanos, 2 * GuardedLeader.HEARTBEAT_NANOS);
+    respondedNanos = now;
+    if (waitedNanos > RESEND_NANOS) {
       sendChunk();
     }
   }
@@ -55,12 +75,14 @@ final class SnapshotSender {
         && receivedBytes <= snapshot.size()
         && receivedBytes != offset) {
       offset = receivedBytes;
+      acknowledgedNanos = raft.nanoTime();
       sendChunk();
     }
   }
 
-  private void sendChunk() {
-    sentNanos = raft.nanoTime();
+  void sendChunk() {
+    respondedNanos = raft.nanoTime();
+    waitedNanos = 0;
     long from = offset;
     raft.background().transfers.execute(() -> readAndSend(from));
   }

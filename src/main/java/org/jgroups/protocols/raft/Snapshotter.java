@@ -9,6 +9,7 @@ import dev.muster.store.raft.spi.IndexedStateMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
@@ -150,11 +151,11 @@ final class Snapshotter {
       marks.remove();
     }
     upTo = Math.min(upTo, index);
-    if (raft.impl() instanceof GuardedLeader leader) {
-      upTo = Math.min(upTo, leader.compactionLimit());
-    }
     if (upTo > 0) {
-      raft.durableLog().compact(upTo);
+      raft.durableLog()
+          .compact(
+              upTo,
+              raft.impl() instanceof GuardedLeader leader ? leader.snapshotsInUse() : Set.of());
     }
   }
 

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class VoteTally {
+  /** Takes the place of the hash of the voters in the vote of a member that must not be elected. */
+  static final long NO_CANDIDATE = -1;
+
   /** Orders by how up to date the log is (Raft paper, section 5.4.1). */
   private static final Comparator<RaftSignal> BY_LOG =
       Comparator.<RaftSignal>comparingLong(vote -> vote.logTerm)

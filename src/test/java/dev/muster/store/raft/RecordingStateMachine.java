@@ -1,5 +1,6 @@
 package dev.muster.store.raft;
 
+import dev.muster.service.discovery.PublicCatalog.Snapshot;
 import dev.muster.store.raft.spi.IndexedStateMachine;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
@@ -36,6 +37,12 @@ public final class RecordingStateMachine implements IndexedStateMachine {
     }
     lines.add(new Line(index, text));
     return new byte[0];
+  }
+
+  /** A first entry such as "cluster-1" is the identity. */
+  @Override
+  public synchronized String clusterIdentity() {
+    return !lines.isEmpty() && lines.get(0).text.startsWith("cluster-") ? lines.get(0).text : "";
   }
 
   @Override

@@ -30,6 +30,9 @@ import org.jgroups.util.Util;
  * and inspect the ones it sends.
  */
 final class RaftHarness extends Protocol implements AutoCloseable {
+  static final LogOptions LOG_OPTIONS =
+      LogOptions.defaults().withFsync(false).withSegmentBytes(4 << 10).withReserveBytes(0);
+
   private static final AtomicInteger LOGS = new AtomicInteger();
 
   final RAFT raft;
@@ -39,6 +42,10 @@ final class RaftHarness extends Protocol implements AutoCloseable {
   final List<Throwable> causes = new ArrayList<>();
 
   Supplier<Map<Address, String>> discovered = Map::of;
+  Consumer<Message> wire = sent::add;
+
+  /** Whether the loop runs as soon as a request is queued. */
+  boolean automatic = true;
 
   private RaftHarness(RAFT raft, Address address) {
     this.raft = raft;
@@ -118,7 +125,16 @@ final class RaftHarness extends Protocol implements AutoCloseable {
       LongSupplier clock,
       RaftListener listener)
       throws Exception {
-    GuardedRaft raft = new GuardedRaft();
+    GuardedRaft raft =
+        new GuardedRaft() {
+          @Override
+          void onQueued() {
+            RaftHarness harness = getDownProtocol();
+            if (harness.automatic) {
+              harness.inOneIteration(() -> {});
+            }
+          }
+        };
     RaftHarness node = new RaftHarness(raft, address);
     raft.machine(node.machine).clock(clock).tailBytes(64).listener(listener).abstention(abstention);
     raft.halt(
@@ -134,13 +150,29 @@ final class RaftHarness extends Protocol implements AutoCloseable {
   }
 
   static DurableLog log(Path directory) throws Exception {
-    return DurableLog.open(
-        directory,
-        LogOptions.defaults().withFsync(false).withSegmentBytes(4 << 10).withReserveBytes(0));
+    return DurableLog.open(directory, LOG_OPTIONS);
   }
 
   GuardedRaft guarded() {
     return (GuardedRaft) raft;
+  }
+
+  /** Queues requests so that the loop takes them together, and runs it until it is idle. */
+  void inOneIteration(Runnable requests) {
+    automatic = false;
+    requests.run();
+    while (!guarded().inbox.isEmpty() && !guarded().isHalted()) {
+      iterate();
+    }
+    automatic = true;
+  }
+
+  void iterate() {
+    try {
+      guarded().loop().runIteration(0);
+    } catch (RuntimeException | InterruptedException e) {
+      guarded().fail(e);
+    }
   }
 
   void view(long id, Address... members) {
@@ -157,7 +189,7 @@ final class RaftHarness extends Protocol implements AutoCloseable {
     if (raft instanceof GuardedRaft guarded) {
       checkPublished(guarded, message.getHeader(raft.getId()));
     }
-    sent.add(message);
+    wire.accept(message);
     return null;
   }
 

@@ -4,40 +4,38 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.store.raft.RecordingStateMachine;
-import dev.muster.store.raft.log.DurableLog;
 import dev.muster.store.raft.membership.Configuration;
 import dev.muster.store.raft.membership.MembershipChange;
 import dev.muster.store.raft.membership.MembershipChange.ChangeType;
-import java.io.File;
-import java.nio.file.Files;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.Message;
 
-/** Simulates a cluster on a lossy, partitioning network, and checks Raft's safety properties. */
+/** Simulates a cluster on faulty disks and links, and checks Raft's safety properties. */
 final class RaftSimulation implements AutoCloseable {
-  /** More entries than one step can apply, so that every applied entry is compared. */
-  private static final int ENTRIES_CHECKED = 50;
+  final SimulatedNetwork network;
+  final List<SimulatedHost> hosts;
 
   private final Random random;
-  private final Path directory;
+
   private final List<String> ids;
-  private final RaftHarness[] nodes;
   private final int[] partition; // Each node's partition, or -1 if it is down.
-  private final List<Message> inFlight = new ArrayList<>();
   private final List<Address> joinOrder = new ArrayList<>();
-  private final Map<String, Configuration> stored = new HashMap<>();
   private final Configuration founders;
   private long now;
   private long viewId;
@@ -46,6 +44,7 @@ final class RaftSimulation implements AutoCloseable {
   /** The history that the invariants are checked against. */
   private final Map<Long, Address> leaderOfTerm = new HashMap<>();
 
+  private final Map<Address, Integer> checkedEntries = new HashMap<>();
   private final TreeMap<Long, String> committed = new TreeMap<>();
 
   private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
@@ -57,11 +56,14 @@ final class RaftSimulation implements AutoCloseable {
   /** Starts nodes of which only the first ones found the cluster. The others wait to be added. */
   RaftSimulation(long seed, Path directory, int members, int founding) throws Exception {
     this.random = new Random(seed);
-    this.directory = directory;
+    this.network = new SimulatedNetwork(random);
     this.ids = IntStream.range(0, members).mapToObj(i -> "m" + i).toList();
+    this.hosts =
+        ids.stream()
+            .map(id -> new SimulatedHost(id, directory.resolve(id), () -> now, network))
+            .toList();
     this.founders = Configuration.initial(ids.subList(0, founding), name -> name + ":1");
     configurations.put(0L, founders);
-    this.nodes = new RaftHarness[members];
     this.partition = new int[members];
     Arrays.fill(partition, -1);
     for (int i = 0; i < members; i++) {
@@ -71,39 +73,29 @@ final class RaftSimulation implements AutoCloseable {
   }
 
   private void start(int i) throws Exception {
-    Path home = directory.resolve(ids.get(i));
-    Abstention abstention = Abstention.load(home, home.resolve("log"));
-    DurableLog log = RaftHarness.log(home.resolve("log"));
-    Address address = RaftHarness.address(ids.get(i), viewId);
     String id = ids.get(i);
     // A member with a replaced disk keeps the founding settings. A removed one rejoins.
     boolean founds =
         configurations.values().stream().allMatch(each -> each.contains(id))
-            && (founders.voters().size() > 1 || nodes[i] == null);
-    Configuration members =
-        stored.computeIfAbsent(id, empty -> founds ? founders : Configuration.NONE);
-    nodes[i] =
-        RaftHarness.guarded(
-            log,
-            abstention,
-            address,
-            id,
-            members,
-            next -> stored.put(id, next),
-            () -> now,
-            (l, t) -> {});
-    nodes[i].guarded().joining(!founds);
-    nodes[i].discovered = () -> joinOrder.stream().collect(Collectors.toMap(a -> a, a -> "host"));
+            && (founders.voters().size() > 1 || host(i).node == null);
+    host(i).start(viewId, founds ? founders : Configuration.NONE);
+    Address address = host(i).node.getAddress();
+    host(i).raft().joining(!founds);
+    host(i).node.discovered =
+        () -> joinOrder.stream().collect(Collectors.toMap(a -> a, a -> "host"));
     partition[i] = 0;
     joinOrder.add(address);
     viewId++;
-    nodes[i].view(viewId, address);
-    collectSent();
+    host(i).node.view(viewId, address);
   }
 
-  private void crash(int i) {
-    nodes[i].close();
-    joinOrder.remove(nodes[i].getAddress());
+  /** Kills a process, and half of the time also cuts its power. */
+  private void crash(int i) throws IOException {
+    host(i).kill();
+    if (random.nextBoolean()) {
+      host(i).cutPower(random);
+    }
+    joinOrder.remove(host(i).node.getAddress());
     partition[i] = -1;
   }
 
@@ -117,33 +109,23 @@ final class RaftSimulation implements AutoCloseable {
    */
   private void installViews(int percent) {
     viewId++;
-    for (int i : random.ints(0, nodes.length).distinct().limit(nodes.length).toArray()) {
+    for (int i : random.ints(0, hosts.size()).distinct().limit(hosts.size()).toArray()) {
       if (partition[i] >= 0 && random.nextInt(100) < percent) {
         int ownPartition = partition[i];
         Address[] members =
             joinOrder.stream().filter(a -> ownPartition == partitionOf(a)).toArray(Address[]::new);
-        nodes[i].view(viewId, members);
-        collectSent();
+        host(i).node.view(viewId, members);
       }
     }
   }
 
   private int partitionOf(Address address) {
-    for (int i = 0; i < nodes.length; i++) {
-      if (partition[i] >= 0 && nodes[i].getAddress().equals(address)) {
+    for (int i = 0; i < hosts.size(); i++) {
+      if (partition[i] >= 0 && host(i).node.getAddress().equals(address)) {
         return partition[i];
       }
     }
     return -1;
-  }
-
-  private void collectSent() {
-    for (RaftHarness node : nodes) {
-      if (node != null) {
-        inFlight.addAll(node.sent);
-        node.sent.clear();
-      }
-    }
   }
 
   /** Performs one random action, usually a message delivery. */
@@ -152,19 +134,20 @@ final class RaftSimulation implements AutoCloseable {
     if (roll < 200) {
       propose("p" + proposals++);
     } else if (roll < 204) {
-      for (int i = 0; i < nodes.length; i++) {
+      for (int i = 0; i < hosts.size(); i++) {
         partition[i] = partition[i] < 0 ? -1 : random.nextInt(2);
       }
       installViews();
     } else if (roll < 214) {
-      for (int i = 0; i < nodes.length; i++) {
+      network.links().forEach(link -> link.cut = false);
+      for (int i = 0; i < hosts.size(); i++) {
         partition[i] = Math.min(partition[i], 0);
       }
       if (random.nextBoolean()) {
         installViews(); // Otherwise the members keep their conflicting views.
       }
     } else if (roll < 219) {
-      int i = random.nextInt(nodes.length);
+      int i = random.nextInt(hosts.size());
       if (partition[i] >= 0) {
         crash(i);
       } else {
@@ -176,24 +159,68 @@ final class RaftSimulation implements AutoCloseable {
     } else if (roll < 228) {
       eraseRandomDisk();
     } else if (roll < 234) {
-      int i = random.nextInt(nodes.length);
+      int i = random.nextInt(hosts.size());
       if (partition[i] >= 0) {
-        nodes[i].guarded().requestSnapshot();
+        host(i).raft().requestSnapshot();
       }
     } else if (roll < 244) {
       isolateLeader();
     } else if (roll < 254) {
       startCompetingElections();
+    } else if (roll < 258) {
+      randomHost().crashAtFsync(1 + random.nextInt(6));
+    } else if (roll < 262) {
+      network.link(randomHost().name, randomHost().name).cut = true;
+    } else if (roll < 266) {
+      randomHost().fsyncMillis = random.nextInt(3) == 0 ? random.nextInt(30) : 0;
+    } else if (roll < 267) {
+      cutAllPower();
     } else {
       deliver();
     }
-    collectSent();
+  }
+
+  private void cutAllPower() throws Exception {
+    for (int i = 0; i < hosts.size(); i++) {
+      if (partition[i] >= 0) {
+        crash(i);
+      }
+      host(i).cutPower(random);
+    }
+    restartStoppedNodes();
+  }
+
+  /**
+   * Gives every disk and link a random speed, and returns a majority that can talk. Each other link
+   * may be cut.
+   */
+  List<SimulatedHost> degrade() {
+    List<SimulatedHost> shuffled = new ArrayList<>(hosts);
+    Collections.shuffle(shuffled, random);
+    List<SimulatedHost> majority = shuffled.subList(0, hosts.size() / 2 + 1);
+    for (SimulatedHost from : hosts) {
+      from.fsyncMillis = List.of(0, 20, 70, 200, 500, 500).get(random.nextInt(6));
+      for (SimulatedHost to : hosts) {
+        SimulatedNetwork.Link link = network.link(from.name, to.name);
+        link.delayMillis = random.nextBoolean() ? 0 : random.nextInt(300);
+        link.cut = !majority.containsAll(List.of(from, to)) && random.nextBoolean();
+      }
+    }
+    return majority;
+  }
+
+  SimulatedHost host(int i) {
+    return hosts.get(i);
+  }
+
+  private SimulatedHost randomHost() {
+    return host(random.nextInt(hosts.size()));
   }
 
   /** Isolates the leader and gives it entries that no other member has. */
   void isolateLeader() {
-    for (int i = 0; i < nodes.length; i++) {
-      if (partition[i] >= 0 && nodes[i].raft.isLeader()) {
+    for (int i = 0; i < hosts.size(); i++) {
+      if (partition[i] >= 0 && host(i).node.raft.isLeader()) {
         Arrays.setAll(partition, g -> partition[g] < 0 ? -1 : 0);
         partition[i] = 1;
         for (int n = random.nextInt(12); n >= 0; n--) {
@@ -212,19 +239,19 @@ final class RaftSimulation implements AutoCloseable {
    * Sometimes restarts it again between the two vote requests.
    */
   private void startCompetingElections() throws Exception {
-    int[] at = random.ints(0, nodes.length).distinct().limit(nodes.length).toArray();
-    if (nodes.length != 3 || Arrays.stream(partition).anyMatch(g -> g < 0)) {
+    int[] at = random.ints(0, hosts.size()).distinct().limit(hosts.size()).toArray();
+    if (hosts.size() != 3 || Arrays.stream(partition).anyMatch(g -> g < 0)) {
       return;
     }
     Arrays.fill(partition, 0);
-    inFlight.clear();
+    network.dropAll();
     restart(at[0]);
     viewId++;
     installView(at[0], at[1], at[0]);
     installView(at[1], at[1], at[0]);
     if (random.nextBoolean()) {
       for (int i = 0; i < 3; i++) {
-        deliverAll();
+        deliver();
       }
       restart(at[0]);
     }
@@ -238,18 +265,11 @@ final class RaftSimulation implements AutoCloseable {
   }
 
   private void installView(int i, int first, int second) {
-    nodes[i].view(viewId, nodes[first].getAddress(), nodes[second].getAddress());
-    collectSent();
-  }
-
-  private void deliverAll() {
-    List<Message> now = List.copyOf(inFlight);
-    inFlight.clear();
-    now.forEach(this::receive);
+    host(i).node.view(viewId, host(first).node.getAddress(), host(second).node.getAddress());
   }
 
   private void restartStoppedNodes() throws Exception {
-    for (int i = 0; i < nodes.length; i++) {
+    for (int i = 0; i < hosts.size(); i++) {
       if (partition[i] < 0) {
         start(i);
       }
@@ -258,17 +278,37 @@ final class RaftSimulation implements AutoCloseable {
   }
 
   /** Runs the first election, which needs all members ({@link Abstention}). */
-  void bootstrap() {
-    for (int i = 0; i < 5_000 && !allApplied("first"); i++) {
-      propose("first");
-      deliver();
+  void bootstrap() throws IOException {
+    commit("cluster-1", 30_000, () -> allApplied("cluster-1"));
+  }
+
+  /** Proposes an entry twice a second until the condition holds. */
+  void commit(String text, long millisMax, BooleanSupplier isApplied) throws IOException {
+    for (long elapsed = 0; !isApplied.getAsBoolean(); elapsed += 500) {
+      assertTrue(elapsed < millisMax, () -> text + " was not applied in time: " + this);
+      propose(text);
+      run(500);
     }
-    assertTrue(allApplied("first"), this::toString);
+  }
+
+  void run(long millis) throws IOException {
+    long end = now + TimeUnit.MILLISECONDS.toNanos(millis);
+    await("the time has passed", millis, () -> now >= end);
+  }
+
+  /** Runs without new faults until the condition holds. */
+  void await(String description, long millisMax, BooleanSupplier condition) throws IOException {
+    long end = now + TimeUnit.MILLISECONDS.toNanos(millisMax);
+    while (!condition.getAsBoolean()) {
+      assertTrue(now < end, () -> "not within " + millisMax + " ms: " + description + "; " + this);
+      deliver();
+      check();
+    }
   }
 
   /** Erases a random member's disk, but only if no other member is still catching up. */
   private void eraseRandomDisk() throws Exception {
-    int i = random.nextInt(nodes.length);
+    int i = random.nextInt(hosts.size());
     boolean healthy =
         Arrays.stream(partition).allMatch(g -> g >= 0)
             && members()
@@ -280,12 +320,9 @@ final class RaftSimulation implements AutoCloseable {
     }
   }
 
-  private void erase(int i) throws Exception {
+  void erase(int i) throws Exception {
     crash(i);
-    try (Stream<Path> files = Files.walk(directory.resolve(ids.get(i)))) {
-      files.map(Path::toFile).sorted((a, b) -> b.compareTo(a)).forEach(File::delete);
-    }
-    stored.remove(ids.get(i));
+    host(i).erase();
     start(i);
     installViews();
   }
@@ -293,7 +330,7 @@ final class RaftSimulation implements AutoCloseable {
   /** Asks every node that believes it leads for a random change. Removed nodes run until erased. */
   void reconfigure() throws Exception {
     for (RaftHarness leader : leaders()) {
-      int i = random.nextInt(nodes.length);
+      int i = random.nextInt(hosts.size());
       String id = ids.get(i);
       Configuration current = leader.guarded().configurations.latest();
       if (current.contains(id)) {
@@ -303,17 +340,16 @@ final class RaftSimulation implements AutoCloseable {
             .change(new MembershipChange(current.isVoter(id) ? kind : ChangeType.PROMOTE, id));
       } else if (partition[i] >= 0
           && !configuration().contains(id)
-          && nodes[i].raft.lastAppended() > 0) {
+          && host(i).node.raft.lastAppended() > 0) {
         erase(i);
       } else {
         leader.guarded().change(new MembershipChange(ChangeType.ADD_LEARNER, id, id + ":1"));
       }
     }
-    collectSent();
   }
 
   List<RaftHarness> leaders() {
-    return Arrays.stream(nodes)
+    return nodes()
         .filter(node -> partitionOf(node.getAddress()) >= 0 && node.raft.isLeader())
         .toList();
   }
@@ -323,49 +359,47 @@ final class RaftSimulation implements AutoCloseable {
     return configurations.lastEntry().getValue();
   }
 
+  private Stream<RaftHarness> nodes() {
+    return hosts.stream().map(host -> host.node);
+  }
+
   Stream<RaftHarness> members() {
-    return Arrays.stream(nodes).filter(node -> configuration().contains(node.raft.raftId()));
+    return nodes().filter(node -> configuration().contains(node.raft.raftId()));
   }
 
   void propose(String text) {
-    for (RaftHarness node : nodes) {
+    for (RaftHarness node : nodes().toList()) {
       if (partitionOf(node.getAddress()) >= 0) {
         node.guarded().propose(SimulationTest.bytes(text), node.raft.currentTerm());
       }
     }
-    collectSent();
   }
 
-  /** Advances the clock, then delivers, reorders or drops a few messages. */
-  void deliver() {
+  /** Advances the clock, delivers the messages that are due, and lets each free host work. */
+  void deliver() throws IOException {
     now += TimeUnit.MILLISECONDS.toNanos(random.nextInt(12));
-    int ticking = random.nextInt(nodes.length);
-    if (partition[ticking] >= 0) {
-      nodes[ticking].guarded().post(() -> {});
-    }
-    collectSent();
-    for (int i = 0; i < 8 && !inFlight.isEmpty(); i++) {
-      Message message = inFlight.remove(random.nextInt(Math.min(4, inFlight.size())));
-      if (random.nextInt(100) >= 2) {
-        receive(message);
+    for (int i = 0; i < hosts.size(); i++) {
+      network.deliver(now, this::receiverOf);
+      if (partition[i] >= 0 && !host(i).run()) {
+        crash(i);
       }
     }
   }
 
-  private void receive(Message message) {
+  /** The last messages of a crashed process can still arrive. */
+  private Optional<RaftHarness> receiverOf(Message message) {
     int from = partitionOf(message.src());
-    for (int to = 0; to < nodes.length; to++) {
-      if (partition[to] >= 0
-          && partition[to] == from
-          && nodes[to].getAddress().equals(message.dest())) {
-        nodes[to].receive(message.src(), message);
-      }
-    }
-    collectSent();
+    int to = partitionOf(message.dest());
+    return nodes()
+        .filter(
+            node -> to >= 0 && (from == to || from < 0) && node.getAddress().equals(message.dest()))
+        .findAny();
   }
 
   void heal() throws Exception {
-    for (int i = 0; i < nodes.length; i++) {
+    network.links().forEach(link -> link.cut = false);
+    hosts.forEach(SimulatedHost::repair);
+    for (int i = 0; i < hosts.size(); i++) {
       if (partition[i] < 0) {
         start(i);
       }
@@ -375,12 +409,12 @@ final class RaftSimulation implements AutoCloseable {
   }
 
   void check() {
-    for (int i = 0; i < nodes.length; i++) {
-      RaftHarness node = nodes[i];
-      assertEquals(List.of(), node.halts, () -> "halted: " + node.causes + this);
+    for (int i = 0; i < hosts.size(); i++) {
+      RaftHarness node = host(i).node;
       if (partition[i] < 0) {
         continue;
       }
+      assertEquals(List.of(), node.halts, () -> "halted: " + node.causes + this);
       if (node.raft.isLeader()) {
         Address other = leaderOfTerm.putIfAbsent(node.raft.currentTerm(), node.getAddress());
         assertTrue(
@@ -400,7 +434,10 @@ final class RaftSimulation implements AutoCloseable {
           own,
           "members committed different configurations");
       long before = 0;
-      for (RecordingStateMachine.Line line : node.machine.last(ENTRIES_CHECKED)) {
+      int unchecked = node.machine.size() - checkedEntries.getOrDefault(node.getAddress(), 0);
+      checkedEntries.put(node.getAddress(), node.machine.size());
+      assertTrue(unchecked >= 0, "applied entries were lost");
+      for (RecordingStateMachine.Line line : node.machine.last(unchecked + 1)) {
         assertTrue(line.index() > before, "applied out of order or twice");
         before = line.index();
         String other = committed.putIfAbsent(line.index(), line.text());
@@ -412,13 +449,11 @@ final class RaftSimulation implements AutoCloseable {
   boolean allApplied(String text) {
     return members()
         .allMatch(
-            node ->
-                node.machine.last(ENTRIES_CHECKED).stream()
-                    .anyMatch(line -> line.text().equals(text)));
+            node -> node.machine.last(50).stream().anyMatch(line -> line.text().equals(text)));
   }
 
   RecordingStateMachine machine(int i) {
-    return nodes[i].machine;
+    return host(i).node.machine;
   }
 
   int applied() {
@@ -428,18 +463,14 @@ final class RaftSimulation implements AutoCloseable {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder("now " + now / 1_000_000 + " ms");
-    for (int i = 0; i < nodes.length; i++) {
-      text.append("\n").append(partition[i]).append(" ").append(nodes[i].guarded().status());
+    for (int i = 0; i < hosts.size(); i++) {
+      text.append("\n").append(partition[i]).append(" ").append(host(i).raft().status());
     }
     return text.toString();
   }
 
   @Override
   public void close() {
-    for (int i = 0; i < nodes.length; i++) {
-      if (partition[i] >= 0) {
-        crash(i);
-      }
-    }
+    hosts.stream().filter(SimulatedHost::isUp).forEach(SimulatedHost::kill);
   }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.EmptyMessage;
@@ -311,15 +312,18 @@ class ReconfigurationTest {
     return new RaftSignal(RaftSignal.SignalType.VOTE, 2).entry(index, 1).part(votersHash, 1);
   }
 
+  /** Lets the time pass that a reachable member gets to catch up. */
   private void passCatchUpTime() {
-    now += Election.TIMEOUT_NANOS;
-    node.guarded().post(() -> {});
+    for (int second = 0; second < 4; second++) {
+      now += TimeUnit.SECONDS.toNanos(1);
+      node.guarded().liveMembers.live().forEach(node.guarded()::onSlowMessage);
+    }
   }
 
   private void ping(Address from, Configuration committed, Configuration latest) {
     receive(
         from,
-        new BytesMessage(null, new Announcement(committed, latest, null).encode()),
+        new BytesMessage(null, new Announcement(committed, latest, null, null).encode()),
         new RaftSignal(RaftSignal.SignalType.PING, 0));
   }
 

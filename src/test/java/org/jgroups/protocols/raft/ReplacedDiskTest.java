@@ -9,44 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.raft.membership.Configuration;
 import dev.muster.store.raft.membership.MembershipChange;
 import dev.muster.store.raft.spi.Halt;
-import dev.muster.store.raft.spi.RaftStatus;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jgroups.BytesMessage;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests members that start on an empty disk, in scripted schedules. Each process has its own clock,
- * which stands still while it is not scheduled, as in a suspended virtual machine.
- */
-class ReplacedDiskTest {
-  private static final Configuration THREE = founders("a", "b", "c");
-  private static final Configuration FIVE = founders("a", "b", "c", "d", "e");
-
-  @TempDir Path directory;
-  private final List<Node> nodes = new ArrayList<>();
-  private final List<Message> delayed = new ArrayList<>();
-  private Predicate<Message> delays = message -> false;
-  private UnaryOperator<Message> wire = message -> message;
-  private int started;
-
-  @AfterEach
-  void close() {
-    List.copyOf(nodes).forEach(Node::stop);
-  }
-
+/** Tests members that start on an empty disk. */
+class ReplacedDiskTest extends ScriptedCluster {
   @Test
   void twoProcessesWithOneNameDoNotCompleteDifferentMajorities() throws Exception {
     Node a = new Node("a", THREE);
@@ -152,7 +123,7 @@ class ReplacedDiskTest {
     Node emptied = new Node("a", founders("a"));
     commit("in the second cluster", emptied);
     runUntil(() -> !emptied.harness.halts.isEmpty(), emptied, grown[1], grown[2]);
-    assertEquals(List.of(Halt.Reason.DIVERGED), emptied.harness.halts);
+    assertEquals(List.of(Halt.Reason.WRONG_CLUSTER), emptied.harness.halts);
     emptied.harness.halts.clear();
     commit("after", grown[1], grown[2]);
     assertEquals(List.of("before", "after"), grown[1].harness.machine.texts());
@@ -186,7 +157,7 @@ class ReplacedDiskTest {
     Node a = new Node("a", THREE);
     Node c = new Node("c", THREE);
     awaitVoters(a, new Node("b", THREE), c);
-    byte[] foreign = new Announcement(THREE, THREE, Map.of("a", 1L << 40)).encode();
+    byte[] foreign = new Announcement(THREE, THREE, Map.of("a", 1L << 40), null).encode();
     for (long term : List.of(0L, a.status().term())) {
       assertTrue(a.status().leader());
       a.harness.receive(
@@ -231,113 +202,5 @@ class ReplacedDiskTest {
 
   private static boolean is(RaftSignal.SignalType type, Message message) {
     return message.getHeader(RAFT.RAFT_ID) instanceof RaftSignal signal && signal.type == type;
-  }
-
-  private static Configuration founders(String... names) {
-    return Configuration.initial(List.of(names), name -> name + ":1");
-  }
-
-  private void awaitVoters(Node... group) {
-    runUntil(() -> Arrays.stream(group).noneMatch(node -> node.status().abstaining()), group);
-  }
-
-  private void commit(String text, Node... group) {
-    run(3_000, group);
-    runUntil(
-        () ->
-            Arrays.stream(group)
-                .anyMatch(
-                    node ->
-                        node.harness.guarded().propose(text.getBytes(UTF_8), node.status().term())),
-        group);
-    runUntil(
-        () -> Arrays.stream(group).allMatch(node -> node.harness.machine.texts().contains(text)),
-        group);
-  }
-
-  private void runUntil(BooleanSupplier condition, Node... group) {
-    for (int i = 0; !condition.getAsBoolean(); i++) {
-      assertTrue(i < 1_000, () -> Arrays.stream(group).map(Node::status).toList().toString());
-      run(50, group);
-    }
-  }
-
-  /** Schedules only these processes. Their messages to any other are lost. */
-  private void run(long millis, Node... group) {
-    for (long elapsed = 0; elapsed < millis; elapsed += 50) {
-      for (Node node : group) {
-        node.nanos += TimeUnit.MILLISECONDS.toNanos(50);
-        node.harness.guarded().post(() -> {});
-      }
-      deliver(group);
-    }
-  }
-
-  private void deliver(Node... group) {
-    while (Arrays.stream(group).anyMatch(node -> !node.harness.sent.isEmpty())) {
-      for (Node sender : group) {
-        List<Message> sent = List.copyOf(sender.harness.sent);
-        sender.harness.sent.clear();
-        for (Message message : sent) {
-          if (delays.test(message)) {
-            delayed.add(message);
-          } else {
-            Arrays.stream(group)
-                .filter(node -> node.harness.getAddress().equals(message.dest()))
-                .forEach(node -> node.harness.receive(message.src(), wire.apply(message)));
-          }
-        }
-      }
-    }
-  }
-
-  /** One process of a member. */
-  private final class Node {
-    final Path disk;
-    final RaftHarness harness;
-    Configuration stored;
-    long nanos;
-
-    /** Starts on an empty disk. */
-    Node(String name, Configuration members) throws Exception {
-      this(name, members, directory.resolve(name + started));
-    }
-
-    private Node(String name, Configuration members, Path disk) throws Exception {
-      this.disk = disk;
-      stored = members;
-      Abstention abstention = Abstention.load(disk, disk.resolve("log"));
-      harness =
-          RaftHarness.guarded(
-              RaftHarness.log(disk.resolve("log")),
-              abstention,
-              RaftHarness.address(name, ++started),
-              name,
-              members,
-              next -> stored = next,
-              () -> nanos,
-              (leader, term) -> {});
-      harness.discovered =
-          () ->
-              nodes.stream()
-                  .collect(Collectors.toMap(node -> node.harness.getAddress(), node -> ""));
-      harness.view(1, harness.getAddress());
-      nodes.add(this);
-    }
-
-    RaftStatus status() {
-      return harness.guarded().status();
-    }
-
-    Node restart() throws Exception {
-      stop();
-      return new Node(harness.raft.raftId(), stored, disk);
-    }
-
-    void stop() {
-      nodes.remove(this);
-      harness.close();
-      assertEquals(List.of(), harness.halts, harness.causes::toString);
-    }
   }
 }

@@ -8,16 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.store.raft.RecordingStateMachine;
 import dev.muster.store.raft.membership.Configuration;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs three or five members on one thread with message loss, partitions, competing elections,
- * crashes, snapshots and lost disks. Every step checks that each term has one leader, that all
- * members apply the same entries and that no committed entry is lost.
+ * crashes, power cuts, snapshots, and slow and lost disks. Every step checks that each term has one
+ * leader, that all members apply the same entries and that no committed entry is lost.
  */
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("muster.raft.seeds", 10);
@@ -93,6 +95,28 @@ class SimulationTest {
               .map(node -> node.machine.lines().subList(0, shared))
               .distinct()
               .count());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  @ValueSource(longs = 24) // Two slow coordinators split the vote.
+  void aMajorityThatCanTalkCommitsHoweverSlowItIs(long seed) throws Exception {
+    try (RaftSimulation simulation = new RaftSimulation(seed, directory, seed % 2 == 0 ? 5 : 3)) {
+      simulation.bootstrap();
+      for (int round = 0; round < 10; round++) {
+        String text = "round " + round;
+        List<SimulatedHost> majority = simulation.degrade();
+        if (round % 2 == 0) {
+          simulation.hosts.stream()
+              .filter(host -> host.raft().isLeader())
+              .forEach(host -> host.pause(3_000));
+        }
+        simulation.commit(
+            text,
+            30_000,
+            () -> majority.stream().anyMatch(host -> host.node.machine.texts().contains(text)));
+      }
     }
   }
 

@@ -74,6 +74,11 @@ public abstract class AbstractDurableLog implements Log {
         "storing a vote in term " + term, files -> files.vote().storeTermAndVote(term, candidate));
   }
 
+  /** Sets an action that the writing thread runs after each fsync. It must not use this log. */
+  public final void afterFsync(Runnable action) {
+    files().directory().afterFsync(action);
+  }
+
   final void setFiles(LogFiles files) {
     opened = files;
   }

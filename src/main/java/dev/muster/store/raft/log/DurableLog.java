@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jboss.logging.Logger;
 import org.jgroups.protocols.raft.Log;
 import org.jgroups.protocols.raft.LogEntries;
@@ -306,12 +307,18 @@ public final class DurableLog extends StockLogAdapter {
 
   /** Deletes older snapshots, and the segments covered by both this index and the snapshot. */
   @Override
-  public synchronized void compact(long index) {
+  public void compact(long index) {
+    compact(index, Set.of());
+  }
+
+  /** Compacts the log, but keeps the snapshots with these indexes and the entries after them. */
+  public synchronized void compact(long index, Set<Long> snapshotsInUse) {
+    long upTo = snapshotsInUse.stream().reduce(index, Math::min);
     write(
         "compacting",
         files -> {
-          files.segments().deleteUpTo(Math.min(index, files.snapshots().newestIndex()));
-          files.snapshots().deleteOld();
+          files.segments().deleteUpTo(Math.min(upTo, files.snapshots().newestIndex()));
+          files.snapshots().deleteOld(snapshotsInUse);
         });
   }
 

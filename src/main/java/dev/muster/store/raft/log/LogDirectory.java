@@ -24,11 +24,16 @@ final class LogDirectory {
   private final Path path;
   private final boolean fsyncEnabled;
   private final LongConsumer listener;
+  private volatile Runnable afterFsync = () -> {};
 
   LogDirectory(Path path, boolean fsyncEnabled, LongConsumer listener) throws IOException {
     this.path = Files.createDirectories(path).toAbsolutePath().normalize();
     this.fsyncEnabled = fsyncEnabled;
     this.listener = listener;
+  }
+
+  void afterFsync(Runnable action) {
+    afterFsync = action;
   }
 
   Path path() {
@@ -64,7 +69,7 @@ final class LogDirectory {
     }
     long start = System.nanoTime();
     file.fsync();
-    listener.accept(System.nanoTime() - start);
+    onSynced(start);
   }
 
   /** Renames a staged and fsynced file, replacing any existing one. */
@@ -105,7 +110,8 @@ final class LogDirectory {
     }
   }
 
-  private void fsync() throws IOException {
+  /** Makes the names of the files durable. */
+  void fsync() throws IOException {
     if (!fsyncEnabled) {
       return;
     }
@@ -115,7 +121,7 @@ final class LogDirectory {
       while (true) {
         try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
           directory.force(true);
-          listener.accept(System.nanoTime() - start);
+          onSynced(start);
           return;
         } catch (ClosedByInterruptException e) {
           interrupted |= Thread.interrupted();
@@ -126,5 +132,10 @@ final class LogDirectory {
         Thread.currentThread().interrupt();
       }
     }
+  }
+
+  private void onSynced(long startNanos) {
+    listener.accept(System.nanoTime() - startNanos);
+    afterFsync.run();
   }
 }

@@ -43,6 +43,9 @@ record LogFiles(
 
   private static LogFiles open(LogDirectory directory, DirectoryLock lock, LogOptions options)
       throws IOException {
+    // A killed process leaves its last write in the page cache. This one will rely on what it
+    // reads, so it syncs the directory here, and the vote and the last segment when it opens them.
+    directory.fsync();
     for (Path leftover : directory.list("", LogDirectory.STAGED_SUFFIX)) {
       directory.delete(leftover);
     }

@@ -111,7 +111,7 @@ final class Segments implements Closeable {
     return null;
   }
 
-  /** Truncates a torn tail, or finishes an interrupted truncation. */
+  /** Truncates a torn tail, or finishes an interrupted truncation, and syncs the rest. */
   void repair() throws IOException {
     if (segments.isEmpty()) {
       return;
@@ -131,8 +131,8 @@ final class Segments implements Closeable {
     long size = last.file().size();
     if (size < last.capacity()) {
       LogDirectory.zero(last.file(), size, last.capacity());
-      directory.fsync(last.file());
     }
+    directory.fsync(last.file());
   }
 
   /** Returns the last entry's term, or 0 if the last segment is empty. */

@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -92,10 +93,10 @@ final class SnapshotStore {
     newest = file;
   }
 
-  void deleteOld() throws IOException {
+  void deleteOld(Set<Long> inUse) throws IOException {
     long newestIndex = newestIndex();
     for (Path file : directory.list(PREFIX, SUFFIX)) {
-      if (indexInName(file) < newestIndex) {
+      if (indexInName(file) < newestIndex && !inUse.contains(indexInName(file))) {
         directory.delete(file);
       }
     }

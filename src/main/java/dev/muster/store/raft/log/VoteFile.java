@@ -51,6 +51,7 @@ final class VoteFile implements Closeable {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(slots.value()));
     try {
       VoteFile opened = new VoteFile(slots, in.readLong(), Util.readAddress(in));
+      slots.fsync();
       if (slots.hasDamagedSlot()) {
         LOG.warnf("%s: one of the two copies is incomplete; using the other", file);
         slots.writeDurably(slots.value());

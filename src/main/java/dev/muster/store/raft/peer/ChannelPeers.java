@@ -60,6 +60,7 @@ public final class ChannelPeers implements Peers, Receiver {
   private final PeerRequests requests;
   private volatile SortedMap<String, Address> addressesInView = new TreeMap<>();
   private volatile Predicate<String> isMember = name -> true;
+  private volatile Predicate<Address> isAdmitted = address -> true;
   private volatile @Nullable JChannel channel;
   private volatile RaftListener.@Nullable Leader leader;
 
@@ -82,6 +83,11 @@ public final class ChannelPeers implements Peers, Receiver {
   /** Hides nodes that share the channel without being members from {@link #reachable}. */
   public void restrictTo(Predicate<String> members) {
     isMember = members;
+  }
+
+  /** Drops the messages of all other processes, and hides them from {@link #reachable}. */
+  public void admitOnly(Predicate<Address> processes) {
+    isAdmitted = processes;
   }
 
   public void setLeader(RaftListener.@Nullable Leader newLeader) {
@@ -111,7 +117,9 @@ public final class ChannelPeers implements Peers, Receiver {
 
   @Override
   public SortedSet<String> reachable() {
-    return addressesInView.keySet().stream()
+    return addressesInView.entrySet().stream()
+        .filter(node -> node.getKey().equals(self) || isAdmitted.test(node.getValue()))
+        .map(Map.Entry::getKey)
         .filter(isMember.or(self::equals))
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -184,7 +192,7 @@ public final class ChannelPeers implements Peers, Receiver {
     byte[] array = message.getArray();
     int offset = message.getOffset();
     int length = message.getLength();
-    if (array == null || length < 1) {
+    if (array == null || length < 1 || !isAdmitted.test(message.getSrc())) {
       return;
     }
     handle(message.getSrc(), array[offset], Arrays.copyOfRange(array, offset + 1, offset + length));

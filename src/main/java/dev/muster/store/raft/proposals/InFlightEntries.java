@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class InFlightEntries {
   static final Duration RESEND_AFTER = Duration.ofSeconds(2);
 
+  /** Allows for a link of 1 Mbit/s, so that copies of a large entry do not pile up on it. */
+  private static final long NANOS_PER_BYTE = 8_000;
+
   private final String proposer;
   private final Deque<ProposalBatch> batches = new ArrayDeque<>();
   private ProposalBatch.EntryId next;
@@ -71,7 +74,9 @@ final class InFlightEntries {
   }
 
   boolean hasOverdueEntry(long nowNanos) {
-    return batches.stream().anyMatch(batch -> nowNanos - batch.sentNanos > RESEND_AFTER.toNanos());
+    long bytes = batches.stream().mapToLong(batch -> batch.entry.length).sum();
+    long allowedNanos = RESEND_AFTER.toNanos() + bytes * NANOS_PER_BYTE;
+    return batches.stream().anyMatch(batch -> nowNanos - batch.sentNanos > allowedNanos);
   }
 
   @Nullable Proposer proposerIn(State state) {

@@ -23,7 +23,9 @@ public interface Halt {
     /** The Raft thread makes no progress. */
     STUCK(74),
     /** The nodes' states differ, and no majority agrees. */
-    DISPUTED(75);
+    DISPUTED(75),
+    /** The data belongs to another cluster. The code is that of any configuration error. */
+    WRONG_CLUSTER(78);
 
     private final int exitCode;
 

@@ -27,6 +27,9 @@ public interface IndexedStateMachine extends StateMachine {
   @Override
   void readContentFrom(DataInput in) throws IOException;
 
+  /** Returns the cluster's identity, a word without spaces, or "" until the state has one. */
+  String clusterIdentity();
+
   /** Captures the current state without blocking. */
   Snapshot snapshot();
 
