@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import dev.muster.store.namespace.NamespaceNodes;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.config.WriteResult;
@@ -80,7 +81,7 @@ final class Fleet implements AutoCloseable {
   private long now = 1_000_000;
   private long termMillis;
   private int podNumber;
-  private int version;
+  private int version; private long loadedRevision;
 
   final LocalStore store = new LocalStore(() -> now, Runnable::run);
   final List<Pod> pods = new ArrayList<>();
@@ -145,7 +146,15 @@ final class Fleet implements AutoCloseable {
         .toList();
   }
 
-  void enable(Feature feature) {
+  /** Returns the events since the last call, so that the webhook's queue never fills. */
+List<String> takeEvents() {
+List<String> events = events();
+Path webhook = Webhook.path(NS, "chat");
+store.local().tree().find(webhook).children().keySet().forEach(queue -> submit(new Change.DeleteSubtree(webhook.child(queue))));
+return events;
+}
+
+void enable(Feature feature) {
     store.submitFromOtherNode(new Command.EnableFeature(feature));
   }
 
@@ -165,7 +174,9 @@ final class Fleet implements AutoCloseable {
     return RolloutPlan.of(RolloutSteps.parse(steps), Selector.all(), 0);
   }
 
-  private Content content(Effect effect) {
+  long now() { return now; }
+
+ Content content(Effect effect) {
     return new Content(
         "application/yaml", Bytes.utf8("effect: " + effect + "\nversion: " + ++version));
   }
@@ -255,6 +266,9 @@ final class Fleet implements AutoCloseable {
     return start(new Pod(application, profile, style, podNumber++, labels));
   }
 
+/** Returns a process with a new name that has not started. */
+Pod create(String application, Style style) { return new Pod(application, "prod", style, podNumber++, Map.of()); }
+
   /** Starts a process, which may have run before under the same name. */
   Pod start(Pod pod) {
     seats.offer(pod.identity, pod.spec(), item -> true).join();
@@ -280,11 +294,19 @@ final class Fleet implements AutoCloseable {
 
   /** Ends a process without a deregistration. Its lease expires at once. */
   void kill(Pod pod) {
-    pods.remove(pod);
-    register(pod, InstanceStatus.LEASE, Health.CRITICAL);
+    pods.remove(pod); expireLease(pod);
   }
 
-  void setHealth(Pod pod, Health health) {
+  /** Starts or ends a failure that no configuration causes or cures. */
+void setUnready(Pod pod, boolean isUnready) {
+pod.isUnready = isUnready;
+boolean isCritical = isUnready || pod.effects.contains(Effect.WRONG_PASSWORD);
+setHealth(pod, isCritical ? Health.CRITICAL : Health.PASSING);
+}
+
+void expireLease(Pod pod) { register(pod, InstanceStatus.LEASE, Health.CRITICAL); }
+
+void setHealth(Pod pod, Health health) {
     register(pod, InstanceStatus.HEARTBEAT, health);
   }
 
@@ -313,24 +335,24 @@ final class Fleet implements AutoCloseable {
 
   /** Lets time pass, in which processes watch and the leader works. */
   void run(long millis) {
-    for (long left = millis; left > 0; left -= tickMillis) {
-      now += tickMillis;
-      termMillis += tickMillis;
-      processes.flush();
-      processes.reap(
-          termMillis,
-          pods.stream().filter(pod -> pod.style != Style.READS_ONCE).map(Pod::client).toList());
-      tasks.forEach(task -> task.tick(termMillis));
-      awaitWorkers();
-      for (Pod pod : List.copyOf(pods)) {
-        if (pod.style != Style.READS_ONCE) {
-          load(pod);
-        }
-      }
-    }
-  }
+for (long left = millis; left > 0; left -= tickMillis) { tick(tickMillis); }
+}
 
-  /** Lets time pass in which the leader's requests get no response. */
+/** Lets time pass, and then runs one round of the leader. */
+void tick(long millis) {
+now += millis; termMillis += millis;
+processes.flush();
+List<Pod> watching = pods.stream().filter(pod -> pod.style != Style.READS_ONCE).toList();
+processes.reap(termMillis, watching.stream().map(Pod::client).toList());
+tasks.forEach(task -> task.tick(termMillis));
+awaitWorkers();
+State state = store.local();
+long revision = Math.max(Rollouts.lastChanged(state, NS), state.tree().subtreeRevision(NamespaceNodes.configs(NS)));
+watching.stream().filter(pod -> revision != loadedRevision || pod.revisions.isEmpty()).forEach(this::load);
+loadedRevision = revision;
+}
+
+/** Lets time pass in which the leader's requests get no response. */
   void runWithoutQuorum(long millis) {
     store.stall();
     for (long left = millis; left > 0; left -= tickMillis) {
@@ -360,9 +382,9 @@ final class Fleet implements AutoCloseable {
       hasCanary |= served != published;
       if (served != null) {
         revisions.put(item, served.stat().modifiedRevision());
-        if (!pod.isUp || !revisions.get(item).equals(pod.revisions.get(item))) {
-          effects.add(Effect.valueOf(served.data().utf8().split("\\s", 3)[1]));
-        }
+        Effect effect = Effect.valueOf(served.data().utf8().lines().findFirst().orElseThrow().substring("effect: ".length()));
+boolean isNew = !revisions.get(item).equals(pod.revisions.get(item));
+if (isNew || (effect != Effect.RESTART && effect != Effect.CRASH_AT_START)) { effects.add(effect); }
       }
     }
     if (revisions.equals(pod.revisions)) {
@@ -372,7 +394,7 @@ final class Fleet implements AutoCloseable {
     news.entrySet().removeAll(pod.revisions.entrySet());
     pod.revisions = revisions;
     pod.hasCanary = hasCanary;
-    pod.effects = effects;
+    pod.affectedMillis = pod.isUp && effects.equals(pod.effects) ? pod.affectedMillis : now; pod.effects = effects;
     processes.record(NS, pod.identity, Reading.ofEffective(pod.spec(), revisions));
     news.forEach((item, revision) -> deliveries.recordSent(NS, item, pod.client(), 0, revision));
     react(pod, news);
@@ -387,8 +409,7 @@ final class Fleet implements AutoCloseable {
     if (pod.hasCanary && !isPutOff) {
       exposed.add(pod);
     }
-    if (!pod.isUp
-        && (pod.effects.contains(Effect.CRASH_AT_START)
+    if (!pod.isUp && (pod.isBadBuild || pod.effects.contains(Effect.CRASH_AT_START)
             || (!reports && pod.effects.contains(Effect.WRONG_TYPE)))) {
       pods.remove(pod); // It leaves no report, like a Quarkus or Spring Cloud Config application.
       return;
@@ -403,7 +424,7 @@ final class Fleet implements AutoCloseable {
                       : deliveries.recordReport(NS, item, pod.client(), revision, failure))
                   .join());
     }
-    setHealth(pod, pod.effects.contains(Effect.WRONG_PASSWORD) ? Health.CRITICAL : Health.PASSING);
+    setUnready(pod, pod.isUnready);
     if (pod.effects.contains(Effect.KILLS)) {
       kill(pod);
     }

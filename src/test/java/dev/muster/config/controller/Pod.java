@@ -58,6 +58,15 @@ final class Pod {
   boolean hasCanary;
   boolean isUp;
 
+/** Whether something other than its configuration makes it unready. */
+boolean isUnready;
+
+/** Whether its code cannot start with any configuration. */
+boolean isBadBuild;
+
+/** When it last received a configuration with other effects. */
+long affectedMillis;
+
   Pod(String application, String profile, Style style, int number, Map<String, String> labels) {
     this.application = application;
     this.profile = profile;
