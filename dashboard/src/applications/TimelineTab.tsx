@@ -13,6 +13,7 @@ import { RollBackChangeDialog } from "../ui/plan/RollBackChangeDialog";
 import { UnifiedDiff } from "../ui/plan/UnifiedDiff";
 import { RelativeTime } from "../ui/time";
 import { subjectOf, useTimeline, type Application, type Change } from "./api";
+import { BakeNote } from "./BakeNote";
 
 const TIME = new Intl.DateTimeFormat("en", {
   month: "short",
@@ -169,6 +170,7 @@ function Details({
         )}
       </p>
       {why && <p className="muster-message">{why}</p>}
+<BakeNote namespace={namespace} change={change} />
       <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
           {isOpen ? formatCount(items.length, "file") : items.map(({ name }) => name).join(", ")}

@@ -8,6 +8,7 @@ export type Change = Schemas["TimelineChange"];
 
 /** A user who may not read the cluster's state receives no events for processes. */
 const POLL_MILLIS = 5_000;
+const BAKE_REFRESH_MILLIS = 5_000;
 const CHANGES_PER_PAGE = 20;
 
 /** An application's files, processes and status. The data is null if Muster does not know it. */
@@ -47,7 +48,9 @@ export function useTimeline(namespace: string, app: string) {
       }),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (page) => page.next,
-    meta: { watches: [`/history/${namespace}`, `/muster/rollouts/${namespace}`] },
+    // A bake time can end without a release or a rollout.
+refetchInterval: ({ state }) => state.data?.pages.some(({ changes }) => changes.some(({ bake }) => bake?.state === "baking")) ? BAKE_REFRESH_MILLIS : false,
+meta: { watches: [`/history/${namespace}`, `/muster/rollouts/${namespace}`] },
   });
 }
 

@@ -96,8 +96,7 @@ async function writeFile(
   namespace: string,
   { item, base, text, contentType, fields }: TextDraft,
   canary: CanaryTarget | undefined,
-  message: string,
-): Promise<Outcome> {
+  message: string, bake: Choices["bake"]): Promise<Outcome> {
   const options = {
     path: { namespace, item },
     body: encode(text, base.lineBreak),
@@ -107,14 +106,14 @@ async function writeFile(
   const { data } = await (canary === undefined
     ? call("PUT", "namespaces/{namespace}/configs/{item}", {
         ...options,
-        query: { ...attribution, secret: fields?.secret },
+        query: { ...attribution, secret: fields?.secret, bake },
         ifRevision: base.revision,
       })
     : call("PUT", "namespaces/{namespace}/rollouts/{item}", {
         ...options,
         query: {
           ...attribution,
-          ...checksQueryOf(canary),
+          ...checksQueryOf(canary), ...(bake && { bake }),
           base: base.revision,
           where: canary.where,
           service: canary.service,
@@ -128,9 +127,8 @@ async function writeFile(
 async function writeRequest(
   { namespace, drafts, corrects }: PendingChange,
   rollout: Schemas["PlannedRollout"],
-  message: string,
-): Promise<Outcome> {
-  const query = { author: AUTHOR.get(), message };
+  message: string, bake: Choices["bake"]): Promise<Outcome> {
+  const query = { author: AUTHOR.get(), message, bake };
   const changes = await Promise.all(
     drafts.map(async (draft) => ({
       ...(await proposalOf(namespace, draft, rollout)),
@@ -156,7 +154,7 @@ async function writeRequest(
 
 /** Returns the operation that publishes a pending change in one transaction. */
 export function publishOperation(change: PendingChange): Operation {
-  const preview = async ({ review, canary }: Choices) => {
+  const preview = async ({ review, canary, bake }: Choices) => {
     const hasSteps = canary?.by === "steps";
     const rollout = hasSteps ? planOf(canary) : NO_CANARY;
     const file = review || hasSteps ? undefined : singleFileOf(change);
@@ -164,8 +162,8 @@ export function publishOperation(change: PendingChange): Operation {
       transfer: await dryRun(change, rollout),
       apply: (message: string) =>
         file
-          ? writeFile(change.namespace, file, canary, message)
-          : writeRequest(change, rollout, message),
+          ? writeFile(change.namespace, file, canary, message, bake)
+          : writeRequest(change, rollout, message, bake),
     };
   };
   return { key: change.version, preview };

@@ -382,7 +382,8 @@ TimelineChange:
   rollback: Whether it returns to earlier releases
   outcome: One of `rolling-out`, `paused`, `halted`, `aborted`, `replaced`, `published`, `partly-rolled-back` and `rolled-back`
   untried: Whether it was published although an affected application had not tried its canary
-  why: Why its canary halted or paused
+  why: Why its canary waits, has halted or is paused, or which failures it was cleared of
+  bake: Its bake time, until 15 minutes after the end, or for a week if there is a `why`
   authors: The authors of its commits and releases
   message: The message of its releases
   commits: The newest of its Git commits, oldest first

@@ -30,13 +30,31 @@ PropertyChange:
 PlannedRollout:
   steps: The percentages of clients with the time at each, such as `5:10m,25:1h,100`; must end with 100. `none` means no canary, whatever the namespace's default is
   where: A label selector that limits the canary clients
-  failures: The number of client failures tolerated before the rollout halts; 0 if omitted
+  failures: How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure
   service: The service of the clients that do not reveal their application
 
 PlannedRollout, RolloutSummary:
   untried: "`publish` goes on without the applications that do not use the canary yet; by default the rollout waits for them"
   metric: A Prometheus query whose result must stay within a limit for each application's canaries
-  bake: How long after its publication the change is rolled back if it fails, such as `10m`
+  bake: How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time
+  retest: "`false` halts or rolls back at the first failure; by default Muster first tries to reproduce it"
+
+BakeStatus:
+  state: One of `baking`, `passed`, `unverified`, `failed`, `rolled-back` and `ended`
+  ends: The planned end (RFC 3339). A retest can take up to 15 minutes longer
+  why: Which processes failed, what Muster tried, and what happened then
+
+PrometheusBody, PrometheusConnection:
+  url: The server's URL. The other settings apply to the metric checks that have this URL
+  tenant: The value of the header `X-Scope-OrgID`
+  caCertificate: The PEM certificates to trust instead of the JVM's
+  timeoutSeconds: How long a query may take, from 1 to 60; 10 if omitted
+
+PrometheusBody:
+  credential: "`USER:PASSWORD` or a bearer token. It is stored encrypted, and removed if omitted"
+
+PrometheusConnection:
+  hasCredential: Whether a credential is stored
 
 PlannedMetric:
   url: The URL of the Prometheus server, which `muster.outbound.allow` must allow
@@ -179,7 +197,7 @@ RolloutSummary:
   steps: The automatic steps, such as `5:10m,25:1h,100`; absent if there are none
   next: The percentage of the next automatic step; absent if none is pending
   nextAt: The earliest time of the next automatic step (RFC 3339); absent if none is pending, or the rollout is waiting
-  failures: The number of client failures tolerated before the rollout halts
+  failures: How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure
   service: The service of the clients that do not reveal their application; absent if none is named
   author: The rollout's author; may be empty
   message: The reason given by the author; may be empty

@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.config.secret.Credentials;
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.boot.observe.BridgeMetrics;
@@ -21,7 +22,7 @@ import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.application.process.RejectionMonitor;
 import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.controller.AutomaticRollback;
-import dev.muster.config.controller.BakeMonitor;
+
 import dev.muster.config.controller.MetricSource;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.EvictingStore;
@@ -126,8 +127,7 @@ class StoreProducer {
       this.rollbacks = new AutomaticRollback(taskStore, new Secrets(masterKeys));
       Executor worker = task -> Infrastructure.getDefaultWorkerPool().execute(task);
       MetricSource metrics =
-          (url, query) ->
-              CompletableFuture.supplyAsync(() -> prometheus.highest(url, query), worker);
+          new PrometheusMetrics(store, new Credentials(new Secrets(masterKeys)), prometheus, worker);
       this.leaderTasks =
           new LeaderTasks(
               taskStore,
@@ -154,9 +154,7 @@ class StoreProducer {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(entry);
                       },
-                      metrics,
-                      worker),
-                  new BakeMonitor(taskStore, new RegisteredInstances(), metrics, rollbacks, worker),
+                      metrics, rollbacks, worker),
                   new ProcessReaper(
                       taskStore,
                       new RegisteredInstances(),

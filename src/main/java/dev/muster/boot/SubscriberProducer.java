@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.audit.AuditLog;
 import dev.muster.config.application.process.Presence;
 import dev.muster.config.application.process.ProcessRecorder;
@@ -67,7 +68,7 @@ class SubscriberProducer {
       ReplicatedStore store, Peers peers, Instance<AuditLog> auditLog) {
     var rollouts =
         new RolloutUpdates(
-            store,
+            store, new RegisteredInstances(),
             entry -> {
               // The audit log reports its own failures.
               var unused = auditLog.get().record(entry);

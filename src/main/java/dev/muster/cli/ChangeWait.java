@@ -32,7 +32,7 @@ final class ChangeWait {
   private final ApiClient api;
   private final long startNanos = System.nanoTime();
   private final long timeoutSeconds;
-  private boolean hasConnected;
+  private boolean hasConnected; private boolean waitsForBake;
   private String lastNote = "";
 
   ChangeWait(ConnectionOptions connection, Terminal terminal, @Nullable Integer timeoutSeconds)
@@ -43,7 +43,12 @@ final class ChangeWait {
     this.timeoutSeconds = timeoutSeconds == null ? Long.MAX_VALUE : timeoutSeconds;
   }
 
-  /** Reads the {@code ChangeProgress} of a request. */
+  /** Sets whether the wait goes on through the bake time of a published change. */
+ChangeWait withBake(boolean waits) { waitsForBake = waits; return this; }
+
+BakeWait bake() { return new BakeWait(connection, terminal, this); }
+
+/** Reads the {@code ChangeProgress} of a request. */
   static ApiRequest progressRequest(ConnectionOptions connection, long number) {
     return connection.request("GET", "change-requests", Long.toString(number), "progress");
   }
@@ -159,7 +164,7 @@ final class ChangeWait {
     if (UNDER_WAY.contains(state)) {
       note("Stopped waiting after " + timeoutSeconds + " s. The change continues.");
     }
-    terminal.result(progress, ProgressText.of(progress));
+    terminal.result(progress, ProgressText.of(progress)); if (waitsForBake && progress.hasNonNull("publishedRevision")) { return bake().forRevision(progress.path("publishedRevision").asLong()); }
     return state.equals("published") && !progress.path("rolledBack").asBoolean()
         ? 0
         : Cli.EXIT_CHECK_FAILED;
@@ -220,7 +225,7 @@ final class ChangeWait {
     return timeoutSeconds - Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
   }
 
-  private void note(String text) {
+  void note(String text) {
     if (!terminal.json && !text.equals(lastNote)) {
       terminal.note(text);
     }

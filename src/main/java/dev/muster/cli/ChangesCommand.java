@@ -80,7 +80,10 @@ final class ChangesCommand implements Callable<Integer> {
                 .collect(Collectors.joining("\n\n"))
             : Terminal.table(
                 rows, "revision", "at", "origin", "outcome", "authors", "items", "message"));
-    if (page.has("next")) {
+    for (JsonNode change : changes) {
+String why = String.join(" ", change.findValuesAsText("why"));
+if (!diff && !terminal.json && !why.isEmpty()) { terminal.note("Revision " + change.path("revision") + ": " + why); }
+} if (page.has("next")) {
       terminal.note("There are older changes. Raise --limit, or set --until.");
     }
     if (page.path("filtered").asBoolean()) {
@@ -91,7 +94,7 @@ final class ChangesCommand implements Callable<Integer> {
 
   private static ObjectNode row(JsonNode change) {
     ObjectNode row = change.deepCopy();
-    int more = change.path("itemCount").asInt() - 1;
+    if (change.has("bake")) { row.put("bake", (change.at("/bake/state").asText() + ". " + change.at("/bake/why").asText()).strip()); } int more = change.path("itemCount").asInt() - 1;
     row.put("items", change.at("/items/0/name").asText() + (more > 0 ? " +" + more : ""));
     return change.path("rollback").asBoolean()
         ? row.put("origin", change.path("origin").asText() + " rollback")
@@ -105,7 +108,7 @@ final class ChangesCommand implements Callable<Integer> {
             "at",
             "origin",
             "outcome",
-            "why",
+            "why", "bake",
             "authors",
             "message",
             "request")

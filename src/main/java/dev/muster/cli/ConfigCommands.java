@@ -24,7 +24,14 @@ import picocli.CommandLine.Parameters;
 record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   private static final String ABSENT = "\"0\"";
 
-  @Command(description = "List items.")
+  /** The options of a direct write that concern its bake time. */
+static final class BakeOptions {
+@Option(names = "--bake", paramLabel = "0s", description = "Decline the namespace's bake time.") @Nullable String time;
+
+@Option(names = "--wait-bake", description = BakeWait.OPTION) boolean waits;
+}
+
+@Command(description = "List items.")
   void list(@Parameters(paramLabel = "PREFIX", arity = "0..1") @Nullable String prefix)
       throws IOException {
     var items =
@@ -48,7 +55,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   @Command(description = "Publish a file as an item.")
-  void put(
+  int put(
       @Parameters(paramLabel = "ITEM") String item,
       @Parameters(paramLabel = "FILE", description = "The content, or - for standard input.")
           String file,
@@ -57,11 +64,10 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
       @Option(names = "--secret", description = "Encrypt the item.") boolean secret,
       @Option(names = "--if-revision", description = "Require this revision, or 0 for a new item.")
           @Nullable Long revision,
-      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review,
+      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review, @Mixin BakeOptions bake,
       @Mixin AttributionOptions attribution)
       throws IOException {
-    if (review) {
-      propose(
+    if (review) { return propose(
           ApiClient.JSON
               .createObjectNode()
               .put("item", item)
@@ -69,10 +75,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
               .put("contentType", type)
               .put("secret", secret ? true : null)
               .put("base", revision),
-          attribution);
-      return;
-    }
-    write(
+          attribution, bake); } return write(bake,
         attribution
             .applyTo(request("PUT", "configs", item))
             .param("secret", secret ? true : null)
@@ -82,16 +85,12 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   @Command(description = "Delete an item. Its history is kept.")
-  void delete(
+  int delete(
       @Parameters(paramLabel = "ITEM") String item,
-      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review,
+      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review, @Mixin BakeOptions bake,
       @Mixin AttributionOptions attribution)
       throws IOException {
-    if (review) {
-      propose(ApiClient.JSON.createObjectNode().put("item", item).put("delete", true), attribution);
-    } else {
-      write(attribution.applyTo(request("DELETE", "configs", item)));
-    }
+    return review ? propose(ApiClient.JSON.createObjectNode().put("item", item).put("delete", true), attribution, bake) : write(bake, attribution.applyTo(request("DELETE", "configs", item)));
   }
 
   @Command(
@@ -216,19 +215,21 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
     }
   }
 
-  private void write(ApiRequest request) throws IOException {
-    printWritten(PlanOptions.sendReviewable(connection.open(), request));
-  }
+  private int write(BakeOptions bake, ApiRequest request) throws IOException {
+JsonNode written = PlanOptions.sendReviewable(connection.open(), request.param("bake", bake.time));
+printWritten(written);
+return bake.waits ? new ChangeWait(connection, terminal, null).bake().forRevision(written.path("revision").asLong()) : 0;
+}
 
-  private void propose(ObjectNode change, AttributionOptions attribution) throws IOException {
+  private int propose(ObjectNode change, AttributionOptions attribution, BakeOptions bake) throws IOException {
     JsonNode opened =
         connection
             .open()
             .json(
                 attribution
-                    .applyTo(connection.request("POST", "change-requests"))
+                    .applyTo(connection.request("POST", "change-requests")).param("bake", bake.time)
                     .json(Map.of("changes", List.of(change))));
-    terminal.result(opened, PlanText.opened(opened.path("number").asLong()));
+    terminal.result(opened, PlanText.opened(opened.path("number").asLong())); return bake.waits ? new ChangeWait(connection, terminal, null).withBake(true).forRequest(opened.path("number").asLong()) : 0;
   }
 
   private void printWritten(JsonNode written) {

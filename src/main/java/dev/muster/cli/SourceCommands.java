@@ -93,9 +93,8 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       pushed = null;
     }
     if (wait.isRequested()) {
-      source =
-          new PushWait(connection, new ChangeWait(connection, terminal, wait.timeoutSeconds))
-              .follow(source, pushed != null ? pushed : PushWait.NEWEST);
+      var waiter = new ChangeWait(connection, terminal, wait.timeoutSeconds); source = new PushWait(connection, waiter)
+              .follow(source, pushed != null ? pushed : PushWait.NEWEST); if (wait.waitsForBake && isSynced(source) && waiter.bake().forCommit(source.path("followed").asText()) != 0) { return Cli.EXIT_CHECK_FAILED; }
       if (source.path("state").asText().equals("halted")) {
         terminal.note("If the commit is at fault, push a fix or a revert, which replaces it.");
       }

@@ -1,5 +1,7 @@
 package dev.muster.outbound;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.store.memory.FetchMemory;
@@ -60,8 +62,9 @@ public final class RemoteServer {
   private record Peer(HttpUrl url, String basePath) {}
 
   private record Request(
-      String method, String path, String type, String body, Map<String, String> headers) {
-    /** Names the request in messages, without its query. */
+      String method, String path, String type, String body, Map<String, String> headers, @Nullable Duration timeout) { Request(String method, String path, String type, String body, Map<String, String> headers) { this(method, path, type, body, headers, null); }
+
+/** Names the request in messages, without its query. */
     String name(Peer peer) {
       return method + " " + peer.basePath + path.split("\\?", 2)[0];
     }
@@ -129,14 +132,12 @@ public final class RemoteServer {
    * @param credential {@code USER:PASSWORD}, a bearer token, or empty for none
    */
   public static RemoteServer eureka(OutboundHttp http, String url, String credential) {
-    String basic = "Basic " + Base64.getEncoder().encodeToString(credential.getBytes(UTF_8));
-    return new RemoteServer(
-        http,
-        url,
-        "/eureka",
-        credential.contains(":") ? Map.of("authorization", basic) : bearer(credential),
-        "");
-  }
+    return new RemoteServer(http, url, "/eureka", basicOrBearer(credential), ""); }
+
+static Map<String, String> basicOrBearer(String credential) {
+String basic = "Basic " + Base64.getEncoder().encodeToString(credential.getBytes(UTF_8));
+return credential.contains(":") ? Map.of("authorization", basic) : bearer(credential);
+}
 
   /**
    * Returns a client for a Nacos server. A URL without a path gets the path {@code /nacos}, and the
@@ -254,6 +255,8 @@ public final class RemoteServer {
     return authenticated(new Request(method, path, FORM, form, headers));
   }
 
+RemoteResponse postForm(String path, String form, Map<String, String> headers, Duration timeout) { return authenticated(new Request("POST", path, FORM, form, headers, timeout)); }
+
   /**
    * Sends a request with the current credentials. A client with a login form logs in if it has no
    * token or the token is rejected, and then sends the request with the new token. A failed login
@@ -309,7 +312,7 @@ public final class RemoteServer {
       Fetch memory = Heap.FETCHES.current();
       var response =
           http.trusting(caCertificate)
-              .exchange(options, Buffer.buffer(request.body), limit(name, memory), http.timeout());
+              .exchange(options, Buffer.buffer(request.body), limit(name, memory), Objects.requireNonNullElse(request.timeout, http.timeout()));
       throttle.observe(request.method, response.status(), response.headers().get("retry-after"));
       byte[] received = response.body().readAllBytes();
       memory.release(received.length);

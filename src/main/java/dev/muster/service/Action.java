@@ -35,7 +35,7 @@ public enum Action {
   ROLLOUT_CHANGE("rollout.change", Verb.PUBLISH, Audit.ALWAYS),
   ROLLOUT_PROMOTE("rollout.promote", Verb.PUBLISH, Audit.ALWAYS),
   ROLLOUT_DELETE("rollout.delete", Verb.PUBLISH, Audit.ALWAYS),
-  SOURCE_PUT("source.put", Verb.ADMIN, Audit.ALWAYS),
+  BAKE_END("bake.end", Verb.PUBLISH, Audit.ALWAYS), PROMETHEUS_PUT("prometheus.put", Verb.ADMIN, Audit.ALWAYS), PROMETHEUS_DELETE("prometheus.delete", Verb.ADMIN, Audit.ALWAYS), SOURCE_PUT("source.put", Verb.ADMIN, Audit.ALWAYS),
   SOURCE_PREVIEW("source.preview", Verb.ADMIN, Audit.ALWAYS),
   SOURCE_DELETE("source.delete", Verb.ADMIN, Audit.ALWAYS),
   SOURCE_SYNC("source.sync", Verb.PUBLISH, Audit.ALWAYS),

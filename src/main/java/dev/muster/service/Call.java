@@ -42,7 +42,7 @@ public final class Call {
   private String protocol = Protocols.REST;
   private @Nullable String application;
   private String declaredAuthor = "";
-  private String message = "";
+  private String message = ""; private boolean skipsBake;
   private List<Fence> fences = List.of();
   private UnaryOperator<Address> checkedAs = UnaryOperator.identity();
   private volatile @Nullable ServiceOperation operation;
@@ -137,7 +137,10 @@ public final class Call {
     return this;
   }
 
-  /** Makes writes fail unless these locks are still held with the given fencing tokens. */
+  /** Declines the bake time of the change that this call writes. */
+public Call withoutBake() { skipsBake = true; return this; }
+
+/** Makes writes fail unless these locks are still held with the given fencing tokens. */
   public Call fencedBy(List<Fence> tokens) {
     fences = tokens;
     return this;
@@ -393,7 +396,7 @@ public final class Call {
 
   /** Returns the validated author and message for a release. */
   public Publication publication() {
-    return new Publication(author(), message).validated();
+    return new Publication(author(), message, skipsBake).validated();
   }
 
   /** Creates a record for the replicated audit trail, and adds its details to the audit event. */

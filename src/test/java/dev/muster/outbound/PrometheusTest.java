@@ -1,5 +1,8 @@
 package dev.muster.outbound;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.time.Duration;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -45,7 +48,7 @@ class PrometheusTest {
 
   private OptionalDouble query(OutboundHttp client) {
     return new Prometheus(client)
-        .highest("http://127.0.0.1:" + server.getAddress().getPort() + "/prefix/", "a&b");
+        .highest(new Prometheus.Endpoint("http://127.0.0.1:" + server.getAddress().getPort() + "/prefix/", "", "", "", Duration.ofSeconds(10)), "a&b");
   }
 
   private OptionalDouble result(String type, String result) {
@@ -78,4 +81,19 @@ class PrometheusTest {
     }
     assertEquals(List.of(), forms);
   }
+
+@Test void aPartialResponseIsNoData() {
+data = "{'resultType':'scalar','result':[1,'0']},'warnings':['store 2 is unavailable']";
+assertEquals(OptionalDouble.empty(), query(http));
+data = data.replace("store 2 is unavailable", "PromQL info: metric might not be a counter");
+assertEquals(OptionalDouble.of(0), query(http));
+}
+
+@Test void quotesOnlyAnErrorOfPrometheus() {
+status = 400;
+data = "{},'error':'unexpected end'";
+assertFalse(assertThrows(RemoteException.class, () -> query(http)).getMessage().contains("unexpected end"));
+data += ",'errorType':'bad_data'";
+assertTrue(assertThrows(RemoteException.class, () -> query(http)).getMessage().contains("unexpected end"));
+}
 }

@@ -30,8 +30,7 @@ public final class ConfigWrites {
   public static final int ATTEMPTS_MAX = 8;
 
   /**
-   * The attempts of a write of items or rollouts. Each process that starts may change the roster of
-   * a rollout, and a deployment must not defeat an abort or a rollback.
+   * The attempts of a write of items or rollouts. Other writers must not defeat an abort or a rollback.
    */
   public static final int CHANGE_ATTEMPTS_MAX = RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX;
 

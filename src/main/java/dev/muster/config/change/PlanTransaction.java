@@ -1,5 +1,7 @@
 package dev.muster.config.change;
 
+import dev.muster.config.rollout.RolloutChecks;
+import dev.muster.config.rollout.Withdrawals;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan.Step;
@@ -103,11 +105,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
         guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
         blockers.addAll(Blocker.from(null, () -> SharedLabel.requireNone(state, namespace)));
       }
-      if (plan.isRollback()) {
-        guards.add(
-            state.tree().find(Rollouts.path(namespace)) == null
-                ? new Guard.Absent(Rollouts.path(namespace))
-                : new Guard.Unchanged(Rollouts.path(namespace), state.revision()));
+      endWithdrawals(); if (changeSet.publication().skipsBake()) { blockers.addAll(Blocker.from(null, () -> RolloutChecks.requireRetests(state, "'bake=0s'"))); } if (plan.isRollback()) { guards.add(Rollouts.noneStarted(state, namespace));
         plan.endedRollouts().forEach(this::abort);
       }
       record();
@@ -115,7 +113,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
         prepare(steps.get(i));
       }
       if (startsWholeRollout) {
-        changes.add(new Change.Ensure(Rollouts.path(namespace), NodeLifetime.persistent()));
+        changes.addAll(Rollouts.markStart(namespace));
       }
       boolean stores = false;
       boolean validated = false;
@@ -185,7 +183,12 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
         return;
       }
       Rollout rollout = Rollouts.find(state, namespace, step.item());
-      guards.add(Rollouts.unchanged(namespace, step.item(), rollout));
+      Path pending = Rollouts.path(namespace, step.item());
+if (state.tree().find(pending) == null) {
+guards.add(new Guard.Absent(pending)); // Excludes both a rollout and a withdrawal.
+} else {
+guards.add(Rollouts.unchanged(namespace, step.item(), rollout));
+}
       if (rollout != null) {
         end(rollout, change);
       }
@@ -194,7 +197,13 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       }
     }
 
-    /** Records a change that its releases do not describe. A promotion has its own record. */
+    /** Gives the clients of a bake time's retest the published content, if its items are written. */
+private void endWithdrawals() {
+plan.changedSteps().stream().map(step -> Withdrawals.revision(state, namespace, step.item())).filter(revision -> revision != 0).distinct()
+.forEach(revision -> changes.addAll(Withdrawals.end(state, namespace, revision)));
+}
+
+/** Records a change that its releases do not describe. A promotion has its own record. */
     private void record() {
       boolean publishes =
           releaseCount > 0
@@ -226,7 +235,7 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
 
     private void abort(ChangeRollout rollout) {
       if (endedRollouts.add(rollout.path())) {
-        String cause = plan.isRollback() ? "A rollback of the same applications has ended it." : "";
+        guards.add(rollout.unchanged()); String cause = plan.isRollback() ? "A rollback of the same applications has ended it." : "";
         changes.addAll(RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED, cause));
         events.add(ConfigEvents.aborted(namespace, rollout.itemNames(), changeSet.publication()));
       }

@@ -88,7 +88,9 @@ public final class RolloutEnd {
   /** Returns the record that a rollout leaves if it ends now. */
   static ChangeRecord describe(State state, ChangeRollout rollout, End end, String cause) {
     Rollout first = rollout.first();
-    String reason = rollout.plan().reason();
+    boolean isPromoted = end == End.PROMOTED || end == End.UNTRIED;
+String account = first.roster().account();
+String reason = isPromoted && !first.isHalted() && !account.isEmpty() ? account : rollout.plan().reason();
     var canary =
         new ChangeRecord.Canary(
             end,

@@ -1,5 +1,7 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.rollout.Bake;
+import dev.muster.store.core.Reply;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.WriteResult;
@@ -61,25 +63,21 @@ public final class AutomaticRollback {
     return refused.sum();
   }
 
-  /** Completes once the outcome is reported. Fails if the store is unavailable. */
-  CompletableFuture<?> run(Guard fence, Trial trial, Decision.Halt halt) {
-    // What follows the first sentence is a client's error message, which may quote a secret.
-    String reason =
-        Outbox.truncate(
-            halt.reason().split("(?<=\\.) ", 2)[0].replace("canary instance", "instance"));
+  /** Completes with whether the outcome is stored and reported. Fails if the store is unavailable. */
+  CompletableFuture<Boolean> run(Guard fence, Trial trial, Bake bake, Decision.Halt halt) { String reason = Outbox.truncate(halt.reason());
     List<Change> audit = AuditOutbox.recordSuccess(auditEvent(trial, reason));
     return ConfigWrites.runOnWorker(
-            new GuardedStore(store, fence),
+            new GuardedStore(store, fence, bake.unchanged()),
             ConfigWrites.CHANGE_ATTEMPTS_MAX,
             state ->
                 plan(state, trial, reason)
-                    .with(List.of(), audit)
+                    .with(List.of(), audit).with(List.of(), bake.end(state, Bake.Outcome.ROLLED_BACK, reason))
                     .withEvent(RolloutEvents.rolledBack(trial, reason)))
         .handle((result, failure) -> problem(result, failure))
         .thenCompose(
             problem -> {
               if (problem.isPresent()) {
-                return reportRefusal(fence, trial, reason + " " + problem.get());
+                String why = reason + " " + problem.get(); return report(fence, trial, bake, why, bake.end(store.local(), Bake.Outcome.FAILED, why));
               }
               completed.increment();
               return CompletableFuture.completedFuture(true);
@@ -114,15 +112,15 @@ public final class AutomaticRollback {
     return Optional.of(String.valueOf(cause.getMessage()));
   }
 
-  private CompletableFuture<Boolean> reportRefusal(Guard fence, Trial trial, String reason) {
+  /** Tells people that a change stays although processes have failed, and updates its record. */
+CompletableFuture<Boolean> report(Guard fence, Trial trial, Bake bake, String reason, List<Change> update) {
     List<Change> changes =
         new ArrayList<>(AuditOutbox.recordFailure(auditEvent(trial, Outbox.truncate(reason))));
     changes.addAll(Outbox.emit(store.local(), RolloutEvents.rollbackFailed(trial, reason)));
-    return store
-        .submit(new Command.Transact(List.of(fence), changes))
+    changes.addAll(update); return store.submit(new Command.Transact(List.of(fence, bake.unchanged()), changes))
         .thenApply(
             reply -> {
-              refused.increment();
+              if (!(reply instanceof Reply.Done)) { return false; } refused.increment();
               LOG.errorf(
                   "Could not roll back revision %d of namespace %s. %s",
                   trial.revision(), trial.namespace(), reason);

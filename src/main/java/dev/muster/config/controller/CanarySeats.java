@@ -1,5 +1,13 @@
 package dev.muster.config.controller;
 
+import java.util.Set;
+import dev.muster.config.rollout.Bake;
+import dev.muster.config.history.Releases;
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.rollout.Withdrawals;
+import dev.muster.store.core.State;
+import java.util.HashSet;
+import dev.muster.config.history.Releases.Release;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -51,22 +59,29 @@ public class CanarySeats {
       Identity process, ClientSpec request, Predicate<String> mayRead, int attemptsLeft) {
     List<Guard> guards = new ArrayList<>();
     List<Change> changes = new ArrayList<>();
-    for (ChangeRollout rollout : ChangeRollout.list(store.local(), request.namespace())) {
+    State state = store.local();
+String namespace = request.namespace();
+Cohort cohort = Cohort.ofProfiles(request.app(), request.profiles(), process.kind() == Kind.READS_ONCE);
+for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
       Roster roster = rollout.first().roster();
       if (roster.seats().isEmpty()
           || rollout.first().isHalted()
           || !rollout.plan().audience().admits(process.labels())) {
-        continue;
-      }
-      Cohort cohort =
-          Cohort.ofProfiles(request.app(), request.profiles(), process.kind() == Kind.READS_ONCE);
+        continue; }
       Roster taken = roster.withStart(process.client(), cohort, store.clock().millis());
-      if (taken != null && rollout.itemNames().stream().anyMatch(mayRead)) {
-        guards.add(rollout.unchanged());
+      if (taken != null && rollout.itemNames().stream().anyMatch(mayRead) && isJudged(state, namespace, process)) {
+        guards.add(rollout.unchangedWithRoster());
         changes.addAll(rollout.setRoster(taken));
       }
     }
-    if (changes.isEmpty() || attemptsLeft == 0) {
+    Set<Long> seen = new HashSet<>();
+for (String item : Withdrawals.items(state, namespace)) {
+Release release = Releases.latest(state, namespace, item);
+Bake bake = release != null && mayRead.test(item) && seen.add(release.revision()) ? Bake.find(state, namespace, release) : null;
+Roster taken = bake == null || process.isReader() ? null : bake.roster().withStart(process.client(), cohort, store.clock().millis());
+if (bake != null && taken != null) { guards.add(bake.unchanged()); changes.addAll(bake.setRoster(state, taken)); }
+}
+if (changes.isEmpty() || attemptsLeft == 0) {
       return CompletableFuture.completedFuture(null);
     }
     return store
@@ -79,4 +94,8 @@ public class CanarySeats {
         .exceptionally(failure -> false)
         .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }
+
+private static boolean isJudged(State state, String namespace, Identity process) {
+return !process.isReader() || Processes.unjoined(state, namespace).stream().noneMatch(each -> process.application().equals(each.application()) && each.identity().isRegistrar());
+}
 }

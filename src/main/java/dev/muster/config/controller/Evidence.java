@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * What the replicated state shows about a {@link Trial}.
  *
  * @param members including those that have recently ended
- * @param rejections the failures that clients have reported, by item and client
+ * @param rejections the reported failures that count without a retest, by item and client
  * @param applications the changed items of each application that is known to read any
  */
 record Evidence(
@@ -24,12 +24,7 @@ record Evidence(
     List<Failure> rejections,
     SortedMap<String, SortedSet<String>> applications) {
 
-  /** Returns the failures that clients have reported. Reads only their records. */
-  static List<Failure> rejections(State state, ChangeRollout rollout) {
-    SortedMap<String, Long> revisions = new TreeMap<>();
-    rollout.items().forEach(part -> revisions.put(part.item(), part.revision()));
-    return rejections(state, rollout.namespace(), revisions);
-  }
+  /** Returns all failures that clients have reported on some revisions. */
 
   static List<Failure> rejections(
       State state, String namespace, SortedMap<String, Long> revisions) {

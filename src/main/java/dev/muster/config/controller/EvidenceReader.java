@@ -1,5 +1,9 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.rollout.Retest;
+import java.util.Map;
+import java.util.HashMap;
+import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessLimits;
 import dev.muster.config.application.process.ProcessRecord.Identity;
@@ -38,7 +42,10 @@ final class EvidenceReader {
   /** How long an instance may be critical without counting as failed. */
   static final long SETTLE_MILLIS = 10_000;
 
-  private final State state;
+  /** How the Spring Boot starter begins the report of a start that has failed for any reason. */
+private static final String FAILED_START = "The application failed to start";
+
+private final State state;
   private final String namespace;
   private final Trial trial;
   private final Roster roster;
@@ -46,7 +53,10 @@ final class EvidenceReader {
   private final LongUnaryOperator ageMillis;
   private final TrialReaders readers;
   private final TrialDeliveries deliveries;
-  private final List<Failure> rejections;
+  private final List<Failure> rejections; private final OtherChanges others;
+
+/** The clients that read the change, but have no say in it. */
+private final Set<String> unjudged = new HashSet<>();
 
   EvidenceReader(
       State state, Trial trial, RegisteredInstance.Decoder registry, LongUnaryOperator ageMillis) {
@@ -56,7 +66,7 @@ final class EvidenceReader {
     this.roster = trial.roster();
     this.processes = Processes.of(state, namespace, registry);
     this.ageMillis = ageMillis;
-    this.readers = new TrialReaders(state, trial);
+    this.others = new OtherChanges(state, trial); this.readers = new TrialReaders(state, trial);
     this.deliveries = new TrialDeliveries(state, trial);
     this.rejections = Evidence.rejections(state, namespace, trial.revisions());
   }
@@ -65,14 +75,36 @@ final class EvidenceReader {
     List<Member> members = new ArrayList<>();
     for (ClientProcess process : processes.all()) {
       SortedSet<String> items = readers.changedItems(process, deliveries.items(process.client()));
-      if (!items.isEmpty()) {
-        members.add(member(process, items));
-      }
-    }
+      if (items.isEmpty()) { continue; }
+if (isJudged(process)) { members.add(member(process, items)); } else { unjudged.add(process.client()); }
+}
     addUnrecorded(members);
     addUnidentified(members);
-    return new Evidence(members, rejections, readers.applications());
+    Map<String, Member> byClient = new HashMap<>();
+members.forEach(member -> byClient.put(member.client(), member));
+rejections.removeIf(each -> !isConclusive(each, byClient.get(each.client())));
+return new Evidence(members, rejections, readers.applications());
   }
+
+/** A reader is judged only if its application has no better process, and causes no rollback. */
+private boolean isJudged(ClientProcess process) {
+if (!process.identity().isReader() || !process.instances().isEmpty()) { return true; }
+String application = Objects.requireNonNullElseGet(process.application(), () -> application(process.client(), deliveries.items(process.client())));
+return !trial.isBake() && processes.ofApplication(application).stream().noneMatch(each -> each.identity().isRegistrar());
+}
+
+/** Returns whether a rejection needs no retest, because the process was well until the change. */
+private boolean isConclusive(Failure rejection, @Nullable Member member) {
+if (member == null) { return !trial.isBake() && !unjudged.contains(rejection.client()); }
+else if (!trial.plan().hasSteps()) {
+return true; // An operator runs this rollout by hand, and no step could repeat a start.
+}
+List<ClientProcess> records = processes.ofClient(member.client());
+// A deletion has no revision of its own, so its rejection is reported on an earlier item.
+boolean wasRejecting = !trial.deletions().containsAll(member.items()) && records.stream().anyMatch(others::rejectsEarlier);
+boolean wasRunning = !records.isEmpty() && member.startMillis() == null && member.condition() != Condition.ALREADY_CRITICAL;
+return !wasRejecting && !rejection.detail().startsWith(FAILED_START) && (wasRunning || !trial.isBake());
+}
 
   private Member member(ClientProcess process, SortedSet<String> items) {
     Identity identity = process.identity();
@@ -100,12 +132,10 @@ final class EvidenceReader {
       use = useOfDeletions(process, items, spec != null);
     }
     // The roster has the last word on a client that it has dropped, unless that cannot return.
-    boolean isCanary =
-        isTargeted
-            || (use != Use.NONE
-                && (readsOnce
-                    || !trial.plan().isCounted()
-                    || !trial.plan().audience().addresses().isEmpty()));
+    boolean mayBeTargeted = !roster.has(Phase.WITHDRAWN) && (!trial.plan().isCounted() || !trial.plan().audience().addresses().isEmpty());
+boolean isCanary = isTargeted || (use != Use.NONE && !trial.isBake() && (readsOnce || mayBeTargeted));
+Retest retest = trial.retest(cohort);
+boolean startedLater = process.createdRevision() > trial.revision() && (retest == null || !retest.clients().contains(client));
 
     Roster.Entry entry = roster.canaries().get(client);
     Long startMillis =
@@ -113,7 +143,7 @@ final class EvidenceReader {
     if (entry == null
         && isTargeted
         && use != Use.NONE
-        && (readsOnce || process.createdRevision() > trial.revision())) {
+        && (readsOnce || startedLater)) {
       startMillis = trial.sinceMillis();
     }
     List<RegisteredInstance> instances =
@@ -127,11 +157,11 @@ final class EvidenceReader {
         isCanary,
         trial.plan().audience().admits(identity.labels()),
         readsOnce,
-        deliveries.awaitsRestart(client),
+        deliveries.awaitsRestart(client), (retest == null || !retest.awaitsResult()) && others.hasNewer(process),
         startMillis,
         result,
         use,
-        condition(client, instances),
+        processes.isAmbiguous(process) ? Condition.AMBIGUOUS : condition(client, cohort, instances),
         process.isEnded(),
         identity.address(),
         instances);
@@ -172,7 +202,7 @@ final class EvidenceReader {
    */
   private void addUnrecorded(List<Member> members) {
     boolean hasRecords = state.settings().has(Feature.PROCESSES);
-    Set<String> recorded = members.stream().map(Member::client).collect(Collectors.toSet());
+    Set<String> recorded = new HashSet<>(unjudged); members.forEach(member -> recorded.add(member.client()));
     roster
         .canaries()
         .forEach(
@@ -207,14 +237,13 @@ final class EvidenceReader {
         client,
         cohort,
         items,
-        result != null || startMillis != null,
-        false,
+        trial.isBake() ? startMillis == null : result != null || startMillis != null, false, false,
         false,
         false,
         startMillis,
         result,
         use(result, startMillis != null || deliveries.hasReported(client)),
-        condition(client, instances),
+        condition(client, cohort, instances),
         false,
         "",
         instances);
@@ -247,7 +276,7 @@ final class EvidenceReader {
               && processes.ofApplication(application).isEmpty()
               && (readers.names().contains(application) || readers.names().isEmpty());
       for (RegisteredInstance instance : processes.unjoined(application)) {
-        boolean isTargeted = trial.plan().audience().includesAddress(instance.address());
+        boolean isTargeted = trial.plan().audience().includesAddress(instance.address()) && !roster.has(Phase.WITHDRAWN);
         if ((isUnknown || isTargeted) && joined.add(instance)) {
           members.add(
               new Member(
@@ -256,12 +285,12 @@ final class EvidenceReader {
                   readers.itemsOf(application),
                   isTargeted,
                   isUnknown,
-                  true,
+                  true, false,
                   false,
                   null,
                   null,
                   isTargeted ? Use.UNCONFIRMED : Use.NONE,
-                  condition(instance.id(), List.of(instance)),
+                  condition(instance.id(), Cohort.unidentified(application), List.of(instance)),
                   false,
                   instance.address(),
                   List.of(instance)));
@@ -306,9 +335,12 @@ final class EvidenceReader {
     return ageMillis.applyAsLong(entry == null ? trial.sinceMillis() : entry.sinceMillis());
   }
 
-  private Condition condition(String client, List<RegisteredInstance> instances) {
+  /** A failure that began before the current phase of a retest is not counted again. */
+private Condition condition(String client, Cohort cohort, List<RegisteredInstance> instances) {
+Retest retest = trial.retest(cohort);
+long phaseMillis = retest == null ? Long.MAX_VALUE : ageMillis.applyAsLong(retest.sinceMillis());
     return instances.stream()
-        .map(instance -> condition(instance, triedMillis(client)))
+        .map(instance -> condition(instance, Math.min(phaseMillis, triedMillis(client))))
         .max(Comparator.naturalOrder())
         .orElse(Condition.UNREGISTERED);
   }

@@ -1,5 +1,12 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.Member.Use;
+import dev.muster.config.rollout.Retest;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.Map;
+import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.controller.Member.Condition;
 import dev.muster.config.rollout.Cohort;
 import java.util.List;
 import java.util.Set;
@@ -8,26 +15,30 @@ import java.util.Set;
  * What the leader has observed of a trial. Only the time during which it watched counts. Immutable.
  *
  * @param stepMillis how long it has watched the current step
+ * @param metrics the latest sample of each cohort that has one
+ * @param retests what follows from the observations
  */
-record Findings(long stepMillis, List<Failure> failures, List<CohortFindings> cohorts) {
+record Findings(long stepMillis, List<CohortFindings> cohorts, Map<Cohort, MetricWatch.Sample> metrics, SortedMap<Cohort, Retest> retests) {
 
   /** A running process's part in the trial. */
   enum Standing {
     FAILED,
     /** It has just turned critical. */
     SETTLING,
-    /** It started with the change, and has not come up yet. */
+    /** It has started, and has not come up yet. */
     STARTING,
-    /** It uses the change, and is no less healthy than before. */
+    /** It uses the change, and is well. */
     TRYING,
     NEEDS_RESTART,
     /** It was selected a moment ago, and has not confirmed the change. */
     AWAITED,
     /** It has not confirmed the change in time. */
     SILENT,
+/** It is not known to be well, and was not before. It can neither pass nor fail. */
+UNWELL,
     /** It is being shut down. */
     LEAVING,
-    /** It is not served the change. */
+    /** It is well, and is not served the change. */
     OTHER;
 
     /** Returns whether the process runs the change, or is about to. */
@@ -39,35 +50,63 @@ record Findings(long stepMillis, List<Failure> failures, List<CohortFindings> co
   /**
    * A running process.
    *
-   * @param tryingMillis how long it has used the change, or the part that needs no restart
+   * @param wellMillis how long it has been well since it got or lost the change
    * @param isNew whether it started during the trial
    * @param isUnreachable whether it was selected once, and did not fetch the change
    */
   record Observed(
-      Member member, Standing standing, long tryingMillis, boolean isNew, boolean isUnreachable) {}
+      Member member, Standing standing, long wellMillis, boolean isNew, boolean isUnreachable) {
+/** Returns whether it is well with the change, or with the part that needs no restart. */
+boolean runsChange() { return standing == Standing.TRYING || (standing == Standing.NEEDS_RESTART && member.use() != Use.NONE); }
+
+boolean isWell() { return standing == Standing.TRYING || standing == Standing.NEEDS_RESTART || standing == Standing.AWAITED || standing == Standing.OTHER; }
+}
+
+/**
+ * What has happened to a cohort's processes, for comparison with its failures.
+ *
+ * @param phaseMillis how long the leader has watched the current phase of its retest
+ * @param wellBefore how many were well before the failures
+ * @param departures how many have ended in this phase without ever having the change
+ * @param hasStartedWith whether one has come up with the change since it was taken away
+ * @param hasStartedWithout whether one has come up without it since then
+ * @param unrelated the ways in which processes without the change fail too
+ */
+record Background(long phaseMillis, int wellBefore, int departures, boolean hasStartedWith, boolean hasStartedWithout, Set<Cause> unrelated) {}
 
   /**
    * A cohort that runs, or is about to start again.
    *
-   * @param healthyMillis how long canaries have used the change in this step, with none in doubt
+   * @param failures those of processes with the change, in the current phase of its retest
+ * @param healthyMillis the longest time that a running canary has been well in this step
    * @param idleMillis how long none has used it
    * @param needsStart whether only a process that starts can try the change
-   * @param isExcused whether it was not running when the step's time was over
-   * @param isLosingCanaries whether its canaries have exited, and nothing shows a deployment yet
+   * @param isExcused whether it is a job, or was not running when the step's time was over
    */
   record CohortFindings(
       Cohort cohort,
       Set<String> items,
-      List<Observed> processes,
+      List<Observed> processes, List<Failure> failures, Background background,
       long healthyMillis,
       long idleMillis,
       boolean needsStart,
-      boolean isExcused,
-      boolean isLosingCanaries) {
+      boolean isExcused) {
 
-    boolean has(Standing standing) {
-      return processes.stream().anyMatch(each -> each.standing == standing);
-    }
+    boolean has(Standing standing) { return count(each -> each.standing == standing && each.member.isCanary()) > 0; }
+
+long count(Predicate<Observed> filter) { return processes.stream().filter(filter).count(); }
+
+/** Returns whether a canary is unwell, and may still recover or fail. */
+boolean isInDoubt() { return has(Standing.SETTLING) || has(Standing.STARTING); }
+
+/** Returns whether a canary has ended, and no other has outlived it yet. */
+boolean hasExits() { return failures.stream().anyMatch(each -> each.cause() == Cause.EXITED); }
+
+/** Returns whether most of the processes without the change have turned unhealthy. */
+boolean hasOutage() {
+Predicate<Observed> isOther = each -> !each.member.isCanary() && !each.member.isLeaseExpired();
+return count(isOther.and(each -> each.member.condition().compareTo(Condition.SETTLING) >= 0)) > count(isOther.and(Observed::isWell));
+}
 
     boolean hasCanary() {
       return processes.stream().anyMatch(each -> each.member.isCanary());

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param isEligible whether the plan's selector lets a step select it
  * @param readsOnce whether it loads its configuration only when it starts
  * @param awaitsRestart whether it has put off the latest revision that it received
+ * @param hasNewerChange whether it got a later change before it turned critical, if it has
  * @param startMillis when it started with the change, or null if it ran before it got it
  * @param result the worst that is recorded for its items, or null
  */
@@ -26,7 +27,7 @@ record Member(
     boolean isCanary,
     boolean isEligible,
     boolean readsOnce,
-    boolean awaitsRestart,
+    boolean awaitsRestart, boolean hasNewerChange,
     @Nullable Long startMillis,
     @Nullable Result result,
     Use use,
@@ -57,6 +58,8 @@ record Member(
     HEALTHY,
     /** It was critical before it got the change, which may be the cure. */
     ALREADY_CRITICAL,
+/** The instances may be those of other processes. */
+AMBIGUOUS,
     /** It is being shut down in an orderly way. */
     DRAINED,
     /** It has been critical for so short a time that it may recover. */
@@ -68,7 +71,9 @@ record Member(
     return condition != Condition.UNREGISTERED;
   }
 
-  /** Returns whether an instance has stopped sending heartbeats without deregistering. */
+  boolean isCritical() { return condition == Condition.ALREADY_CRITICAL || condition.compareTo(Condition.SETTLING) >= 0; }
+
+/** Returns whether an instance has stopped sending heartbeats without deregistering. */
   boolean isLeaseExpired() {
     return instances.stream().anyMatch(each -> each.isLeaseExpired() && !each.isDrained());
   }

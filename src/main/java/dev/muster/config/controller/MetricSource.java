@@ -10,5 +10,5 @@ public interface MetricSource {
    * Returns the highest value of a query's result, which is empty if it has no number. Does not
    * block. A failure's message may be shown to users.
    */
-  CompletableFuture<OptionalDouble> query(String url, String query);
+  CompletableFuture<OptionalDouble> query(String namespace, String url, String query);
 }

@@ -1,133 +1,113 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.controller.Findings.CohortFindings;
-import dev.muster.config.controller.Findings.Observed;
-import dev.muster.config.controller.Findings.Standing;
-import dev.muster.config.rollout.Cohort;
-import dev.muster.config.rollout.MetricCheck;
-import dev.muster.config.rollout.RolloutPlan;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalDouble;
-import java.util.concurrent.CompletableFuture;
+import java.util.Collection;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-
-/** Repeats a trial's metric check for each cohort that has canaries. Not thread-safe. */
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.controller.Findings.Observed;
+import java.util.List;
+import dev.muster.config.rollout.MetricCheck;
+import java.math.MathContext;
+import dev.muster.config.rollout.Cohort;
+import java.util.Objects;
+import dev.muster.config.controller.Findings.CohortFindings;
+import dev.muster.config.rollout.Retest.Phase;
+import java.util.OptionalDouble;
+import dev.muster.config.controller.Findings.Standing;
+import java.util.concurrent.CompletableFuture;
+import java.math.BigDecimal;
+import java.util.function.BiFunction;
+/** Repeats a trial's metric check for one cohort. Not thread-safe. */
 final class MetricWatch {
-  private static final long INTERVAL_MILLIS = 10_000;
+private static final long INTERVAL_MILLIS = 10_000;
 
-  /** A rate needs several samples, and those of a few requests mean little. */
-  private static final long WINDOW_MILLIS_MIN = 30_000;
+/** A rate needs several samples, and those of a few requests mean little. */
+private static final long WINDOW_MILLIS_MIN = 30_000;
 
-  /** A longer window would dilute errors that have begun recently. */
-  static final long WINDOW_MILLIS_MAX = 300_000;
+/** A longer window would dilute errors that have begun recently. */
+private static final long WINDOW_MILLIS_MAX = 300_000;
 
-  /**
-   * The outcome of a query.
-   *
-   * @param value null if there is none
-   * @param problem why there is none
-   * @param isFinal whether the canaries had run for the whole step when it was sent
-   */
-  record Sample(@Nullable Double value, String problem, boolean isFinal) {
-    String describeProblem(Cohort cohort) {
-      return "The metric query for %s %s.".formatted(cohort.describe(), problem);
-    }
-  }
+enum Result { PASSED, EXCEEDED, NO_DATA, ERROR }
 
-  private record Probe(long stepMillis, boolean isFinal, CompletableFuture<Sample> sample) {}
+/**
+ * The outcome of a query.
+ *
+ * @param problem why it has not passed, as the end of a sentence
+ * @param isFinal whether the canaries had run for the whole step when it was sent
+ */
+record Sample(Result result, String problem, String query, List<Observed> measured, boolean isFinal) {
+boolean passes() { return result == Result.PASSED; }
 
-  private final MetricSource source;
-  private final Map<Cohort, Probe> probes = new HashMap<>();
-  private final Map<Cohort, Sample> samples = new HashMap<>();
+boolean exceedsLimit() { return result == Result.EXCEEDED; }
 
-  MetricWatch(MetricSource source) {
-    this.source = source;
-  }
+String describeProblem(Cohort cohort) { return "The metric query for %s %s. Query: %s".formatted(cohort.describe(), problem, query); }
+}
 
-  void startStep() {
-    probes.clear();
-    samples.clear();
-  }
+private final MetricSource source;
+private @Nullable Retest retest;
+private @Nullable CompletableFuture<Sample> pending;
+private @Nullable Sample latest;
+private long sentMillis;
+private long exceededMillis;
 
-  /** Sends the queries that are due, and returns each cohort's latest sample. */
-  Map<Cohort, Sample> update(String namespace, RolloutPlan plan, Findings findings) {
-    MetricCheck check = plan.checks().metric();
-    if (check != null) {
-      collect();
-      findings
-          .cohorts()
-          .forEach(cohort -> probe(namespace, plan, check, cohort, findings.stepMillis()));
-      collect();
-    }
-    return Map.copyOf(samples);
-  }
+MetricWatch(MetricSource source) { this.source = source; }
 
-  private void collect() {
-    probes.forEach(
-        (cohort, probe) -> {
-          if (probe.sample.isDone()) {
-            samples.put(cohort, probe.sample.join());
-          }
-        });
-  }
+/** Sends a query if one is due, and returns the latest sample of the retest's current phase. */
+@Nullable Sample update(Trial trial, MetricCheck check, CohortFindings cohort) {
+if (!Objects.equals(retest, trial.retest(cohort.cohort()))) {
+retest = trial.retest(cohort.cohort());
+pending = null;
+latest = null;
+exceededMillis = 0;
+}
+long nowMillis = cohort.background().phaseMillis();
+long stepMillis = trial.plan().stepMillis();
+long windowMillisMin = stepMillis == 0 ? WINDOW_MILLIS_MIN : Math.min(stepMillis, WINDOW_MILLIS_MIN);
+List<Observed> measured = subjects(trial, cohort).stream().filter(each -> each.wellMillis() >= windowMillisMin).toList();
+// The window leaves out earlier errors, so that they stop neither their fix nor a recovery.
+long windowMillisMax = exceededMillis == 0 ? WINDOW_MILLIS_MAX : Math.min(WINDOW_MILLIS_MAX, Math.max(windowMillisMin, nowMillis - exceededMillis));
+boolean isFinal = cohort.healthyMillis() >= stepMillis;
+if (measured.isEmpty()) { pending = null; latest = null; }
+else if (pending == null && (latest == null || isFinal != latest.isFinal || nowMillis - sentMillis >= INTERVAL_MILLIS)) {
+long windowMillis = measured.stream().mapToLong(Observed::wellMillis).reduce(windowMillisMax, Math::min);
+String query = check.fill(trial.namespace(), cohort.cohort().application(), measured.stream().flatMap(each -> targets(each.member())).toList(), windowMillis);
+BiFunction<Result, String, Sample> sample = (result, problem) -> new Sample(result, problem, query, measured, isFinal);
+sentMillis = nowMillis;
+pending = source.query(trial.namespace(), check.url(), query).thenApply(value -> compare(value, check.max(), sample))
+ .exceptionally(failure -> sample.apply(Result.ERROR, "fails: " + Objects.requireNonNullElse(failure.getCause(), failure).getMessage()));
+}
+if (pending != null && pending.isDone()) {
+Sample next = pending.join();
+// A lasting problem keeps its first query, or each longer window would be a new reason.
+boolean isSame = latest != null && !next.passes() && next.problem.equals(latest.problem) && next.isFinal == latest.isFinal;
+latest = isSame ? latest : next;
+exceededMillis = next.exceedsLimit() ? nowMillis : exceededMillis;
+pending = null;
+}
+return latest;
+}
 
-  private void probe(
-      String namespace,
-      RolloutPlan plan,
-      MetricCheck check,
-      CohortFindings cohort,
-      long stepMillis) {
-    long windowMillisMin =
-        plan.stepMillis() == 0 ? WINDOW_MILLIS_MIN : Math.min(plan.stepMillis(), WINDOW_MILLIS_MIN);
-    List<Observed> canaries =
-        cohort.processes().stream()
-            .filter(
-                each ->
-                    (each.standing() == Standing.TRYING
-                            || each.standing() == Standing.NEEDS_RESTART)
-                        && each.tryingMillis() >= windowMillisMin)
-            .toList();
-    boolean isFinal = cohort.healthyMillis() >= plan.stepMillis();
-    Probe last = probes.get(cohort.cohort());
-    boolean isDue =
-        last == null
-            || (last.sample.isDone()
-                && (isFinal != last.isFinal || stepMillis - last.stepMillis >= INTERVAL_MILLIS));
-    if (canaries.isEmpty() || !isDue) {
-      return;
-    }
-    // The window ends where the change begins, so that earlier errors do not stop their own fix.
-    long windowMillis =
-        canaries.stream().mapToLong(Observed::tryingMillis).reduce(WINDOW_MILLIS_MAX, Math::min);
-    List<MetricCheck.Target> targets =
-        canaries.stream().flatMap(each -> targets(each.member())).toList();
-    String query = check.fill(namespace, cohort.cohort().application(), targets, windowMillis);
-    CompletableFuture<Sample> sample =
-        source
-            .query(check.url(), query)
-            .handle((value, failure) -> sample(value, failure, isFinal));
-    probes.put(cohort.cohort(), new Probe(stepMillis, isFinal, sample));
-  }
+/** Returns the processes of an open retest if any still runs, or else all that can stand in. */
+private static List<Observed> subjects(Trial trial, CohortFindings cohort) {
+Retest retest = trial.retest(cohort.cohort());
+boolean isWithdrawn = retest != null && retest.phase() == Phase.WITHDRAWN;
+List<Observed> all = cohort.processes().stream().filter(each -> (each.runsChange() && !each.member().hasNewerChange()) || (isWithdrawn && each.standing() == Standing.OTHER)).toList();
+if (retest == null || !retest.awaitsResult()) { return all; }
+Collection<String> clients = isWithdrawn && trial.isBake() ? trial.roster().canaries().keySet() : retest.clients();
+List<Observed> own = all.stream().filter(each -> clients.contains(each.member().client())).toList();
+return own.isEmpty() ? all : own;
+}
 
-  private static Stream<MetricCheck.Target> targets(Member member) {
-    return member.instances().isEmpty()
-        ? Stream.of(new MetricCheck.Target(member.client(), member.address(), 0))
-        : member.instances().stream()
-            .map(each -> new MetricCheck.Target(each.id(), each.address(), each.port()));
-  }
+private static Stream<MetricCheck.Target> targets(Member member) {
+return member.instances().isEmpty() ? Stream.of(new MetricCheck.Target(member.client(), member.address(), 0)) : member.instances().stream().map(each -> new MetricCheck.Target(each.id(), each.address(), each.port()));
+}
 
-  private static Sample sample(
-      @Nullable OptionalDouble value, @Nullable Throwable failure, boolean isFinal) {
-    if (failure != null) {
-      Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-      return new Sample(null, "fails: " + cause.getMessage(), isFinal);
-    }
-    return value == null || value.isEmpty()
-        ? new Sample(null, "returns no data", isFinal)
-        : new Sample(value.getAsDouble(), "", isFinal);
-  }
+private static Sample compare(OptionalDouble value, double max, BiFunction<Result, String, Sample> sample) {
+if (value.isEmpty()) { return sample.apply(Result.NO_DATA, "returns no data"); }
+return value.getAsDouble() <= max ? sample.apply(Result.PASSED, "") : sample.apply(Result.EXCEEDED, "is %s, above its limit of %s".formatted(number(value.getAsDouble()), number(max)));
+}
+
+private static String number(double value) {
+return Double.isFinite(value) ? new BigDecimal(value, new MathContext(4)).stripTrailingZeros().toPlainString() : "infinite";
+}
 }

@@ -35,7 +35,7 @@ final class RolloutEvents {
   static Notification unverified(Trial trial, String reason) {
     return ofBake(
         EventType.ROLLOUT_UNVERIFIED,
-        "The bake time of %s ended without its metric",
+        "The bake time of %s ended without evidence",
         trial,
         reason);
   }

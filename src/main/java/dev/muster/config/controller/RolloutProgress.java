@@ -1,5 +1,9 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.secret.Secrets;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.controller.Findings.CohortFindings;
+import java.util.stream.Collectors;
 import dev.muster.audit.AuditEntry;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.WriteResult.Rejected;
@@ -35,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A leader task that watches each rollout's canaries, selects them, and carries out the {@link
- * Decision}. Each step is applied once, and only if the rollout has not changed meanwhile.
+ * Decision}. Each step is applied once, and only if the rollout has not changed meanwhile. The same rounds drive the {@link BakeProgress}.
  */
 public final class RolloutProgress implements LeaderTask {
   private final ReplicatedStore store;
@@ -43,7 +47,7 @@ public final class RolloutProgress implements LeaderTask {
   private final RegisteredInstance.Decoder registry;
   private final ClusterClock clock;
   private final MetricSource metrics;
-  private final Executor worker;
+  private final Executor worker; private final AutomaticRollback rollback;
   private Term term;
 
   /** Creates a task that works on the calling thread, and has no source of metrics. */
@@ -57,8 +61,8 @@ public final class RolloutProgress implements LeaderTask {
         registry,
         clock,
         auditLog,
-        (url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty()),
-        Runnable::run);
+        (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty()),
+        new AutomaticRollback(store, new Secrets(MasterKeys.NONE)), Runnable::run);
   }
 
   /**
@@ -72,9 +76,9 @@ public final class RolloutProgress implements LeaderTask {
       ClusterClock clock,
       Consumer<AuditEntry> auditLog,
       MetricSource metrics,
-      Executor worker) {
+      AutomaticRollback rollback, Executor worker) { this.rollback = rollback;
     this.store = store;
-    this.updates = new RolloutUpdates(store, auditLog);
+    this.updates = new RolloutUpdates(store, registry, auditLog);
     this.registry = registry;
     this.clock = clock;
     this.metrics = metrics;
@@ -104,13 +108,13 @@ public final class RolloutProgress implements LeaderTask {
 
   /** What one term has observed. Only one round at a time uses its watches. */
   private final class Term {
-    private final Guard fence;
+    private final Guard fence; private final BakeProgress bakes;
     private final Rounds rounds = new Rounds(store, worker);
     private Map<Path, Watch> watches = Map.of();
     private long scannedRevision = -1;
 
     Term(LeaderTerm leaderTerm) {
-      this.fence = leaderTerm.fence();
+      this.fence = leaderTerm.fence(); this.bakes = new BakeProgress(store, fence, rollback, registry, metrics);
     }
 
     void tick(long termMillis) {
@@ -119,9 +123,9 @@ public final class RolloutProgress implements LeaderTask {
           Math.max(
               state.tree().subtreeRevision(Rollouts.ALL),
               state.tree().subtreeRevision(Deliveries.ALL));
-      if (ChangeRollout.listAll(state).stream().allMatch(each -> each.first().isHalted())) {
+      boolean hasCanaries = ChangeRollout.listAll(state).stream().anyMatch(each -> !each.first().isHalted()); if (!hasCanaries && rounds.latest().isDone() && bakes.skipsRound(state)) {
         rounds.skip(termMillis);
-      } else if (rounds.tick(termMillis, revision != scannedRevision, this::round)) {
+      } else if (rounds.tick(termMillis, hasCanaries && revision != scannedRevision, this::round)) {
         scannedRevision = revision;
       }
     }
@@ -142,7 +146,7 @@ public final class RolloutProgress implements LeaderTask {
               () -> writes.add(watch.advance(fence, state, rollout, elapsedMillis)));
         }
       }
-      watches = next;
+      watches = next; bakes.round(state, elapsedMillis, writes);
       return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
     }
   }
@@ -150,8 +154,7 @@ public final class RolloutProgress implements LeaderTask {
   /** The observation of one rollout's content. */
   private final class Watch {
     private final long revision;
-    private final TrialWatch canaries = new TrialWatch();
-    private final MetricWatch metric = new MetricWatch(metrics);
+    private final TrialWatch canaries = new TrialWatch(metrics);
     private RolloutPlan lastPlan;
     private long planRevision = -1;
 
@@ -167,16 +170,10 @@ public final class RolloutProgress implements LeaderTask {
         Guard fence, State state, ChangeRollout rollout, long roundMillis) {
       RolloutPlan plan = rollout.plan();
       long elapsedMillis = startStepIfChanged(rollout, roundMillis);
-      Evidence evidence =
-          new EvidenceReader(state, Trial.of(state, rollout), registry, clock::ageMillis).read();
-      Findings findings = canaries.observe(evidence, plan, elapsedMillis);
-      Decision decision =
-          Decision.of(
-              plan,
-              rollout.items().size(),
-              findings,
-              metric.update(rollout.namespace(), plan, findings),
-              obstacle(state, rollout));
+      Trial trial = Trial.of(state, rollout);
+Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
+Findings findings = canaries.observe(state, trial, evidence, elapsedMillis, clock.millis());
+Decision decision = Decision.of(trial, evidence, findings, obstacle(state, rollout));
       if (decision instanceof Decision.Halt halt) {
         return updates.halt(List.of(fence), state, rollout, halt);
       } else if (decision instanceof Decision.Step step) {
@@ -184,11 +181,11 @@ public final class RolloutProgress implements LeaderTask {
       } else if (decision instanceof Decision.Wait wait) {
         Roster roster =
             CanarySelection.next(
-                plan, rollout.first().roster(), findings, rollout.first().seed(), clock.millis());
+                trial, findings, rollout.first().seed(), clock.millis());
         return updates.hold(
             fence, state, rollout, roster, wait.reason(), !announced.contains(wait.reason()));
       }
-      Set<Cohort> passed = canaries.passed(plan);
+      Set<Cohort> passed = findings.cohorts().stream().filter(cohort -> Decision.hasPassed(plan, findings, cohort)).map(CohortFindings::cohort).collect(Collectors.toSet());
       Set<String> untried = evidence.untried(passed);
       return updates.promote(
           fence, state, rollout, !passed.isEmpty() && untried.isEmpty(), untried);
@@ -209,7 +206,7 @@ public final class RolloutProgress implements LeaderTask {
       lastPlan = plan;
       if (restarts) {
         canaries.startStep();
-        metric.startStep();
+        
         announced.clear();
       }
       announced.add(plan.reason());

@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
@@ -36,7 +37,7 @@ import java.util.function.Consumer;
 /** Writes the automatic changes of rollouts. Each applies only if the rollout is still the same. */
 public final class RolloutUpdates {
   private final ReplicatedStore store;
-  private final RolloutWriter rollouts;
+  private final RolloutWriter rollouts; private final RegisteredInstance.Decoder registry;
   private final Consumer<AuditEntry> auditLog;
 
   /**
@@ -44,7 +45,7 @@ public final class RolloutUpdates {
    *
    * @param auditLog receives the audit events that do not fit in the data budget
    */
-  public RolloutUpdates(ReplicatedStore store, Consumer<AuditEntry> auditLog) {
+  public RolloutUpdates(ReplicatedStore store, RegisteredInstance.Decoder registry, Consumer<AuditEntry> auditLog) { this.registry = registry;
     this.store = store;
     this.rollouts = new RolloutWriter(store);
     this.auditLog = auditLog;
@@ -61,16 +62,12 @@ public final class RolloutUpdates {
     if (rollout == null || rollout.first().isHalted()) {
       return CompletableFuture.completedFuture(null);
     }
-    return ParseExecutor.run(
-            rollout.items().size() > 1 || Deliveries.isExpensiveToScan(state, namespace, item),
-            () -> Evidence.rejections(state, rollout))
-        .thenCompose(
-            failures -> {
-              Decision.Halt halt = Decision.halt(rollout.plan(), rollout.items().size(), failures);
-              return halt == null
-                  ? CompletableFuture.completedFuture(null)
-                  : halt(List.of(), state, rollout, halt);
-            });
+    boolean isSlow = rollout.items().size() > 1 || Deliveries.isExpensiveToScan(state, namespace, item) || state.settings().has(Feature.PROCESSES);
+Trial trial = Trial.of(state, rollout);
+return ParseExecutor.run(isSlow, () -> new EvidenceReader(state, trial, registry, state::ageMillis).read()).thenCompose(evidence -> {
+Decision.Halt halt = Decision.halt(trial, evidence);
+return halt == null ? CompletableFuture.completedFuture(null) : halt(List.of(), state, rollout, halt);
+});
   }
 
   CompletableFuture<Reply> halt(
@@ -123,7 +120,7 @@ public final class RolloutUpdates {
     }
     return changes.isEmpty()
         ? CompletableFuture.completedFuture(null)
-        : store.submit(new Command.Transact(List.of(fence, rollout.unchanged()), changes));
+        : store.submit(new Command.Transact(List.of(fence, rollout.unchangedWithRoster()), changes));
   }
 
   /**

@@ -1,5 +1,11 @@
 package dev.muster.config.controller;
 
+import dev.muster.format.selector.Selector;
+import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.Retest;
+import java.util.List;
+import dev.muster.config.rollout.Cohort;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
@@ -35,7 +41,7 @@ record Trial(
     long sinceMillis,
     Set<String> additions,
     Set<String> deletions,
-    @Nullable ChangeRollout rollout) {
+    Roster roster, @Nullable ChangeRollout rollout) {
 
   static Trial of(State state, ChangeRollout rollout) {
     SortedMap<String, Long> revisions = new TreeMap<>();
@@ -51,11 +57,15 @@ record Trial(
     }
     long sinceMillis = rollout.first().content().stat().modifiedMillis();
     return new Trial(
-        rollout.namespace(), rollout.plan(), revisions, sinceMillis, additions, deletions, rollout);
+        rollout.namespace(), rollout.plan(), revisions, sinceMillis, additions, deletions, rollout.first().roster(), rollout);
   }
 
   /** Returns the trial of the releases that one revision has created, by item. */
-  static Trial of(String namespace, RolloutPlan plan, Map<String, Release> releases) {
+  static Trial of(Bake bake, Map<String, Release> releases) {
+// Everyone has the change. A start or a first metric must fit into the bake time.
+RolloutPlan own = bake.plan();
+var step = new RolloutSteps.Step(RolloutSteps.PROMOTION_PERCENT, own.checks().bakeMillis() / 2);
+RolloutPlan plan = RolloutPlan.of(new RolloutSteps(List.of(step)), Selector.all(), own.failuresMax()).withHealthGate(own.service()).withChecks(own.checks());
     SortedMap<String, Long> revisions = new TreeMap<>();
     Set<String> deletions = new HashSet<>();
     releases.forEach(
@@ -65,8 +75,7 @@ record Trial(
             deletions.add(item);
           }
         });
-    long sinceMillis = releases.values().iterator().next().millis();
-    return new Trial(namespace, plan, revisions, sinceMillis, Set.of(), deletions, null);
+    return new Trial(bake.namespace(), plan, revisions, bake.publishedMillis(), Set.of(), deletions, bake.roster(), null);
   }
 
   SortedSet<String> items() {
@@ -77,13 +86,13 @@ record Trial(
     return revisions.values().iterator().next();
   }
 
-  Roster roster() {
-    return rollout == null ? Roster.EMPTY : rollout.first().roster();
-  }
+  boolean isBake() { return rollout == null; }
+
+@Nullable Retest retest(Cohort cohort) { return roster.retests().get(cohort); }
 
   /** Returns whether a client is served the change. */
   boolean targets(Recipient recipient) {
-    return rollout == null || rollout.first().evaluate(recipient).isTargeted();
+    return rollout == null ? !roster.canaries().containsKey(recipient.client()) : rollout.first().evaluate(recipient).isTargeted();
   }
 
   /** Returns the applications that read each item. May parse items. */

@@ -1,11 +1,16 @@
 package dev.muster.config.item;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.DisplayText;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Limits;
 
-/** The author and message stored with a release. Either may be empty. */
-public record Publication(String author, String message) {
+/**
+ * The author and message stored with a release. Either may be empty.
+ *
+ * @param skipsBake whether the author has declined the bake time
+ */
+public record Publication(String author, String message, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean skipsBake) {
   public static final int AUTHOR_BYTES_MAX = 256;
   public static final int MESSAGE_BYTES_MAX = 2_048;
 
@@ -17,10 +22,12 @@ public record Publication(String author, String message) {
         "release.message", Bytes.utf8(message).length(), MESSAGE_BYTES_MAX, "bytes");
   }
 
-  /** Fills empty fields from another publication. */
+  public Publication(String author, String message) { this(author, message, false); }
+
+/** Fills empty fields from another publication. */
   public Publication withDefaultsFrom(Publication other) {
     return new Publication(
-        author.isEmpty() ? other.author : author, message.isEmpty() ? other.message : message);
+        author.isEmpty() ? other.author : author, message.isEmpty() ? other.message : message, skipsBake || other.skipsBake);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.muster.config.namespace;
 
+import dev.muster.config.rollout.MetricServer;
 import static dev.muster.config.NamespaceAttributes.withAppNamedLayers;
 import static dev.muster.store.namespace.NamespaceNodes.ALL;
 import static dev.muster.store.namespace.NamespaceNodes.INSTANCES_MAX;
@@ -325,7 +326,7 @@ public class Namespaces {
         new ArrayList<>(
             List.of(
                 Schemas.path(name),
-                Rollouts.path(name),
+                Rollouts.path(name), MetricServer.path(name),
                 DataKeys.of(name),
                 source(name),
                 webhooks(name),

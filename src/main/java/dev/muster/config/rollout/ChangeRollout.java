@@ -133,7 +133,10 @@ public record ChangeRollout(String namespace, List<Rollout> items) {
     return Rollouts.unchanged(namespace, first().item(), first());
   }
 
-  /** Returns the changes that replace the plan and wake each item's watchers. The plan is last. */
+  /** Like {@link #unchanged}, for a write that also depends on the roster. */
+public Guard unchangedWithRoster() { return new Guard.Unchanged(path(), first().node().stat().subtreeRevision()); }
+
+/** Returns the changes that replace the plan and wake each item's watchers. The plan is last. */
   public List<Change> setPlan(RolloutPlan plan) {
     List<Change> changes = new ArrayList<>();
     for (Rollout part : items) {
@@ -157,7 +160,7 @@ public record ChangeRollout(String namespace, List<Rollout> items) {
    */
   public List<Change> delete() {
     List<Change> changes = new ArrayList<>();
-    if (plan().checks().bakeMillis() > 0 && !first().isHalted()) {
+    if (plan().checks().bake() != null && !first().isHalted()) {
       changes.addAll(RolloutNotes.ofPlan(namespace, plan()));
     }
     Stream.concat(

@@ -43,7 +43,10 @@ public record Cohort(String application, String profiles, String variant)
     return new Cohort(application, ANY, "");
   }
 
-  public boolean isUnidentified() {
+  /** Returns whether its processes read single items. Their starts cannot take a seat. */
+public boolean readsItems() { return !variant.isEmpty() && !variant.equals("once"); }
+
+public boolean isUnidentified() {
     return profiles.equals(ANY);
   }
 

@@ -48,25 +48,28 @@ public record MetricCheck(String url, String query, double max) {
     if (url == null || query == null || query.isBlank() || max == null || !Double.isFinite(max)) {
       throw new IllegalArgumentException("A metric check needs a URL, a query and a maximum.");
     }
-    Limits.requireAtMost(
-        "rollout.metric.url",
-        url.length(),
-        ConfigLimits.ROLLOUT_METRIC_URL_CHARS_MAX,
-        "characters");
+    checkUrl(url);
     Limits.requireAtMost(
         "rollout.metric.query",
         Bytes.utf8(query).length(),
         ConfigLimits.ROLLOUT_METRIC_QUERY_BYTES_MAX,
         "bytes");
-    if (!url.matches("(?i)https?://[^?#@]+") || URI.create(url).getHost() == null) {
-      throw new IllegalArgumentException(
-          "The URL must be like http://prometheus:9090, without a user, a password or a query.");
-    }
+    
     TOKEN.matcher(query).results().map(MatchResult::group).forEach(MetricCheck::checkPlaceholders);
     return new MetricCheck(url, query, max);
   }
 
-  /** Clients choose their names, so a text may appear only where {@link #escape} protects it. */
+  /** Returns the URL of a server, or throws {@link IllegalArgumentException} if it is invalid. */
+public static String checkUrl(String url) {Limits.requireAtMost(
+        "rollout.metric.url",
+        url.length(),
+        ConfigLimits.ROLLOUT_METRIC_URL_CHARS_MAX,
+        "characters");if (!url.matches("(?i)https?://[^?#@]+") || URI.create(url).getHost() == null) {
+      throw new IllegalArgumentException(
+          "The URL must be like http://prometheus:9090, without a user, a password or a query.");
+    }return url; }
+
+/** Clients choose their names, so a text may appear only where {@link #escape} protects it. */
   private static void checkPlaceholders(String token) {
     Matcher placeholder = PLACEHOLDER.matcher(token);
     while (placeholder.find()) {

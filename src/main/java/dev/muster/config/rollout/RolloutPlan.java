@@ -18,7 +18,7 @@ import org.pcollections.PSortedMap;
 /**
  * A rollout's audience and schedule. Immutable.
  *
- * @param failuresMax how many clients may report a failure; one more halts the rollout
+ * @param failuresMax how many processes may fail; 0 for the default rule
  * @param service the application of the clients that do not reveal theirs; may be empty
  * @param reason why the rollout is paused or halted or, if it runs, what it waits for; may be empty
  * @param approvals the approval count of the change request that started it, valid for all steps
@@ -155,7 +155,7 @@ public record RolloutPlan(
   }
 
   /** Throws if a member of the cluster would ignore the plan's checks. */
-  public void requireSupported(State state) {
+  public void requireSupported(State state) { if (checks.skipsBake() || checks.skipsRetest()) { RolloutChecks.requireRetests(state, checks.skipsBake() ? "'bake=0s'" : "'retest=false'"); }
     if (!checks.equals(RolloutChecks.NONE) && !state.settings().has(Feature.CANARY_EVIDENCE)) {
       throw new Rejected(
               ErrorCode.INAPPLICABLE_CHANGE,

@@ -63,7 +63,7 @@ public class DeliveryTracker {
 
   /** Notes that a client is still waiting for an effective configuration that cannot be served. */
   public void refused(Call call, ClientSpec client) {
-    processes.heardFrom(call, client.app());
+    processes.heardFrom(call, client);
   }
 
   private void recordSent(Call call, String namespace, String item, long previous, long revision) {

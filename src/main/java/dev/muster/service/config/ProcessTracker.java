@@ -36,7 +36,7 @@ public class ProcessTracker {
 
   /** Makes a caller that is starting a canary, if a rollout waits for one. Never fails. */
   CompletableFuture<?> starting(Call call, ClientSpec client) {
-    Identity identity = identify(call, client.app());
+    Identity identity = identify(call, client.namespace(), client.app());
     return identity == null
         ? CompletableFuture.completedFuture(null)
         : seats.offer(
@@ -47,7 +47,7 @@ public class ProcessTracker {
 
   /** Records that the caller was sent an item. */
   void itemRead(Call call, String namespace, String item, long revision) {
-    Identity identity = identify(call, call.application());
+    Identity identity = identify(call, namespace, call.application());
     if (identity != null) {
       recorder.record(namespace, identity, Reading.ofItem(item, revision), true);
     }
@@ -60,15 +60,15 @@ public class ProcessTracker {
    */
   void effectiveRead(
       Call call, ClientSpec client, SortedMap<String, Long> layers, boolean wasSent) {
-    Identity identity = identify(call, client.app());
+    Identity identity = identify(call, client.namespace(), client.app());
     if (identity != null) {
       recorder.record(client.namespace(), identity, Reading.ofEffective(client, layers), wasSent);
     }
   }
 
   /** Notes that a process of an application still runs, although its request has failed. */
-  void heardFrom(Call call, String application) {
-    Identity identity = identify(call, application);
+  void heardFrom(Call call, ClientSpec client) {
+    Identity identity = identify(call, client.namespace(), client.app());
     if (identity != null) {
       recorder.markHeard(identity);
     }
@@ -79,12 +79,12 @@ public class ProcessTracker {
    * upgrade or a start from its cache.
    */
   void holds(Call call, WatchTargets targets) {
-    Identity identity = identify(call, call.application());
-    if (identity == null || targets.isPrefix() || targets.size() == 0) {
-      return;
-    }
+    if (targets.isPrefix() || targets.size() == 0) { return; }
+String namespace = Path.trusted(targets.path(0)).segment(1);
+Identity identity = identify(call, namespace, call.application());
+if (identity == null) { return; }
     recorder.markHeard(identity);
-    if (recorder.isKnown(Path.trusted(targets.path(0)).segment(1), identity.client())) {
+    if (recorder.isKnown(namespace, identity.client())) {
       return;
     }
     // One more than fit, so that the record shows that it is partial.
@@ -99,14 +99,14 @@ public class ProcessTracker {
 
   /** Records that the caller has reported on an item, which it may have read in any way. */
   public void reported(Call call, ItemKey key, long revision) {
-    Identity identity = identify(call, null);
+    Identity identity = identify(call, key.namespace(), null);
     if (identity != null) {
       recorder.recordReport(key.namespace(), identity, key.name(), revision);
     }
   }
 
   /** Returns null if the caller is not a process. */
-  private static @Nullable Identity identify(Call call, @Nullable String application) {
+  private @Nullable Identity identify(Call call, String namespace, @Nullable String application) {
     String client = call.caller().clientId();
     boolean isOwn = call.protocol().equals(Protocols.REST);
     if (client == null || client.equals(COMPARISON) || (!isOwn && call.application() == null)) {
@@ -114,12 +114,12 @@ public class ProcessTracker {
     }
     Kind foreign = call.protocol().equals(Protocols.SPRING) ? Kind.READS_ONCE : Kind.FOREIGN;
     String named = Objects.requireNonNullElse(application, "");
-    return new Identity(
+    boolean mayRegister = call.isAllowedWithin(Verb.REGISTER, named.isEmpty() ? Addresses.services(namespace) : Addresses.service(namespace, named)); return new Identity(
         client,
         ProcessLimits.isApplicationName(named) ? named : "",
         call.caller().address(),
         call.protocol(),
         isOwn ? Kind.OWN : foreign,
-        call.caller().labels());
+        call.caller().labels(), recorder.recordsRights() ? mayRegister : null);
   }
 }

@@ -54,7 +54,10 @@ public enum Feature {
   /** Allows a Kubernetes bridge to restrict applications, and to mark its copies as unreachable. */
   KUBERNETES_BRIDGE(14),
   /** Allows a standby to follow a namespace's setup, and an old primary to refuse changes. */
-  STANDBY(15);
+  STANDBY(15),
+
+/** Allows the retests of canaries and bake times, the records of bake times, writes without one, and a namespace's connection to Prometheus. */
+RETESTS(16);
 
   private final int number;
 

@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import java.util.Collections;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -119,27 +120,24 @@ class CanaryEvidenceTest {
   void aBadValueReachesOneProcess(Style style, Effect effect, String cause) {
     fleet.deploy("cart", style, 3);
     fleet.commit(PLAN, effect, "cart.yml");
-    fleet.run(MINUTE);
-    assertHalted(cause);
+    fleet.run(effect == Effect.KILLS ? 11 * MINUTE : MINUTE); // Nothing restarts a dead process.
+
+assertHalted(cause);
     assertEquals(1, fleet.exposed.size());
   }
 
   @Test
   void aPausedRolloutAndAFixedPercentageHaltToo() {
     fleet.deploy("cart", Style.OWN, 3);
-    fleet.commit(PLAN, Effect.GOOD, "cart.yml");
-    fleet.run(10 * SECOND);
-    fleet.update(plan -> plan.withStatus(RolloutStatus.PAUSED, ""));
-    fleet.setHealth(fleet.canaries().get(0), Health.CRITICAL);
-    fleet.run(20 * SECOND);
+    fleet.commit(PLAN, Effect.WRONG_PASSWORD, "cart.yml"); fleet.run(4 * SECOND); fleet.update(plan -> plan.withStatus(RolloutStatus.PAUSED, ""));
+    fleet.run(MINUTE);
     assertHalted("unhealthy");
 
-    fleet.abort();
+    fleet.abort(); fleet.run(10 * SECOND);
     fleet.commit(
         RolloutPlan.NONE.withAudience(PLAN.audience().withPercent(100)),
         Effect.WRONG_PASSWORD,
-        "cart.yml");
-    fleet.run(20 * SECOND);
+        "cart.yml"); fleet.run(MINUTE);
     assertHalted("unhealthy");
   }
 
@@ -173,7 +171,9 @@ class CanaryEvidenceTest {
     fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
     fleet.run(MINUTE);
     fleet.commit(PLAN, Effect.WRONG_PASSWORD, "cart.yml"); // The fix has no effect so far.
-    fleet.run(5 * MINUTE);
+    fleet.run(5 * MINUTE); assertOutcome("running: No canary of cart (prod) is known to be healthy");
+
+fleet.abort(); fleet.commit(PLAN, Effect.GOOD, "cart.yml"); fleet.run(5 * MINUTE);
     assertOutcome("published");
   }
 
@@ -184,15 +184,22 @@ class CanaryEvidenceTest {
     "READS_ONCE, WRONG_TYPE",
     "READS_ONCE, WRONG_PASSWORD"
   })
-  void theFirstFailedStartHaltsAndTheOtherNewProcessesStart(Style style, Effect effect) {
+  void aRepeatedFailedStartHaltsAndTheOtherNewProcessesStart(Style style, Effect effect) {
     fleet.deploy("cart", style, 3);
     fleet.commit(PLAN, effect, "cart.yml");
     fleet.run(30 * MINUTE);
     assertOutcome(RESTART);
     List<Pod> started = fleet.deploy("cart", style, 10);
     fleet.run(3 * MINUTE);
-    assertHalted(effect == Effect.WRONG_PASSWORD ? "turned unhealthy" : "could not start");
     assertEquals(Set.of(started.get(0)), fleet.exposed);
+fleet.redeploy(started.get(0));
+fleet.run(MINUTE);
+assertOutcome("running: Restart one instance of cart (prod) to try the change again.");
+
+Pod second = fleet.deploy("cart", style, 10).get(0);
+fleet.run(3 * MINUTE);
+assertHalted("could not start");
+assertEquals(Set.of(started.get(0), second), fleet.exposed);
   }
 
   @ParameterizedTest
@@ -234,9 +241,8 @@ class CanaryEvidenceTest {
   void theMetricAlsoCoversCanariesThatUseOnlyAPartOfTheChange() {
     fleet.deploy("cart", Style.OWN, 3);
     fleet.commit(withMetric(), Effect.RESTART, "cart.yml");
-    fleet.prometheus = (url, query) -> CompletableFuture.completedFuture(OptionalDouble.of(1));
-    fleet.run(MINUTE);
-    assertHalted("The metric");
+    fleet.prometheus = (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.of(1));
+    fleet.run(11 * MINUTE); assertHalted("The metric");
   }
 
   @Test
@@ -294,7 +300,7 @@ class CanaryEvidenceTest {
   void canariesThatKeepExitingHalt(int instances, boolean isRestarted, int exitsMax) {
     fleet.deploy("cart", Style.OWN, instances);
     fleet.commit(Fleet.plan(instances == 3 ? "10:2m,100" : "50:2m,100"), Effect.EXITS, "cart.yml");
-    for (int i = 0; i < 30; i++) {
+    for (int i = 0; i < 110; i++) {
       fleet.run(6 * SECOND);
       List<Pod> exited = fleet.stopExiting();
       fleet.deploy("cart", Style.OWN, isRestarted ? exited.size() : 0);
@@ -307,7 +313,7 @@ class CanaryEvidenceTest {
   void unregisteredCanariesThatKeepDyingHalt() {
     fleet.deploy("cart", Style.JOB, 3);
     fleet.commit(Fleet.plan("10:5m,100"), Effect.EXITS, "cart.yml");
-    for (int i = 0; i < 40; i++) {
+    for (int i = 0; i < 110; i++) {
       fleet.run(6 * SECOND);
       fleet.deploy("cart", Style.JOB, fleet.stopExiting().size());
     }
@@ -338,8 +344,7 @@ class CanaryEvidenceTest {
     fleet.run(30 * SECOND); // Only now does the lease of a canary that has died expire.
     assertOutcome("running: 10%");
     fleet.kill(fleet.canaries().get(0));
-    fleet.run(20 * SECOND);
-    assertHalted("died");
+    fleet.run(11 * MINUTE); assertHalted("died");
   }
 
   @Test
@@ -373,10 +378,9 @@ class CanaryEvidenceTest {
   void aMetricHaltsABadValueAndPassesItsCorrection() {
     fleet.deploy("cart", Style.OWN, 3);
     fleet.commit(withMetric(), Effect.ERRORS, "cart.yml");
-    fleet.run(MINUTE);
-    assertOutcome("halted: The metric of 'cart' is 1, above its limit of 0.01.");
+    fleet.run(2 * MINUTE); assertOutcome("halted: The metric of 'cart' is 1, above its limit of 0.01");
     String address = fleet.exposed.iterator().next().address.replace(".", "\\\\.");
-    assertEquals(List.of("rate(errors{instance=~\"(?:" + address + ":80)\"}[30s])"), fleet.queries);
+    assertEquals(Collections.nCopies(3, "rate(errors{instance=~\"(?:" + address + ":80)\"}[30s])"), fleet.queries);
     fleet.abort();
     fleet.commit(withMetric(), Effect.GOOD, "cart.yml");
     fleet.run(5 * MINUTE);
@@ -387,12 +391,11 @@ class CanaryEvidenceTest {
   void aMetricWithoutDataOrWithAnErrorNeverPasses() {
     MetricSource working = fleet.prometheus;
     fleet.deploy("cart", Style.OWN, 3);
-    fleet.commit(withMetric(), Effect.GOOD, "cart.yml");
-    fleet.run(MINUTE); // An early result does not cover the step.
-    fleet.prometheus = (url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty());
+    fleet.commit(PLAN.withChecks(new RolloutChecks(false, withMetric().checks().metric(), 0)), Effect.GOOD, "cart.yml"); fleet.run(MINUTE); // An early result does not cover the step.
+    fleet.prometheus = (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty());
     fleet.run(10 * MINUTE);
     assertOutcome("running: The metric query for cart (prod) returns no data.");
-    fleet.prometheus = (url, query) -> CompletableFuture.failedFuture(new IOException("refused"));
+    fleet.prometheus = (namespace, url, query) -> CompletableFuture.failedFuture(new IOException("refused"));
     fleet.run(MINUTE);
     assertOutcome("running: The metric query for cart (prod) fails: refused.");
     fleet.prometheus = working;
@@ -402,7 +405,7 @@ class CanaryEvidenceTest {
 
   @Test
   void aCanaryKeepsItsClientsDuringAnUpgrade() {
-    try (var old = new Fleet(2 * SECOND, Feature.PROCESSES, Feature.CANARY_EVIDENCE)) {
+    try (var old = new Fleet(2 * SECOND, Feature.PROCESSES, Feature.CANARY_EVIDENCE, Feature.RETESTS)) {
       old.deploy("cart", Style.OWN, 20);
       assertThrows(AssertionError.class, () -> old.commit(withMetric(), Effect.GOOD, "cart.yml"));
       old.commit(Fleet.plan("30:2m,60:10m,100"), Effect.GOOD, "cart.yml");
@@ -426,7 +429,7 @@ class CanaryEvidenceTest {
 
   @Test
   void aRolloutFromBeforeAnUpgradeFindsAMissingCanary() {
-    try (var old = new Fleet(2 * SECOND, Feature.CANARY_EVIDENCE)) {
+    try (var old = new Fleet(2 * SECOND, Feature.CANARY_EVIDENCE, Feature.RETESTS)) {
       old.deploy("cart", Style.OWN, 2);
       old.commit(Fleet.plan("1:1m,100"), Effect.WRONG_TYPE, "cart.yml");
       old.run(5 * MINUTE);

@@ -1,5 +1,7 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.rollout.Bake;
+import dev.muster.config.history.Releases;
 import dev.muster.store.namespace.NamespaceNodes;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -94,7 +96,7 @@ final class Fleet implements AutoCloseable {
 
   /** By default, the error rate is 1 if the query selects a pod that has errors. */
   MetricSource prometheus =
-      (url, query) ->
+      (namespace, url, query) ->
           CompletableFuture.completedFuture(
               OptionalDouble.of(
                   pods.stream()
@@ -117,10 +119,7 @@ final class Fleet implements AutoCloseable {
           DeliveryRecorder.FailureHandler.NONE);
   private final RolloutProgress rollouts =
       new RolloutProgress(
-          store, new RegisteredInstances(), () -> now, event -> {}, this::query, Runnable::run);
-  private final BakeMonitor bakes =
-      new BakeMonitor(store, new RegisteredInstances(), this::query, rollbacks, Runnable::run);
-  private final List<LeaderTask> tasks = List.of(rollouts, bakes);
+          store, new RegisteredInstances(), () -> now, event -> {}, this::query, rollbacks, Runnable::run);
 
   /** Creates a cluster that has all features but the given ones. */
   Fleet(long tickMillis, Feature... missing) {
@@ -154,20 +153,26 @@ store.local().tree().find(webhook).children().keySet().forEach(queue -> submit(n
 return events;
 }
 
+/** Returns the bake time of an item's latest change that is no rollback, or null. */
+@Nullable Bake bake(String item) {
+State state = store.local();
+return Bake.find(state, NS, Releases.newestFirst(state, NS, item).filter(release -> !release.isRollback()).findFirst().orElseThrow());
+}
+
 void enable(Feature feature) {
     store.submitFromOtherNode(new Command.EnableFeature(feature));
   }
 
-  private CompletableFuture<OptionalDouble> query(String url, String query) {
+  private CompletableFuture<OptionalDouble> query(String namespace, String url, String query) {
     queries.add(query);
-    return prometheus.query(url, query);
+    return prometheus.query(namespace, url, query);
   }
 
   void electLeader() {
     var term = new LeaderTerm(put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty()));
     termMillis = 0;
     processes.begin(term);
-    tasks.forEach(task -> task.begin(term));
+    rollouts.begin(term);
   }
 
   static RolloutPlan plan(String steps) {
@@ -312,7 +317,7 @@ void setHealth(Pod pod, Health health) {
 
   private void register(Pod pod, String component, Health health) {
     Node before = store.local().tree().find(pod.instance().path());
-    if (pod.style != Style.JOB && (before == null || InstanceStatus.health(before) != health)) {
+    if (pod.style != Style.JOB && pod.identity.isRegistrar() && (before == null || InstanceStatus.health(before) != health)) {
       var status =
           InstanceStatus.none()
               .withComponentHealth(
@@ -321,7 +326,7 @@ void setHealth(Pod pod, Health health) {
                   component.equals(InstanceStatus.LEASE) ? StatusWording.LEASE_EXPIRED : "",
                   now);
       var registrant =
-          new Registrant("rest", null, null, pod.style == Style.OWN ? pod.client() : null);
+          new Registrant("rest", pod.identity.address(), null, pod.style == Style.OWN ? pod.client() : null);
       put(
           pod.instance().path(),
           Registration.of(pod.address, 80).encode(),
@@ -344,7 +349,7 @@ now += millis; termMillis += millis;
 processes.flush();
 List<Pod> watching = pods.stream().filter(pod -> pod.style != Style.READS_ONCE).toList();
 processes.reap(termMillis, watching.stream().map(Pod::client).toList());
-tasks.forEach(task -> task.tick(termMillis));
+rollouts.tick(termMillis);
 awaitWorkers();
 State state = store.local();
 long revision = Math.max(Rollouts.lastChanged(state, NS), state.tree().subtreeRevision(NamespaceNodes.configs(NS)));
@@ -358,7 +363,7 @@ loadedRevision = revision;
     for (long left = millis; left > 0; left -= tickMillis) {
       now += tickMillis;
       termMillis += tickMillis;
-      tasks.forEach(task -> task.tick(termMillis));
+      rollouts.tick(termMillis);
     }
     store.resume();
   }
@@ -366,7 +371,7 @@ loadedRevision = revision;
   /** Promotions and rollbacks are planned on workers. Simulated time must not pass meanwhile. */
   private void awaitWorkers() {
     rollouts.round().join();
-    bakes.round().join();
+    
   }
 
   /** Gives a process what it is served now, if that has changed, and lets it react. */

@@ -56,7 +56,7 @@ var deployment = new Deployment("app" + i, STYLES.get((i + offset) % STYLES.size
 deployment.pods.addAll(fleet.deploy(deployment.name, deployment.style, deployment.size));
 deployments.add(deployment);
 }
-fleet.prometheus = (url, query) -> CompletableFuture.completedFuture(errorRate(query));
+fleet.prometheus = (namespace, url, query) -> CompletableFuture.completedFuture(errorRate(query));
 }
 
 /** Returns the check whose query {@link #errorRate} understands. */

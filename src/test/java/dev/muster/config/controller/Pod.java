@@ -49,7 +49,7 @@ final class Pod {
   final String profile;
   final Style style;
   final String address;
-  final Identity identity;
+  Identity identity;
 
   /** The revisions that it last received, by item. */
   SortedMap<String, Long> revisions = new TreeMap<>();
@@ -73,10 +73,15 @@ long affectedMillis;
     this.style = style;
     this.address = "10.0." + number / 250 + "." + (number % 250 + 1);
     String client = style.kind == Kind.OWN ? "host-" + number + "-5f" : application + "@" + address;
-    this.identity = new Identity(client, application, address, "rest", style.kind, labels);
-  }
+    this.identity = new Identity(client, application, address, "rest", style.kind, labels, true); }
 
-  String client() {
+/** Gives it a token that may not register, as on a laptop. */
+Pod asReader() { identity = new Identity(client(), application, address, "rest", style.kind, Map.of(), false); return this; }
+
+  /** Makes it connect through a proxy, under a name that does not reveal its instance. */
+Pod behind(String proxy, String name) { identity = new Identity(name, application, proxy, "rest", style.kind, Map.of(), true); return this; }
+
+String client() {
     return identity.client();
   }
 

@@ -167,7 +167,7 @@ class RolloutProgressTest {
             () -> clockMillis,
             frozen,
             () -> {},
-            new RolloutUpdates(store, this::recordEvent)::haltIfFailed);
+            new RolloutUpdates(store, new RegisteredInstances(), this::recordEvent)::haltIfFailed);
     startRollout("5:10m,100", 1);
     long canary = rollout().revision();
     assertTrue(follower.recordReport("n", "x", "a", canary, "tolerated").isDone());

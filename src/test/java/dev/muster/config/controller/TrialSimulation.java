@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.rollout.Bake;
 import java.util.List;
 import dev.muster.config.rollout.RolloutChecks;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -170,7 +171,7 @@ return rollout.isHalted() || isOverdue ? stopped : null;
 if (isBad() && !isDirect) { return hasHarmed ? Fate.BAD_COMMIT_PUBLISHED : Fate.BAD_UNTRIED; }
 Release latest = Releases.latest(state, Fleet.NS, item);
 if (latest.isRollback()) { return isBad() ? Fate.BAD_WRITE_ROLLED_BACK : Fate.GOOD_ROLLED_BACK; }
-if (fleet.now() - latest.millis() < PLAN.checks().bakeMillis() + 30 * SECOND) { return null; }
+if (fleet.bake(item).outcome() == Bake.Outcome.BAKING) { return null; }
 boolean hasAlerted = events.stream().anyMatch(event -> event.startsWith("rollout.rollback_failed"));
 if (!isBad()) { return hasAlerted ? Fate.GOOD_ALERTED : Fate.GOOD_PUBLISHED; }
 if (!hasHarmed) { return Fate.BAD_UNTRIED; }
@@ -179,7 +180,7 @@ return hasAlerted ? Fate.BAD_WRITE_ALERTED : Fate.BAD_WRITE_KEPT;
 
 @Override public String toString() {
 String readers = owner == null ? "all" : owner.size + " " + owner.style;
-return "seed %d: %s in %s for %s %s".formatted(seed, effect, item, readers, events);
+return "seed %d: %s in %s for %s %s".formatted(seed, effect, item, readers, events.subList(Math.max(0, events.size() - 2), events.size()));
 }
 }
 

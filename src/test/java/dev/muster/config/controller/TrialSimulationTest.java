@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.rollout.RolloutChecks;
 import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.muster.config.rollout.RolloutPlan;
@@ -43,5 +44,11 @@ int good = 100 * SEEDS;
 assertTrue(count(Fate.GOOD_STOPPED, Fate.GOOD_ALERTED) <= good / 200, score::toString);
 assertTrue(count(Fate.GOOD_ROLLED_BACK) <= good / 2_000, score::toString);
 assertEquals(0, count(Fate.BAD_COMMIT_PUBLISHED, Fate.BAD_WRITE_KEPT, Fate.BAD_WRITE_ALERTED), score::toString);
+}
+
+@Test void controlActingOnTheFirstFailureHarmsGoodChanges() {
+RolloutChecks checks = TrialSimulation.PLAN.checks();
+simulate(1, TrialSimulation.PLAN.withChecks(new RolloutChecks(true, checks.metric(), checks.bakeMillis(), false, true)));
+assertTrue(count(Fate.GOOD_STOPPED, Fate.GOOD_ROLLED_BACK) > 0, score::toString);
 }
 }

@@ -95,6 +95,7 @@ class EndpointPolicyTest {
       previewSource {"url":"a"}
       previewBridge {"type":"consul","url":"a"}
       putBridge {"type":"consul","url":"a"}
+      putPrometheus {"url":"http://127.0.0.1:1"}
       putRollout percent=5
       changeRollout percent=5
       acknowledgeItem token=1

@@ -1,5 +1,7 @@
 package dev.muster.config.application.process;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.NodeCache;
@@ -39,7 +41,10 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
   /** Follows the client's name in a node's name. It cannot occur in a client's name. */
   private static final char SEPARATOR = ' ';
 
-  private static final NodeCache<ProcessRecord> DECODED =
+  /** Is stored like a label. No label has an empty name. */
+private static final String MAY_REGISTER = "";
+
+private static final NodeCache<ProcessRecord> DECODED =
       new NodeCache<>(Heap.scaled(ProcessLimits.PENDING_MAX), ProcessRecord::decode);
 
   /** How a client behaves, which decides what counts as evidence about it. */
@@ -58,6 +63,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
    * @param application empty if the request names none
    * @param address that of its first request; a client may reach the nodes through several proxies
    * @param labels what it reports about itself, for the selection of canaries
+ * @param mayRegister whether its caller may register its application; null if that is not recorded
    */
   public record Identity(
       String client,
@@ -65,10 +71,15 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
       String address,
       String protocol,
       Kind kind,
-      Map<String, String> labels) {
+      Map<String, String> labels, @Nullable Boolean mayRegister) {
     public Identity(String client, String application, String address, String protocol, Kind kind) {
-      this(client, application, address, protocol, kind, Map.of());
-    }
+      this(client, application, address, protocol, kind, Map.of(), null); }
+
+/** Returns whether it is known to lack the right to register, as on a developer's laptop. */
+public boolean isReader() { return Objects.equals(mayRegister, false); }
+
+/** Returns whether it is known to have that right. */
+public boolean isRegistrar() { return Objects.equals(mayRegister, true); }
 
     String nodeName() {
       return client + SEPARATOR + Segments.encode(application);
@@ -133,7 +144,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
         : new ProcessRecord(identity, all, isPartial);
   }
 
-  /** Returns a copy with the labels that a client has sent as it restarted under its name. */
+  /** Returns a copy with the labels and the rights that a client had as it restarted under its name. */
   ProcessRecord withLabelsOf(Identity other) {
     var relabelled =
         new Identity(
@@ -142,7 +153,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
             identity.address,
             identity.protocol,
             identity.kind,
-            other.labels);
+            other.labels, other.mayRegister);
     return new ProcessRecord(relabelled, readings, isPartial);
   }
 
@@ -172,7 +183,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
                 identity.kind.name(),
                 Boolean.toString(isCut)));
     new TreeMap<>(identity.labels).forEach((name, value) -> head.addAll(List.of(name, value)));
-    return Bytes.utf8(line(head) + lines);
+    if (identity.mayRegister != null) { head.addAll(List.of(MAY_REGISTER, identity.mayRegister.toString())); } return Bytes.utf8(line(head) + lines);
   }
 
   private static ProcessRecord decode(Node node) {
@@ -197,14 +208,14 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
     for (int i = 6; i < head.size(); i += 2) {
       ownLabels.put(head.get(i), head.get(i + 1));
     }
-    return new ProcessRecord(
+    String mayRegister = ownLabels.remove(MAY_REGISTER); return new ProcessRecord(
         new Identity(
             head.get(0),
             head.get(1),
             head.get(2),
             head.get(3),
             Kind.valueOf(head.get(4)),
-            ownLabels),
+            ownLabels, mayRegister == null ? null : Boolean.valueOf(mayRegister)),
         readings,
         Boolean.parseBoolean(head.get(5)));
   }

@@ -1,5 +1,6 @@
 package dev.muster.config.application.process;
 
+import java.util.Objects;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.process.ProcessRecord.Identity;
@@ -96,7 +97,7 @@ public final class ProcessRecorder implements AutoCloseable {
     if (node == null
         || ProcessRecord.isEnded(node)
         || !ProcessRecord.of(node).covers(reading)
-        || (isStart && !ProcessRecord.of(node).identity().labels().equals(identity.labels()))) {
+        || (isStart && !hasSameTraits(ProcessRecord.of(node).identity(), identity))) {
       enqueue(List.of(new Sighting(namespace, identity, reading, isStart)));
     }
   }
@@ -118,7 +119,12 @@ public final class ProcessRecorder implements AutoCloseable {
     }
   }
 
-  private boolean isCovered(Sighting report) {
+  private static boolean hasSameTraits(Identity known, Identity now) { return known.labels().equals(now.labels()) && Objects.equals(known.mayRegister(), now.mayRegister()); }
+
+/** Returns whether all members can read {@link Identity#mayRegister}. */
+public boolean recordsRights() { return store.local().settings().has(Feature.RETESTS); }
+
+private boolean isCovered(Sighting report) {
     String item = report.reading.revisions().firstKey();
     State state = store.local();
     return !state.settings().has(Feature.PROCESSES)

@@ -1,5 +1,6 @@
 package dev.muster.config.effective.layer;
 
+import org.jspecify.annotations.Nullable;
 import dev.muster.config.rollout.Rollout;
 
 /** The caller that a configuration is computed for: its permissions and its canaries. */
@@ -23,4 +24,7 @@ public interface Viewer {
   default boolean receives(Rollout rollout) {
     return false;
   }
+
+/** Returns the name under which a retest may serve the caller earlier content, or null. */
+default @Nullable String client() { return null; }
 }

@@ -1,5 +1,7 @@
 package dev.muster.config.effective.search;
 
+import dev.muster.config.rollout.Withdrawals;
+import java.util.Objects;
 import static dev.muster.config.effective.layer.EffectiveException.checkLimit;
 
 import dev.muster.config.effective.layer.ConfigSize;
@@ -66,7 +68,8 @@ final class LayerLoader {
    */
   @Nullable LoadedItem load(String item, Node published, List<ItemLine> including) {
     Rollout rollout = Rollouts.find(state, namespace, item);
-    Node node = rollout != null && viewer.receives(rollout) ? rollout.content() : published;
+    Node previous = Withdrawals.find(state.tree().find(Rollouts.path(namespace)), item, viewer.client());
+Node node = rollout != null && viewer.receives(rollout) ? rollout.content() : Objects.requireNonNullElse(previous, published);
     if (Content.of(node).isEncrypted() && !viewer.mayReveal(item)) {
       ignore(Ignored.secret(item));
       return null;

@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.config;
 
+import dev.muster.protocol.rest.binding.PublicationParams;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
@@ -203,8 +204,8 @@ public class ConfigItemResource {
   public Uni<Versioned<ItemWritten>> put(
       @BeanParam ItemPath path,
       @BeanParam MetadataParams metadata,
-      @BeanParam Attribution attribution) {
-    Call call = attribution.call();
+      @BeanParam PublicationParams publication) {
+    Call call = publication.call();
     ItemKey key = path.key();
     MetadataChange change = metadata.change();
     Precondition precondition = precondition();
@@ -230,8 +231,8 @@ public class ConfigItemResource {
   public Uni<Versioned<ItemWritten>> patch(
       @BeanParam ItemPath path,
       @BeanParam DocumentParam document,
-      @BeanParam Attribution attribution) {
-    Call call = attribution.call();
+      @BeanParam PublicationParams publication) {
+    Call call = publication.call();
     ItemKey key = path.key();
     Precondition precondition = precondition();
     MediaTypes.require(ConfigHttp.contentType(), "Accept-Patch", MERGE_PATCH);
@@ -244,7 +245,7 @@ public class ConfigItemResource {
   @Performs(Action.CONFIG_DELETE)
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<Deleted>> delete(
-      @BeanParam ItemPath path, @BeanParam Attribution attribution) {
-    return publisher.delete(attribution.call(), path.key(), precondition());
+      @BeanParam ItemPath path, @BeanParam PublicationParams publication) {
+    return publisher.delete(publication.call(), path.key(), precondition());
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.config;
 
+import dev.muster.protocol.rest.binding.PublicationParams;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.HttpResultWriter;
@@ -94,7 +95,7 @@ class DirectItemRoute {
 
   private Uni<HttpResult> publish(ItemPath item) {
     var metadata = new MetadataParams(null, null, null, null);
-    return Workers.resumeOnEventLoop(resource.put(item, metadata, new Attribution(null, null)))
+    return Workers.resumeOnEventLoop(resource.put(item, metadata, new PublicationParams(new Attribution(null, null), null)))
         .flatMap(HttpResult::json);
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.config;
 
+import dev.muster.protocol.rest.binding.PublicationParams;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
@@ -84,7 +85,7 @@ public class MetadataResource {
   @Performs(Action.METADATA_PUT)
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<ItemWritten>> put(
-      @BeanParam ItemPath path, @BeanParam Attribution attribution, MetadataBody body) {
-    return publisher.setMetadata(attribution.call(), path.key(), body.metadata(), precondition());
+      @BeanParam ItemPath path, @BeanParam PublicationParams publication, MetadataBody body) {
+    return publisher.setMetadata(publication.call(), path.key(), body.metadata(), precondition());
   }
 }

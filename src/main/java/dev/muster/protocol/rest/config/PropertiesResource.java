@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.config;
 
+import dev.muster.protocol.rest.binding.PublicationParams;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
@@ -103,8 +104,8 @@ public class PropertiesResource {
       @BeanParam ItemPath path,
       @BeanParam KeyParam property,
       @BeanParam DocumentParam document,
-      @BeanParam Attribution attribution) {
-    Call call = attribution.call();
+      @BeanParam PublicationParams publication) {
+    Call call = publication.call();
     ItemKey key = path.key();
     String name = property.name();
     Precondition precondition = precondition();
@@ -129,9 +130,9 @@ public class PropertiesResource {
       @BeanParam ItemPath path,
       @BeanParam KeyParam property,
       @BeanParam DocumentParam document,
-      @BeanParam Attribution attribution) {
+      @BeanParam PublicationParams publication) {
     return publisher.removeProperty(
-        attribution.call(), path.key(), property.name(), document.selectedLine(), precondition());
+        publication.call(), path.key(), property.name(), document.selectedLine(), precondition());
   }
 
   private static String text(String type, byte[] body) {

@@ -239,7 +239,7 @@ public class FallbackService {
             (name, item) ->
                 revisions.put(
                     Configs.path(namespace, name),
-                    Rollouts.find(state, namespace, name) == null
+                    state.tree().find(Rollouts.path(namespace, name)) == null
                         ? item.stat().modifiedRevision()
                         : WatchTargets.UNKNOWN_REVISION));
         subscription = tracker.poll(call, "", tracker.share(Watchlist.of(revisions)));

@@ -45,16 +45,18 @@ public record RolloutSpec(
       @Nullable Boolean publishesUntried,
       boolean setsMetric,
       @Nullable MetricCheck metric,
-      @Nullable Long bakeMillis) {
+      @Nullable Long bakeMillis, @Nullable Boolean retest) {
     public boolean isEmpty() {
-      return publishesUntried == null && !setsMetric && bakeMillis == null;
-    }
+      return equals(new ChecksUpdate(null, false, null, null, null)); }
+
+/** Returns whether it has only {@code bake=0s}, which needs no canary. */
+public boolean onlySkipsBake() { return equals(new ChecksUpdate(null, false, null, 0L, null)); }
 
     public RolloutChecks applyTo(RolloutChecks before) {
       return new RolloutChecks(
           requireNonNullElse(publishesUntried, before.publishesUntried()),
           setsMetric ? metric : before.metric(),
-          requireNonNullElse(bakeMillis, before.bakeMillis()));
+          requireNonNullElse(bakeMillis, before.bakeMillis()), bakeMillis == null ? before.skipsBake() : bakeMillis == 0, retest == null ? before.skipsRetest() : !retest);
     }
   }
 

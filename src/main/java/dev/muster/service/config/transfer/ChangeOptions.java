@@ -12,16 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param diff whether the result includes content diffs
  * @param canary the rollout for changed contents; null to publish to all clients at once
  * @param allowsDefault whether the namespace's default rollout applies if there is no canary
+ * @param skipsBake whether the change declines the bake time
  */
 public record ChangeOptions(
     boolean dryRun,
     boolean diff,
     ReviewMode review,
     @Nullable RolloutPlan canary,
-    boolean allowsDefault) {
+    boolean allowsDefault, boolean skipsBake) {
   public ChangeOptions(
       boolean dryRun, boolean diff, ReviewMode review, @Nullable RolloutPlan canary) {
-    this(dryRun, diff, review, canary, false);
+    this(dryRun, diff, review, canary, false, false);
   }
 
   /** Publishes directly. */
@@ -33,7 +34,7 @@ public record ChangeOptions(
    */
   public ChangeOptions withDefaultRollout(State state, String namespace) {
     return allowsDefault && canary == null
-        ? new ChangeOptions(dryRun, diff, review, DefaultRollout.of(state, namespace), true)
+        ? new ChangeOptions(dryRun, diff, review, DefaultRollout.of(state, namespace), true, skipsBake)
         : this;
   }
 

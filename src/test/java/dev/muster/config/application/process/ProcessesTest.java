@@ -212,7 +212,7 @@ class ProcessesTest extends ProcessFixture {
   }
 
   @Test
-  void anUnhealthyCanaryHaltsAlthoughAnotherNamespacesPodsHaveFilledTheQuota() {
+  void anUnhealthyCanaryIsNoticedAlthoughAnotherNamespacesPodsHaveFilledTheQuota() {
     limitCapacity();
     var instance = new InstanceKey("other", "till", "t1");
     long canary = startCanaryInAnotherNamespace();
@@ -225,8 +225,7 @@ class ProcessesTest extends ProcessFixture {
     deliveries.recordReport("other", "till.yml", "host-7-5f", canary, null).join();
     register(instance, AT_FIRST_HOST, Health.CRITICAL, "host-7-5f");
     RolloutPlan plan = planAfter(60_000);
-    assertEquals(RolloutStatus.HALTED, plan.status());
-    assertEquals("1 canary instance(s) of 'till' turned unhealthy: t1", plan.reason());
+    assertTrue(plan.isWaiting()); assertEquals("1 canary instance(s) of 'till' turned unhealthy: t1. Muster took the change from the canaries.", plan.reason());
   }
 
   /** Neither the instance's id nor its address is in the extension's default client name. */

@@ -1,5 +1,11 @@
 package dev.muster.protocol.rest.config.history;
 
+import dev.muster.service.Deleted;
+import dev.muster.protocol.rest.binding.Attribution;
+import dev.muster.service.Action;
+import dev.muster.protocol.rest.binding.Performs;
+import jakarta.ws.rs.DELETE;
+import dev.muster.service.config.history.BakeService;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.config.history.Point;
@@ -23,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/namespaces/{namespace}/changes")
 @Tag(name = "Configuration")
 public class TimelineResource {
-  private final TimelineService timeline;
+  private final TimelineService timeline; private final BakeService bakes;
 
-  TimelineResource(TimelineService timeline) {
+  TimelineResource(TimelineService timeline, BakeService bakes) { this.bakes = bakes;
     this.timeline = timeline;
   }
 
@@ -56,4 +62,11 @@ public class TimelineResource {
             until == null ? null : Point.parse("until", until));
     return timeline.list(call(), namespace, filter, diff, page.cursor(), poll.options());
   }
+
+@DELETE @Path("/{number}/bake")
+@Operation(operationId = "endBake", summary = "End a change's bake time, so that it is not rolled back automatically")
+@Performs(Action.BAKE_END)
+public Uni<Versioned<Deleted>> endBake(@RestPath String namespace, @Parameter(description = "The revision that published the change") @RestPath long number, @BeanParam Attribution attribution) {
+return bakes.end(attribution.call(), namespace, number);
+}
 }

@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.config.review;
 
+import dev.muster.protocol.rest.binding.PublicationParams;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.error.ErrorCode;
@@ -117,14 +118,14 @@ public class ChangeRequestResource {
           boolean dryRun,
       @Parameter(description = "Includes a diff of each text item in a dry run") @RestQuery
           boolean diff,
-      @BeanParam Attribution attribution,
+      @BeanParam PublicationParams publication,
       @MaxBytes(RequestLimits.REQUEST_BODY_BYTES_MAX) ChangeRequestBody body) {
     return dryRun
         ? requests
-            .preview(attribution.call(), namespace, body.toChanges(), diff)
+            .preview(publication.call(), namespace, body.toChanges(), diff)
             .flatMap(HttpResult::json)
         : requests
-            .create(attribution.call(), namespace, body.toChanges())
+            .create(publication.call(), namespace, body.toChanges())
             .flatMap(HttpResult::json);
   }
 
@@ -165,9 +166,9 @@ public class ChangeRequestResource {
   @Statuses(422)
   public Uni<Versioned<RequestWritten>> replace(
       @BeanParam RequestParams request,
-      @BeanParam Attribution attribution,
+      @BeanParam PublicationParams publication,
       @MaxBytes(RequestLimits.REQUEST_BODY_BYTES_MAX) ChangeRequestBody body) {
-    return requests.replace(attribution.call(), request.ref(), body.toChanges());
+    return requests.replace(publication.call(), request.ref(), body.toChanges());
   }
 
   @POST

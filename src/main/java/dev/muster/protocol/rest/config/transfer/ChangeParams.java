@@ -44,7 +44,7 @@ public record ChangeParams(
     @Parameter(description = "Limits the canary to clients with these labels, such as `zone = a`")
         @RestQuery
         @Nullable String where,
-    @Parameter(description = "How many clients may fail (default 0). One more halts the canary")
+    @Parameter(description = "How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure")
         @RestQuery
         @Min(0)
         @Max(ConfigLimits.ROLLOUT_FAILURES_MAX)
@@ -59,7 +59,7 @@ public record ChangeParams(
         review == null ? ReviewMode.NEVER : ReviewMode.valueOf(review.toUpperCase(Locale.ROOT));
     RolloutPlan canary = canary();
     boolean allowsDefault = steps == null && !"never".equals(review);
-    return new ChangeOptions(dryRun, diff, mode, canary, allowsDefault);
+    return new ChangeOptions(dryRun, diff, mode, canary, allowsDefault, checks.toUpdate().onlySkipsBake());
   }
 
   private @Nullable RolloutPlan canary() {
@@ -68,7 +68,7 @@ public record ChangeParams(
         && where == null
         && failures == null
         && service == null
-        && update.isEmpty()) {
+        && (update.isEmpty() || update.onlySkipsBake())) {
       return null;
     }
     RolloutSteps parsed = RolloutParams.parse("steps", steps, RolloutSteps::parse);

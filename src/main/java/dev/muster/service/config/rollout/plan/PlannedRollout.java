@@ -1,5 +1,6 @@
 package dev.muster.service.config.rollout.plan;
 
+import java.util.Objects;
 import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
@@ -21,7 +22,7 @@ public record PlannedRollout(
     @Nullable String service,
     @Schema(enumeration = {"wait", "publish"}) @Nullable String untried,
     @Nullable PlannedMetric metric,
-    @Nullable String bake) {
+    @Nullable String bake, @Nullable Boolean retest) {
   /** The value of {@code steps} that asks for no canary, whatever the namespace's default is. */
   public static final String NO_STEPS = "none";
 
@@ -38,7 +39,7 @@ public record PlannedRollout(
       @Nullable String where,
       @Nullable Integer failures,
       @Nullable String service) {
-    this(steps, where, failures, service, null, null, null);
+    this(steps, where, failures, service, null, null, null, null);
   }
 
   public static PlannedRollout of(RolloutPlan plan) {
@@ -50,7 +51,7 @@ public record PlannedRollout(
         plan.service().isEmpty() ? null : plan.service(),
         plan.checks().untried(),
         PlannedMetric.of(plan.checks().metric()),
-        plan.checks().bake());
+        plan.checks().bake(), plan.checks().retest());
   }
 
   /**
@@ -99,13 +100,12 @@ public record PlannedRollout(
 
   /** Returns only the checks, or fails like {@link #toPlan(String)}. */
   public RolloutChecks toChecks(String field) {
-    return new RolloutChecks(
+    long bakeMillis = bake == null ? 0 : parse(field + ".bake", () -> RolloutSteps.parseDuration(bake)); return new RolloutChecks(
         untried != null && parse(field + ".untried", () -> RolloutChecks.parseUntried(untried)),
         metric == null
             ? null
             : parse(
-                field + ".metric", () -> MetricCheck.parse(metric.url, metric.query, metric.max)),
-        bake == null ? 0 : parse(field + ".bake", () -> RolloutSteps.parseDuration(bake)));
+                field + ".metric", () -> MetricCheck.parse(metric.url, metric.query, metric.max)), bakeMillis, bake != null && bakeMillis == 0 && steps != null && !steps.equals(NO_STEPS), Objects.equals(retest, false));
   }
 
   /** Validates the name of a plan's service, which may be empty. */
@@ -113,7 +113,8 @@ public record PlannedRollout(
     return name.isEmpty() ? name : InstanceKey.servicePath("any", name).name();
   }
 
-  private static <T> T parse(String field, Supplier<T> parser) {
+  /** Runs the parser of a field, and names the field in the error. */
+public static <T> T parse(String field, Supplier<T> parser) {
     try {
       return parser.get();
     } catch (LimitExceededException outOfBounds) {
