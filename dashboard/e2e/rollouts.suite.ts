@@ -306,15 +306,15 @@ test("the namespace's default rollout is preselected, and can be declined", asyn
   await page.getByRole("dialog").getByLabel("Roll out as a canary").uncheck();
   await confirmDialog(page, "Publish");
   expect(await guarded("GET", `/configs/${name}`)).toContain("pool: 2");
-await browser.go("/ns/guarded/applications/default?tab=timeline");
-await page.getByRole("button", { name: "End the bake time" }).click();
-await page.getByText(/Ended by/).waitFor();
+  await browser.go("/ns/guarded/applications/default?tab=timeline");
+  await page.getByRole("button", { name: "End the bake time" }).click();
+  await page.getByText(/Ended by/).waitFor();
 
-await edit("pool: 4\n");
-await page.getByRole("dialog").getByLabel("Roll out as a canary").uncheck();
-await page.getByRole("dialog").getByLabel("Skip the bake time").check();
-await confirmDialog(page, "Publish");
-expect((await guarded("GET", "/changes")).changes[0]).not.toHaveProperty("bake");
+  await edit("pool: 4\n");
+  await page.getByRole("dialog").getByLabel("Roll out as a canary").uncheck();
+  await page.getByRole("dialog").getByLabel("Skip the bake time").check();
+  await confirmDialog(page, "Publish");
+  expect((await guarded("GET", "/changes")).changes[0]).not.toHaveProperty("bake");
 
   await edit("pool: 3\n");
   await confirmDialog(page, START);

@@ -857,6 +857,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/changes/{number}/bake": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** End a change's bake time, so that it is not rolled back automatically */
+        delete: operations["endBake"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/configs": {
         parameters: {
             query?: never;
@@ -1451,6 +1468,25 @@ export interface paths {
         put?: never;
         post?: never;
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/prometheus": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the connection of metric checks */
+        get: operations["getPrometheus"];
+        /** Set the connection of metric checks */
+        put: operations["putPrometheus"];
+        post?: never;
+        /** Remove the connection of metric checks */
+        delete: operations["deletePrometheus"];
         options?: never;
         head?: never;
         patch?: never;
@@ -2803,6 +2839,14 @@ export interface components {
             subject: string;
             /** @description The caller's name, if it was authenticated */
             who?: string;
+        };
+        BakeStatus: {
+            /** @description The planned end (RFC 3339). A retest can take up to 15 minutes longer */
+            ends: string;
+            /** @description One of `baking`, `passed`, `unverified`, `failed`, `rolled-back` and `ended` */
+            state: string;
+            /** @description Which processes failed, what Muster tried, and what happened then */
+            why?: string;
         };
         BarrierEntered: {
             /** @description Always true */
@@ -6036,15 +6080,17 @@ export interface components {
             url: string;
         };
         PlannedRollout: {
-            /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+            /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
             bake?: string;
             /**
              * Format: int32
-             * @description The number of client failures tolerated before the rollout halts; 0 if omitted
+             * @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure
              */
             failures?: number;
             /** @description A Prometheus query whose result must stay within a limit for each application's canaries */
             metric?: components["schemas"]["PlannedMetric"];
+            /** @description `false` halts or rolls back at the first failure; by default Muster first tries to reproduce it */
+            retest?: boolean;
             /** @description The service of the clients that do not reveal their application */
             service?: string;
             /** @description The percentages of clients with the time at each, such as `5:10m,25:1h,100`; must end with 100. `none` means no canary, whatever the namespace's default is */
@@ -6214,6 +6260,36 @@ export interface components {
             address?: string;
             /** @description Any JSON for observers; the whole proclamation is limited to 32 KiB */
             data?: unknown;
+        };
+        PrometheusBody: {
+            /** @description The PEM certificates to trust instead of the JVM's */
+            caCertificate?: string;
+            /** @description `USER:PASSWORD` or a bearer token. It is stored encrypted, and removed if omitted */
+            credential?: string;
+            /** @description The value of the header `X-Scope-OrgID` */
+            tenant?: string;
+            /**
+             * Format: int32
+             * @description How long a query may take, from 1 to 60; 10 if omitted
+             */
+            timeoutSeconds?: number;
+            /** @description The server's URL. The other settings apply to the metric checks that have this URL */
+            url: string;
+        };
+        PrometheusConnection: {
+            /** @description The PEM certificates to trust instead of the JVM's */
+            caCertificate: string;
+            /** @description Whether a credential is stored */
+            hasCredential: boolean;
+            /** @description The value of the header `X-Scope-OrgID` */
+            tenant: string;
+            /**
+             * Format: int32
+             * @description How long a query may take, from 1 to 60; 10 if omitted
+             */
+            timeoutSeconds: number;
+            /** @description The server's URL. The other settings apply to the metric checks that have this URL */
+            url: string;
         };
         PrometheusTarget: {
             /** @description The instance's properties as `__meta_muster_*` labels, for relabeling */
@@ -7021,7 +7097,7 @@ export interface components {
             addresses: string[];
             /** @description The rollout's author; may be empty */
             author: string;
-            /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+            /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
             bake?: string;
             /** @description When the rollout started (RFC 3339) */
             begun: string;
@@ -7033,7 +7109,7 @@ export interface components {
             delete?: boolean;
             /**
              * Format: int32
-             * @description The number of client failures tolerated before the rollout halts
+             * @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure
              */
             failures: number;
             /** @description The reason given by the author; may be empty */
@@ -7061,6 +7137,8 @@ export interface components {
              * @description The change request whose items all share this rollout; absent if the item has its own
              */
             request?: number;
+            /** @description `false` halts or rolls back at the first failure; by default Muster first tries to reproduce it */
+            retest?: boolean;
             /**
              * Format: int64
              * @description The revision of the canary content, as targeted clients receive it
@@ -7976,6 +8054,8 @@ export interface components {
             at: string;
             /** @description The authors of its commits and releases */
             authors: string[];
+            /** @description Its bake time, until 15 minutes after the end, or for a week if there is a `why` */
+            bake?: components["schemas"]["BakeStatus"];
             /** @description The newest of its Git commits, oldest first */
             commits: components["schemas"]["GitCommit"][];
             /**
@@ -8005,7 +8085,7 @@ export interface components {
             rollback: boolean;
             /** @description Whether it was published although an affected application had not tried its canary */
             untried: boolean;
-            /** @description Why its canary halted or paused */
+            /** @description Why its canary waits, has halted or is paused, or which failures it was cleared of */
             why?: string;
         };
         TimelineItem: {
@@ -11025,6 +11105,8 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
+                bake?: "0s";
                 /** @description Includes a diff of each text item in a dry run */
                 diff?: boolean;
                 /** @description Returns the plan without creating the request */
@@ -11126,6 +11208,8 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
+                bake?: "0s";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
                 /** @description The expected version of the request */
@@ -11356,6 +11440,46 @@ export interface operations {
             503: components["responses"]["Status503"];
         };
     };
+    endBake: {
+        parameters: {
+            query?: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+            };
+            header?: never;
+            path: {
+                namespace: string;
+                /** @description The revision that published the change */
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Deleted"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     listConfigs: {
         parameters: {
             query?: {
@@ -11510,6 +11634,8 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
+                bake?: "0s";
                 /** @description A description of the item. Unchanged if omitted */
                 description?: string;
                 /** @description Replaces all labels, such as `team=pay,zone=eu`. Unchanged if omitted */
@@ -11608,6 +11734,8 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
+                bake?: "0s";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
             };
@@ -11706,6 +11834,8 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
+                bake?: "0s";
                 /** @description In an item with several documents, selects the document that contains this line */
                 line?: number;
                 /** @description The reason for the change, recorded in the history */
@@ -11762,13 +11892,13 @@ export interface operations {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
-                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
                 bake?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
                 /** @description Reports the changes and their `blockers` without applying them */
                 dryRun?: boolean;
-                /** @description How many clients may fail (default 0). One more halts the canary */
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
                 failures?: number;
                 /** @description The namespace to copy from */
                 from: string;
@@ -11786,6 +11916,8 @@ export interface operations {
                 mode?: "merge" | "mirror";
                 /** @description Includes only items whose names start with this prefix */
                 prefix?: string;
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
                 /** @description The service of the clients that do not reveal their application */
@@ -13415,7 +13547,7 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
-                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
                 bake?: string;
                 /** @description The charset of text files that are not valid UTF-8 */
                 charset?: string;
@@ -13425,7 +13557,7 @@ export interface operations {
                 dryRun?: boolean;
                 /** @description The environment to import from an Apollo export */
                 environment?: string;
-                /** @description How many clients may fail (default 0). One more halts the canary */
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
                 failures?: number;
                 /** @description The archive format; detected by default */
                 format?: "auto" | "muster" | "directory" | "nacos" | "consul" | "apollo";
@@ -13441,6 +13573,8 @@ export interface operations {
                 metricUrl?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
                 mode?: "merge" | "mirror";
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
                 /** @description Import only this folder of the archive, with names relative to it */
@@ -14085,6 +14219,8 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
+                bake?: "0s";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
             };
@@ -14176,18 +14312,128 @@ export interface operations {
             503: components["responses"]["Status503"];
         };
     };
+    getPrometheus: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PrometheusConnection"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    putPrometheus: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PrometheusBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PrometheusConnection"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    deletePrometheus: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Deleted"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     promoteConfigs: {
         parameters: {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
-                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
                 bake?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
                 /** @description Reports the changes and their `blockers` without applying them */
                 dryRun?: boolean;
-                /** @description How many clients may fail (default 0). One more halts the canary */
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
                 failures?: number;
                 /** @description The namespace to promote from */
                 from: string;
@@ -14199,6 +14445,8 @@ export interface operations {
                 metricQuery?: string;
                 /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
                 metricUrl?: string;
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
                 /** @description The service of the clients that do not reveal their application */
@@ -14312,6 +14560,8 @@ export interface operations {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
+                bake?: "0s";
                 /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: string;
                 /** @description In an item with several documents, selects the document that contains this line */
@@ -14370,6 +14620,8 @@ export interface operations {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
+                /** @description `0s` declines the namespace's bake time, so that the change is never rolled back automatically */
+                bake?: "0s";
                 /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: string;
                 /** @description In an item with several documents, selects the document that contains this line */
@@ -14979,13 +15231,13 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
-                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
                 bake?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
                 /** @description Reports the changes and their `blockers` without applying them */
                 dryRun?: boolean;
-                /** @description How many clients may fail (default 0). One more halts the canary */
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
                 failures?: number;
                 /** @description `keep` stores files that do not parse as opaque items and skips those that cannot be stored; `reject` (default) fails on them */
                 invalid?: "reject" | "keep";
@@ -15001,6 +15253,8 @@ export interface operations {
                 mode?: "merge" | "mirror";
                 /** @description Restores only the items with this prefix, and no schemas or settings */
                 prefix?: string;
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
                 /** @description The service of the clients that do not reveal their application */
@@ -15072,13 +15326,13 @@ export interface operations {
                 app?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
-                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
                 bake?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
                 /** @description Reports the changes and their `blockers` without applying them */
                 dryRun?: boolean;
-                /** @description How many clients may fail (default 0). One more halts the canary */
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
                 failures?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
@@ -15088,6 +15342,8 @@ export interface operations {
                 metricQuery?: string;
                 /** @description The URL of a Prometheus server for the metric check; empty to remove the check */
                 metricUrl?: string;
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
                 /** @description Rolls back what this revision published. Fails if a later change of its items stands */
@@ -15154,13 +15410,13 @@ export interface operations {
             query: {
                 /** @description The author of the change, recorded in the history */
                 author?: string;
-                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
                 bake?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: boolean;
                 /** @description Reports the changes and their `blockers` without applying them */
                 dryRun?: boolean;
-                /** @description How many clients may fail (default 0). One more halts the canary */
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
                 failures?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
@@ -15172,6 +15428,8 @@ export interface operations {
                 metricUrl?: string;
                 /** @description The release number */
                 release: number;
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
                 /** @description `always` opens a change request instead of publishing; `auto` does so if the namespace requires approvals; `never` (default) fails in that case */
                 review?: "never" | "auto" | "always";
                 /** @description The service of the clients that do not reveal their application */
@@ -15338,7 +15596,7 @@ export interface operations {
                 addresses?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
-                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
                 bake?: string;
                 /** @description The revision that the item must have */
                 base?: number;
@@ -15346,7 +15604,7 @@ export interface operations {
                 clients?: string;
                 /** @description Targets this many of the named clients currently watching the item */
                 count?: number;
-                /** @description How many clients may fail (default 0). One more halts the rollout */
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
                 failures?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
@@ -15358,6 +15616,8 @@ export interface operations {
                 metricUrl?: string;
                 /** @description The percentage of clients to target, among those matching `where` */
                 percent?: number;
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
                 /** @description `paused` stays at the current step; `halted` returns all clients to the published content */
@@ -15435,13 +15695,13 @@ export interface operations {
                 addresses?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: string;
-                /** @description How long after its publication the change is rolled back if it fails, such as `10m` */
+                /** @description How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time */
                 bake?: string;
                 /** @description Comma-separated client names */
                 clients?: string;
                 /** @description Targets this many of the named clients currently watching the item */
                 count?: number;
-                /** @description How many clients may fail (default 0). One more halts the rollout */
+                /** @description How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure */
                 failures?: number;
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
@@ -15455,6 +15715,8 @@ export interface operations {
                 percent?: number;
                 /** @description Publishes the content as a release */
                 promote?: boolean;
+                /** @description `false` halts or rolls back at the first failure, without reproducing it */
+                retest?: boolean;
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
                 /** @description `paused` stays at the current step; `halted` returns all clients to the published content */

@@ -170,7 +170,7 @@ function Details({
         )}
       </p>
       {why && <p className="muster-message">{why}</p>}
-<BakeNote namespace={namespace} change={change} />
+      <BakeNote namespace={namespace} change={change} />
       <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
           {isOpen ? formatCount(items.length, "file") : items.map(({ name }) => name).join(", ")}

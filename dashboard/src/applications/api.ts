@@ -49,8 +49,11 @@ export function useTimeline(namespace: string, app: string) {
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (page) => page.next,
     // A bake time can end without a release or a rollout.
-refetchInterval: ({ state }) => state.data?.pages.some(({ changes }) => changes.some(({ bake }) => bake?.state === "baking")) ? BAKE_REFRESH_MILLIS : false,
-meta: { watches: [`/history/${namespace}`, `/muster/rollouts/${namespace}`] },
+    refetchInterval: ({ state }) =>
+      state.data?.pages.some(({ changes }) => changes.some(({ bake }) => bake?.state === "baking"))
+        ? BAKE_REFRESH_MILLIS
+        : false,
+    meta: { watches: [`/history/${namespace}`, `/muster/rollouts/${namespace}`] },
   });
 }
 

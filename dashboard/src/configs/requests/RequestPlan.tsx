@@ -65,8 +65,10 @@ export function RolloutPlan({
         </>
       )}
       . The rollout halts{" "}
-      {failures ? `after ${failures + 1} client failures` : "if a canary rejects the change or fails because of it"}.
-      {service && ` Unhealthy canary instances of ${service} count as failures.`}
+      {failures
+        ? `after ${failures + 1} client failures`
+        : "if a canary rejects the change or fails because of it"}
+      .{service && ` Unhealthy canary instances of ${service} count as failures.`}
     </p>
   );
 }

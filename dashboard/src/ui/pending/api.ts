@@ -96,7 +96,9 @@ async function writeFile(
   namespace: string,
   { item, base, text, contentType, fields }: TextDraft,
   canary: CanaryTarget | undefined,
-  message: string, bake: Choices["bake"]): Promise<Outcome> {
+  message: string,
+  bake: Choices["bake"],
+): Promise<Outcome> {
   const options = {
     path: { namespace, item },
     body: encode(text, base.lineBreak),
@@ -113,7 +115,8 @@ async function writeFile(
         ...options,
         query: {
           ...attribution,
-          ...checksQueryOf(canary), ...(bake && { bake }),
+          ...checksQueryOf(canary),
+          ...(bake && { bake }),
           base: base.revision,
           where: canary.where,
           service: canary.service,
@@ -127,7 +130,9 @@ async function writeFile(
 async function writeRequest(
   { namespace, drafts, corrects }: PendingChange,
   rollout: Schemas["PlannedRollout"],
-  message: string, bake: Choices["bake"]): Promise<Outcome> {
+  message: string,
+  bake: Choices["bake"],
+): Promise<Outcome> {
   const query = { author: AUTHOR.get(), message, bake };
   const changes = await Promise.all(
     drafts.map(async (draft) => ({

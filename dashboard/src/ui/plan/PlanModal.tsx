@@ -74,8 +74,8 @@ export function PlanModal(props: Props) {
   const isDefaultUnknown = canaries !== "none" && namespaces.data === undefined;
   const settledCanary = useDebounced(canary, DEBOUNCE_MILLIS);
   const bakeTime = namespaces.data?.find(({ name }) => name === namespace)?.rollout?.bake;
-const [bake, setBake] = useState<"0s">();
-const preview = usePreview(operation, { review, canary: settledCanary, bake });
+  const [bake, setBake] = useState<"0s">();
+  const preview = usePreview(operation, { review, canary: settledCanary, bake });
   const mutation = useApply(namespace, async () => {
     await props.onApplied?.();
     onClose();
@@ -176,8 +176,16 @@ const preview = usePreview(operation, { review, canary: settledCanary, bake });
                 }}
               />
             )}
-            {canaries !== "none" && bakeTime && (<Checkbox id="plan-bake" className="plan-full-width" label={`Skip the bake time of ${bakeTime}, and never roll back automatically`} isChecked={bake !== undefined} onChange={(_, checked) => setBake(checked ? "0s" : undefined)} />)}
-{/* Enter submits a form with several fields only if it has a submit button. */}
+            {canaries !== "none" && bakeTime && (
+              <Checkbox
+                id="plan-bake"
+                className="plan-full-width"
+                label={`Skip the bake time of ${bakeTime}, and never roll back automatically`}
+                isChecked={bake !== undefined}
+                onChange={(_, checked) => setBake(checked ? "0s" : undefined)}
+              />
+            )}
+            {/* Enter submits a form with several fields only if it has a submit button. */}
             <button type="submit" hidden />
           </Form>
         )}

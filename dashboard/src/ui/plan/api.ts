@@ -25,8 +25,8 @@ export interface Choices {
   /** Whether the change stays a change request, instead of being published now. */
   readonly review: boolean;
   readonly canary: CanaryTarget | undefined;
-/** Declines the bake time. */
-readonly bake?: "0s" | undefined;
+  /** Declines the bake time. */
+  readonly bake?: "0s" | undefined;
 }
 
 /** What an operation wrote. With neither field, it has published to all clients. */
@@ -111,7 +111,8 @@ export function transferOperation(base: PlanRequest): Operation {
   const preview = async ({ review, canary, bake }: Choices): Promise<Preview> => {
     const request = withQuery(base, {
       review: review || canary ? "always" : "auto",
-      ...(canary ? { ...planOf({ ...canary, checks: {} }), ...checksQueryOf(canary) } : NO_CANARY), ...(bake && { bake }),
+      ...(canary ? { ...planOf({ ...canary, checks: {} }), ...checksQueryOf(canary) } : NO_CANARY),
+      ...(bake && { bake }),
     });
     const { transfer, tag } = await dryRun(request);
     const apply = async (message: string): Promise<Outcome> => {

@@ -11,7 +11,10 @@ export interface CanaryTarget {
   /** The service of the clients that do not reveal their application. */
   readonly service?: string;
   /** The rest of the namespace's default, which the form does not edit. */
-  readonly checks?: Pick<Schemas["PlannedRollout"], "failures" | "untried" | "metric" | "bake" | "retest">;
+  readonly checks?: Pick<
+    Schemas["PlannedRollout"],
+    "failures" | "untried" | "metric" | "bake" | "retest"
+  >;
 }
 
 /** The rollout of a write without a canary, so that the server does not add the default. */

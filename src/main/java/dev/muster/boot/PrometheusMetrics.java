@@ -1,25 +1,36 @@
 package dev.muster.boot;
 
-import java.util.concurrent.CompletableFuture;
-import dev.muster.store.core.State;
-import dev.muster.config.rollout.MetricServer;
-import java.util.concurrent.Executor;
-import java.time.Duration;
 import dev.muster.config.controller.MetricSource;
-import dev.muster.outbound.Prometheus;
-import dev.muster.store.replicated.ReplicatedStore;
-import java.util.OptionalDouble;
+import dev.muster.config.rollout.MetricServer;
 import dev.muster.config.secret.Credentials;
-/** Runs metric checks on a worker, with the connection that their namespace has stored. */
-record PrometheusMetrics(ReplicatedStore store, Credentials credentials, Prometheus prometheus, Executor worker) implements MetricSource {
-@Override public CompletableFuture<OptionalDouble> query(String namespace, String url, String query) {
-return CompletableFuture.supplyAsync(() -> prometheus.highest(endpoint(namespace, url), query), worker);
-}
+import dev.muster.outbound.Prometheus;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.time.Duration;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
-private Prometheus.Endpoint endpoint(String namespace, String url) {
-State state = store.local();
-MetricServer server = MetricServer.forCheck(state, namespace, url);
-String credential = credentials.decryptIfSet(state, namespace, MetricServer.CREDENTIAL, server.credential());
-return new Prometheus.Endpoint(url, credential, server.tenant(), server.caCertificate(), Duration.ofSeconds(server.timeoutSeconds()));
-}
+/** Runs metric checks on a worker, with the connection that their namespace has stored. */
+record PrometheusMetrics(
+    ReplicatedStore store, Credentials credentials, Prometheus prometheus, Executor worker)
+    implements MetricSource {
+  @Override
+  public CompletableFuture<OptionalDouble> query(String namespace, String url, String query) {
+    return CompletableFuture.supplyAsync(
+        () -> prometheus.highest(endpoint(namespace, url), query), worker);
+  }
+
+  private Prometheus.Endpoint endpoint(String namespace, String url) {
+    State state = store.local();
+    MetricServer server = MetricServer.forCheck(state, namespace, url);
+    String credential =
+        credentials.decryptIfSet(state, namespace, MetricServer.CREDENTIAL, server.credential());
+    return new Prometheus.Endpoint(
+        url,
+        credential,
+        server.tenant(),
+        server.caCertificate(),
+        Duration.ofSeconds(server.timeoutSeconds()));
+  }
 }

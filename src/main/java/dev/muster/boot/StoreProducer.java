@@ -1,6 +1,5 @@
 package dev.muster.boot;
 
-import dev.muster.config.secret.Credentials;
 import dev.muster.audit.AuditLog;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.boot.observe.BridgeMetrics;
@@ -22,11 +21,11 @@ import dev.muster.config.application.process.ProcessReaper;
 import dev.muster.config.application.process.RejectionMonitor;
 import dev.muster.config.change.request.ScheduledRequests;
 import dev.muster.config.controller.AutomaticRollback;
-
 import dev.muster.config.controller.MetricSource;
 import dev.muster.config.controller.RolloutProgress;
 import dev.muster.config.history.EvictingStore;
 import dev.muster.config.history.HistoryReaper;
+import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.MasterKeyRotation;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
@@ -127,7 +126,8 @@ class StoreProducer {
       this.rollbacks = new AutomaticRollback(taskStore, new Secrets(masterKeys));
       Executor worker = task -> Infrastructure.getDefaultWorkerPool().execute(task);
       MetricSource metrics =
-          new PrometheusMetrics(store, new Credentials(new Secrets(masterKeys)), prometheus, worker);
+          new PrometheusMetrics(
+              store, new Credentials(new Secrets(masterKeys)), prometheus, worker);
       this.leaderTasks =
           new LeaderTasks(
               taskStore,
@@ -154,7 +154,9 @@ class StoreProducer {
                         // The audit log reports its own failures.
                         var unused = auditLog.get().record(entry);
                       },
-                      metrics, rollbacks, worker),
+                      metrics,
+                      rollbacks,
+                      worker),
                   new ProcessReaper(
                       taskStore,
                       new RegisteredInstances(),

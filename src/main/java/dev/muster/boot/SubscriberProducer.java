@@ -1,6 +1,5 @@
 package dev.muster.boot;
 
-import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.audit.AuditLog;
 import dev.muster.config.application.process.Presence;
 import dev.muster.config.application.process.ProcessRecorder;
@@ -8,6 +7,7 @@ import dev.muster.config.controller.RolloutUpdates;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -68,7 +68,8 @@ class SubscriberProducer {
       ReplicatedStore store, Peers peers, Instance<AuditLog> auditLog) {
     var rollouts =
         new RolloutUpdates(
-            store, new RegisteredInstances(),
+            store,
+            new RegisteredInstances(),
             entry -> {
               // The audit log reports its own failures.
               var unused = auditLog.get().record(entry);

@@ -3,33 +3,58 @@ package dev.muster.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Set;
+
 /** Follows a published change through its bake time, and prints the verdict. */
 record BakeWait(ConnectionOptions connection, Terminal terminal, ChangeWait waiter) {
-static final String OPTION = "Wait for the publication and the bake time. Exits with 3 if the change is rolled back, fails or stays unverified.";
+  static final String OPTION =
+      "Wait for the publication and the bake time. Exits with 3 if the change is rolled back, fails or stays unverified.";
 
-/** Waits for the change that a revision has published, and returns the exit code. */
-int forRevision(long revision) {
-while (true) {
-JsonNode page = ApiClient.json(waiter.read(() -> connection.request("GET", "changes").param("since", revision - 1).param("until", revision)));
-JsonNode change = page.at("/changes/0");
-if (change.isMissingNode()) { throw new CliException("Revision " + revision + " is not in the timeline that you may read."); }
-String state = change.at("/bake/state").asText("none");
-String outcome = change.path("outcome").asText();
-waiter.note("Revision %d is %s. Bake time: %s. %s".formatted(revision, outcome, state, change.at("/bake/why").asText()).strip());
-if (!state.equals("baking") || !waiter.pause()) {
-terminal.result(change, "");
-return outcome.equals("published") && Set.of("none", "passed", "ended").contains(state) ? 0 : Cli.EXIT_CHECK_FAILED;
-}
-}
-}
+  /** Waits for the change that a revision has published, and returns the exit code. */
+  int forRevision(long revision) {
+    while (true) {
+      JsonNode page =
+          ApiClient.json(
+              waiter.read(
+                  () ->
+                      connection
+                          .request("GET", "changes")
+                          .param("since", revision - 1)
+                          .param("until", revision)));
+      JsonNode change = page.at("/changes/0");
+      if (change.isMissingNode()) {
+        throw new CliException(
+            "Revision " + revision + " is not in the timeline that you may read.");
+      }
+      String state = change.at("/bake/state").asText("none");
+      String outcome = change.path("outcome").asText();
+      waiter.note(
+          "Revision %d is %s. Bake time: %s. %s"
+              .formatted(revision, outcome, state, change.at("/bake/why").asText())
+              .strip());
+      if (!state.equals("baking") || !waiter.pause()) {
+        terminal.result(change, "");
+        return outcome.equals("published") && Set.of("none", "passed", "ended").contains(state)
+            ? 0
+            : Cli.EXIT_CHECK_FAILED;
+      }
+    }
+  }
 
-/** Waits for the change that has published a commit. No bake time is as old as two days. */
-int forCommit(String id) throws IOException {
-String since = ChangesCommand.point("2d");
-for (JsonNode change : connection.open().listVisible("changes", () -> connection.request("GET", "changes").param("since", since).linearizable()).rows()) {
-if (change.path("commits").findValuesAsText("id").contains(id)) { return forRevision(change.path("revision").asLong()); }
-}
-waiter.note("The commit has changed no item recently, so it has no bake time.");
-return 0;
-}
+  /** Waits for the change that has published a commit. No bake time is as old as two days. */
+  int forCommit(String id) throws IOException {
+    String since = ChangesCommand.point("2d");
+    for (JsonNode change :
+        connection
+            .open()
+            .listVisible(
+                "changes",
+                () -> connection.request("GET", "changes").param("since", since).linearizable())
+            .rows()) {
+      if (change.path("commits").findValuesAsText("id").contains(id)) {
+        return forRevision(change.path("revision").asLong());
+      }
+    }
+    waiter.note("The commit has changed no item recently, so it has no bake time.");
+    return 0;
+  }
 }

@@ -32,7 +32,8 @@ final class ChangeWait {
   private final ApiClient api;
   private final long startNanos = System.nanoTime();
   private final long timeoutSeconds;
-  private boolean hasConnected; private boolean waitsForBake;
+  private boolean hasConnected;
+  private boolean waitsForBake;
   private String lastNote = "";
 
   ChangeWait(ConnectionOptions connection, Terminal terminal, @Nullable Integer timeoutSeconds)
@@ -44,11 +45,16 @@ final class ChangeWait {
   }
 
   /** Sets whether the wait goes on through the bake time of a published change. */
-ChangeWait withBake(boolean waits) { waitsForBake = waits; return this; }
+  ChangeWait withBake(boolean waits) {
+    waitsForBake = waits;
+    return this;
+  }
 
-BakeWait bake() { return new BakeWait(connection, terminal, this); }
+  BakeWait bake() {
+    return new BakeWait(connection, terminal, this);
+  }
 
-/** Reads the {@code ChangeProgress} of a request. */
+  /** Reads the {@code ChangeProgress} of a request. */
   static ApiRequest progressRequest(ConnectionOptions connection, long number) {
     return connection.request("GET", "change-requests", Long.toString(number), "progress");
   }
@@ -164,7 +170,10 @@ BakeWait bake() { return new BakeWait(connection, terminal, this); }
     if (UNDER_WAY.contains(state)) {
       note("Stopped waiting after " + timeoutSeconds + " s. The change continues.");
     }
-    terminal.result(progress, ProgressText.of(progress)); if (waitsForBake && progress.hasNonNull("publishedRevision")) { return bake().forRevision(progress.path("publishedRevision").asLong()); }
+    terminal.result(progress, ProgressText.of(progress));
+    if (waitsForBake && progress.hasNonNull("publishedRevision")) {
+      return bake().forRevision(progress.path("publishedRevision").asLong());
+    }
     return state.equals("published") && !progress.path("rolledBack").asBoolean()
         ? 0
         : Cli.EXIT_CHECK_FAILED;

@@ -81,9 +81,12 @@ final class ChangesCommand implements Callable<Integer> {
             : Terminal.table(
                 rows, "revision", "at", "origin", "outcome", "authors", "items", "message"));
     for (JsonNode change : changes) {
-String why = String.join(" ", change.findValuesAsText("why"));
-if (!diff && !terminal.json && !why.isEmpty()) { terminal.note("Revision " + change.path("revision") + ": " + why); }
-} if (page.has("next")) {
+      String why = String.join(" ", change.findValuesAsText("why"));
+      if (!diff && !terminal.json && !why.isEmpty()) {
+        terminal.note("Revision " + change.path("revision") + ": " + why);
+      }
+    }
+    if (page.has("next")) {
       terminal.note("There are older changes. Raise --limit, or set --until.");
     }
     if (page.path("filtered").asBoolean()) {
@@ -94,7 +97,12 @@ if (!diff && !terminal.json && !why.isEmpty()) { terminal.note("Revision " + cha
 
   private static ObjectNode row(JsonNode change) {
     ObjectNode row = change.deepCopy();
-    if (change.has("bake")) { row.put("bake", (change.at("/bake/state").asText() + ". " + change.at("/bake/why").asText()).strip()); } int more = change.path("itemCount").asInt() - 1;
+    if (change.has("bake")) {
+      row.put(
+          "bake",
+          (change.at("/bake/state").asText() + ". " + change.at("/bake/why").asText()).strip());
+    }
+    int more = change.path("itemCount").asInt() - 1;
     row.put("items", change.at("/items/0/name").asText() + (more > 0 ? " +" + more : ""));
     return change.path("rollback").asBoolean()
         ? row.put("origin", change.path("origin").asText() + " rollback")
@@ -108,7 +116,8 @@ if (!diff && !terminal.json && !why.isEmpty()) { terminal.note("Revision " + cha
             "at",
             "origin",
             "outcome",
-            "why", "bake",
+            "why",
+            "bake",
             "authors",
             "message",
             "request")

@@ -30,9 +30,16 @@ final class CheckOptions {
 
   @Option(
       names = "--bake",
-      description = "Roll back if the published change fails within this time, as in 10m. 0s declines the namespace's.") @Nullable String bake;
+      description =
+          "Roll back if the published change fails within this time, as in 10m. 0s declines the namespace's.")
+  @Nullable String bake;
 
-@Option(names = "--retest", arity = "1", paramLabel = "true|false", description = "With false, act on the first failure without reproducing it.") @Nullable Boolean retest;
+  @Option(
+      names = "--retest",
+      arity = "1",
+      paramLabel = "true|false",
+      description = "With false, act on the first failure without reproducing it.")
+  @Nullable Boolean retest;
 
   boolean isAnySet() {
     return Stream.of(failures, service, untried, metricUrl, metricQuery, metricMax, bake, retest)
@@ -47,6 +54,7 @@ final class CheckOptions {
         .param("metricUrl", metricUrl)
         .param("metricQuery", metricQuery)
         .param("metricMax", metricMax)
-        .param("bake", bake).param("retest", retest);
+        .param("bake", bake)
+        .param("retest", retest);
   }
 }

@@ -25,13 +25,15 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
   private static final String ABSENT = "\"0\"";
 
   /** The options of a direct write that concern its bake time. */
-static final class BakeOptions {
-@Option(names = "--bake", paramLabel = "0s", description = "Decline the namespace's bake time.") @Nullable String time;
+  static final class BakeOptions {
+    @Option(names = "--bake", paramLabel = "0s", description = "Decline the namespace's bake time.")
+    @Nullable String time;
 
-@Option(names = "--wait-bake", description = BakeWait.OPTION) boolean waits;
-}
+    @Option(names = "--wait-bake", description = BakeWait.OPTION)
+    boolean waits;
+  }
 
-@Command(description = "List items.")
+  @Command(description = "List items.")
   void list(@Parameters(paramLabel = "PREFIX", arity = "0..1") @Nullable String prefix)
       throws IOException {
     var items =
@@ -64,10 +66,12 @@ static final class BakeOptions {
       @Option(names = "--secret", description = "Encrypt the item.") boolean secret,
       @Option(names = "--if-revision", description = "Require this revision, or 0 for a new item.")
           @Nullable Long revision,
-      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review, @Mixin BakeOptions bake,
+      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review,
+      @Mixin BakeOptions bake,
       @Mixin AttributionOptions attribution)
       throws IOException {
-    if (review) { return propose(
+    if (review) {
+      return propose(
           ApiClient.JSON
               .createObjectNode()
               .put("item", item)
@@ -75,7 +79,11 @@ static final class BakeOptions {
               .put("contentType", type)
               .put("secret", secret ? true : null)
               .put("base", revision),
-          attribution, bake); } return write(bake,
+          attribution,
+          bake);
+    }
+    return write(
+        bake,
         attribution
             .applyTo(request("PUT", "configs", item))
             .param("secret", secret ? true : null)
@@ -87,10 +95,16 @@ static final class BakeOptions {
   @Command(description = "Delete an item. Its history is kept.")
   int delete(
       @Parameters(paramLabel = "ITEM") String item,
-      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review, @Mixin BakeOptions bake,
+      @Option(names = "--review", description = PlanOptions.REVIEW) boolean review,
+      @Mixin BakeOptions bake,
       @Mixin AttributionOptions attribution)
       throws IOException {
-    return review ? propose(ApiClient.JSON.createObjectNode().put("item", item).put("delete", true), attribution, bake) : write(bake, attribution.applyTo(request("DELETE", "configs", item)));
+    return review
+        ? propose(
+            ApiClient.JSON.createObjectNode().put("item", item).put("delete", true),
+            attribution,
+            bake)
+        : write(bake, attribution.applyTo(request("DELETE", "configs", item)));
   }
 
   @Command(
@@ -216,20 +230,32 @@ static final class BakeOptions {
   }
 
   private int write(BakeOptions bake, ApiRequest request) throws IOException {
-JsonNode written = PlanOptions.sendReviewable(connection.open(), request.param("bake", bake.time));
-printWritten(written);
-return bake.waits ? new ChangeWait(connection, terminal, null).bake().forRevision(written.path("revision").asLong()) : 0;
-}
+    JsonNode written =
+        PlanOptions.sendReviewable(connection.open(), request.param("bake", bake.time));
+    printWritten(written);
+    return bake.waits
+        ? new ChangeWait(connection, terminal, null)
+            .bake()
+            .forRevision(written.path("revision").asLong())
+        : 0;
+  }
 
-  private int propose(ObjectNode change, AttributionOptions attribution, BakeOptions bake) throws IOException {
+  private int propose(ObjectNode change, AttributionOptions attribution, BakeOptions bake)
+      throws IOException {
     JsonNode opened =
         connection
             .open()
             .json(
                 attribution
-                    .applyTo(connection.request("POST", "change-requests")).param("bake", bake.time)
+                    .applyTo(connection.request("POST", "change-requests"))
+                    .param("bake", bake.time)
                     .json(Map.of("changes", List.of(change))));
-    terminal.result(opened, PlanText.opened(opened.path("number").asLong())); return bake.waits ? new ChangeWait(connection, terminal, null).withBake(true).forRequest(opened.path("number").asLong()) : 0;
+    terminal.result(opened, PlanText.opened(opened.path("number").asLong()));
+    return bake.waits
+        ? new ChangeWait(connection, terminal, null)
+            .withBake(true)
+            .forRequest(opened.path("number").asLong())
+        : 0;
   }
 
   private void printWritten(JsonNode written) {

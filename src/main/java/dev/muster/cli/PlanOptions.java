@@ -1,9 +1,9 @@
 package dev.muster.cli;
 
-import java.io.InputStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -71,22 +71,30 @@ final class PlanOptions {
    * say so. Returns the exit code.
    */
   int run(ConnectionOptions connection, Terminal terminal, ApiRequest request) throws IOException {
-    var response = exchange(connection.open(), applyTo(request, dryRun)); JsonNode transfer = ApiClient.json(response);
+    var response = exchange(connection.open(), applyTo(request, dryRun));
+    JsonNode transfer = ApiClient.json(response);
     int exitCode = PlanText.print(terminal, transfer);
-    boolean hasPublished = !dryRun && !transfer.hasNonNull("request") && transfer.path("steps").size() > transfer.path("unchanged").asInt();
-if (wait.waitsForBake && hasPublished && exitCode == 0) {
-long revision = response.headers().firstValueAsLong("Muster-Revision").orElseThrow();
-return new ChangeWait(connection, terminal, wait.timeoutSeconds).bake().forRevision(revision);
-} return transfer.hasNonNull("request")
+    boolean hasPublished =
+        !dryRun
+            && !transfer.hasNonNull("request")
+            && transfer.path("steps").size() > transfer.path("unchanged").asInt();
+    if (wait.waitsForBake && hasPublished && exitCode == 0) {
+      long revision = response.headers().firstValueAsLong("Muster-Revision").orElseThrow();
+      return new ChangeWait(connection, terminal, wait.timeoutSeconds).bake().forRevision(revision);
+    }
+    return transfer.hasNonNull("request")
         ? wait.forRequest(connection, terminal, transfer.path("request").asLong())
         : exitCode;
   }
 
   /** Sends the write of a command that has {@code --review}, which a rejection then suggests. */
   static JsonNode sendReviewable(ApiClient api, ApiRequest request) {
-    return ApiClient.json(exchange(api, request)); }
+    return ApiClient.json(exchange(api, request));
+  }
 
-private static HttpResponse<InputStream> exchange(ApiClient api, ApiRequest request) { try { return api.send(request);
+  private static HttpResponse<InputStream> exchange(ApiClient api, ApiRequest request) {
+    try {
+      return api.send(request);
     } catch (CliException failure) {
       if (failure.hasCode("review-needed") && failure.problem() instanceof ObjectNode problem) {
         throw new CliException(problem.put("detail", PlanText.detail(problem)));

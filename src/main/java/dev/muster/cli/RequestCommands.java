@@ -184,9 +184,12 @@ record RequestCommands(ConnectionOptions connection, Terminal terminal) {
   int await(
       @Parameters(paramLabel = "NUMBER") long number,
       @Option(names = "--timeout", paramLabel = "SECONDS", description = WaitOptions.TIMEOUT)
-          @Nullable Integer timeoutSeconds, @Option(names = "--wait-bake", description = BakeWait.OPTION) boolean waitsForBake)
+          @Nullable Integer timeoutSeconds,
+      @Option(names = "--wait-bake", description = BakeWait.OPTION) boolean waitsForBake)
       throws IOException {
-    return new ChangeWait(connection, terminal, timeoutSeconds).withBake(waitsForBake).forRequest(number);
+    return new ChangeWait(connection, terminal, timeoutSeconds)
+        .withBake(waitsForBake)
+        .forRequest(number);
   }
 
   @Command(description = "Roll back everything that a request published, in one transaction.")

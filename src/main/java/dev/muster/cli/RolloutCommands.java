@@ -75,7 +75,8 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
                 "addresses",
                 "service",
                 "untried",
-                "bake", "retest")
+                "bake",
+                "retest")
             + "\n"
             + Terminal.details(status, "received", "applied", "needsRestart", "failed"));
     return rollout.path("state").asText().equals("halted") ? Cli.EXIT_CHECK_FAILED : 0;
@@ -141,13 +142,20 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
     send(connection.itemRequest("DELETE", "rollouts", item), "Aborted", item);
   }
 
-  @Command(name = "end-bake", description = "End the bake time of a published change, and keep the change.")
-void endBake(@Parameters(paramLabel = "REVISION", description = "As listed by 'changes'.") long revision, @Mixin AttributionOptions attribution) throws IOException {
-ApiRequest request = connection.request("DELETE", "changes", Long.toString(revision), "bake");
-terminal.result(connection.open().json(attribution.applyTo(request)), "Ended the bake time of revision " + revision + ".");
-}
+  @Command(
+      name = "end-bake",
+      description = "End the bake time of a published change, and keep the change.")
+  void endBake(
+      @Parameters(paramLabel = "REVISION", description = "As listed by 'changes'.") long revision,
+      @Mixin AttributionOptions attribution)
+      throws IOException {
+    ApiRequest request = connection.request("DELETE", "changes", Long.toString(revision), "bake");
+    terminal.result(
+        connection.open().json(attribution.applyTo(request)),
+        "Ended the bake time of revision " + revision + ".");
+  }
 
-private ApiRequest request(String method, String item, AttributionOptions attribution) {
+  private ApiRequest request(String method, String item, AttributionOptions attribution) {
     return attribution.applyTo(connection.itemRequest(method, "rollouts", item));
   }
 

@@ -93,8 +93,15 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
       pushed = null;
     }
     if (wait.isRequested()) {
-      var waiter = new ChangeWait(connection, terminal, wait.timeoutSeconds); source = new PushWait(connection, waiter)
-              .follow(source, pushed != null ? pushed : PushWait.NEWEST); if (wait.waitsForBake && isSynced(source) && waiter.bake().forCommit(source.path("followed").asText()) != 0) { return Cli.EXIT_CHECK_FAILED; }
+      var waiter = new ChangeWait(connection, terminal, wait.timeoutSeconds);
+      source =
+          new PushWait(connection, waiter)
+              .follow(source, pushed != null ? pushed : PushWait.NEWEST);
+      if (wait.waitsForBake
+          && isSynced(source)
+          && waiter.bake().forCommit(source.path("followed").asText()) != 0) {
+        return Cli.EXIT_CHECK_FAILED;
+      }
       if (source.path("state").asText().equals("halted")) {
         terminal.note("If the commit is at fault, push a fix or a revert, which replaces it.");
       }

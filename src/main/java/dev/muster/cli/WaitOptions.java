@@ -14,7 +14,8 @@ final class WaitOptions {
           "Wait until all clients get the change. Exits with 3 if it halts, is paused or ends unpublished.")
   boolean isWaiting;
 
-@Option(names = "--wait-bake", description = BakeWait.OPTION) boolean waitsForBake;
+  @Option(names = "--wait-bake", description = BakeWait.OPTION)
+  boolean waitsForBake;
 
   @Option(names = "--timeout", paramLabel = "SECONDS", description = "Implies --wait. " + TIMEOUT)
   @Nullable Integer timeoutSeconds;
@@ -26,14 +27,18 @@ final class WaitOptions {
   /** Waits for a change request if the options ask for it, and returns the exit code. */
   int forRequest(ConnectionOptions connection, Terminal terminal, long number) throws IOException {
     return isRequested()
-        ? new ChangeWait(connection, terminal, timeoutSeconds).withBake(waitsForBake).forRequest(number)
+        ? new ChangeWait(connection, terminal, timeoutSeconds)
+            .withBake(waitsForBake)
+            .forRequest(number)
         : 0;
   }
 
   /** Waits for an item's rollout if the options ask for it, and returns the exit code. */
   int forRollout(ConnectionOptions connection, Terminal terminal, String item) throws IOException {
     return isRequested()
-        ? new ChangeWait(connection, terminal, timeoutSeconds).withBake(waitsForBake).forRollout(item)
+        ? new ChangeWait(connection, terminal, timeoutSeconds)
+            .withBake(waitsForBake)
+            .forRollout(item)
         : 0;
   }
 }

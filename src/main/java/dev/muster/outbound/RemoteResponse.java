@@ -110,11 +110,15 @@ public final class RemoteResponse {
   }
 
   /** Returns the body of an error as JSON, or a missing node if it is not JSON or too long. */
-JsonNode errorJson() {
-try { return JSON.readTree(body, 0, Math.min(body.length, ERROR_BYTES_MAX)); } catch (IOException notJson) { return MissingNode.getInstance(); }
-}
+  JsonNode errorJson() {
+    try {
+      return JSON.readTree(body, 0, Math.min(body.length, ERROR_BYTES_MAX));
+    } catch (IOException notJson) {
+      return MissingNode.getInstance();
+    }
+  }
 
-private String knownCause() {
+  private String knownCause() {
     Matcher cause =
         KNOWN_CAUSE.matcher(
             new String(body, 0, Math.min(body.length, ERROR_BYTES_MAX), StandardCharsets.UTF_8));

@@ -1,7 +1,5 @@
 package dev.muster.outbound;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.store.memory.FetchMemory;
@@ -16,12 +14,14 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends authenticated requests to the HTTP API of the server at the other end of a bridge.
@@ -62,9 +62,17 @@ public final class RemoteServer {
   private record Peer(HttpUrl url, String basePath) {}
 
   private record Request(
-      String method, String path, String type, String body, Map<String, String> headers, @Nullable Duration timeout) { Request(String method, String path, String type, String body, Map<String, String> headers) { this(method, path, type, body, headers, null); }
+      String method,
+      String path,
+      String type,
+      String body,
+      Map<String, String> headers,
+      @Nullable Duration timeout) {
+    Request(String method, String path, String type, String body, Map<String, String> headers) {
+      this(method, path, type, body, headers, null);
+    }
 
-/** Names the request in messages, without its query. */
+    /** Names the request in messages, without its query. */
     String name(Peer peer) {
       return method + " " + peer.basePath + path.split("\\?", 2)[0];
     }
@@ -132,12 +140,13 @@ public final class RemoteServer {
    * @param credential {@code USER:PASSWORD}, a bearer token, or empty for none
    */
   public static RemoteServer eureka(OutboundHttp http, String url, String credential) {
-    return new RemoteServer(http, url, "/eureka", basicOrBearer(credential), ""); }
+    return new RemoteServer(http, url, "/eureka", basicOrBearer(credential), "");
+  }
 
-static Map<String, String> basicOrBearer(String credential) {
-String basic = "Basic " + Base64.getEncoder().encodeToString(credential.getBytes(UTF_8));
-return credential.contains(":") ? Map.of("authorization", basic) : bearer(credential);
-}
+  static Map<String, String> basicOrBearer(String credential) {
+    String basic = "Basic " + Base64.getEncoder().encodeToString(credential.getBytes(UTF_8));
+    return credential.contains(":") ? Map.of("authorization", basic) : bearer(credential);
+  }
 
   /**
    * Returns a client for a Nacos server. A URL without a path gets the path {@code /nacos}, and the
@@ -255,7 +264,9 @@ return credential.contains(":") ? Map.of("authorization", basic) : bearer(creden
     return authenticated(new Request(method, path, FORM, form, headers));
   }
 
-RemoteResponse postForm(String path, String form, Map<String, String> headers, Duration timeout) { return authenticated(new Request("POST", path, FORM, form, headers, timeout)); }
+  RemoteResponse postForm(String path, String form, Map<String, String> headers, Duration timeout) {
+    return authenticated(new Request("POST", path, FORM, form, headers, timeout));
+  }
 
   /**
    * Sends a request with the current credentials. A client with a login form logs in if it has no
@@ -312,7 +323,11 @@ RemoteResponse postForm(String path, String form, Map<String, String> headers, D
       Fetch memory = Heap.FETCHES.current();
       var response =
           http.trusting(caCertificate)
-              .exchange(options, Buffer.buffer(request.body), limit(name, memory), Objects.requireNonNullElse(request.timeout, http.timeout()));
+              .exchange(
+                  options,
+                  Buffer.buffer(request.body),
+                  limit(name, memory),
+                  Objects.requireNonNullElse(request.timeout, http.timeout()));
       throttle.observe(request.method, response.status(), response.headers().get("retry-after"));
       byte[] received = response.body().readAllBytes();
       memory.release(received.length);

@@ -42,7 +42,8 @@ public final class Call {
   private String protocol = Protocols.REST;
   private @Nullable String application;
   private String declaredAuthor = "";
-  private String message = ""; private boolean skipsBake;
+  private String message = "";
+  private boolean skipsBake;
   private List<Fence> fences = List.of();
   private UnaryOperator<Address> checkedAs = UnaryOperator.identity();
   private volatile @Nullable ServiceOperation operation;
@@ -138,9 +139,12 @@ public final class Call {
   }
 
   /** Declines the bake time of the change that this call writes. */
-public Call withoutBake() { skipsBake = true; return this; }
+  public Call withoutBake() {
+    skipsBake = true;
+    return this;
+  }
 
-/** Makes writes fail unless these locks are still held with the given fencing tokens. */
+  /** Makes writes fail unless these locks are still held with the given fencing tokens. */
   public Call fencedBy(List<Fence> tokens) {
     fences = tokens;
     return this;

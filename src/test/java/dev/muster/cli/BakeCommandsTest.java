@@ -1,18 +1,5 @@
 package dev.muster.cli;
 
-import java.net.InetAddress;
-import java.util.concurrent.TimeUnit;
-import java.time.Duration;
-import dev.muster.cluster.Await;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.Map;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
-import dev.muster.protocol.rest.Http;
-import io.restassured.response.ValidatableResponse;
-import io.quarkus.test.junit.QuarkusTest;
 import static io.restassured.RestAssured.given;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.Matchers.containsString;
@@ -22,98 +9,168 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.muster.cluster.Await;
+import dev.muster.protocol.rest.Http;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.ValidatableResponse;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Bake times, as the command line and the clients of a running server see them. */
 @QuarkusTest
 class BakeCommandsTest extends CliFixture {
-private static final String ITEM = "web.yaml";
+  private static final String ITEM = "web.yaml";
 
-private String changed;
+  private String changed;
 
-@BeforeEach void publish() throws IOException {
-Http.put(namespace, ITEM, "pool: small\n");
-file("files/web.yaml", "pool: large\n");
-changed = directory.resolve("files/web.yaml").toString();
-put("", Map.of("rollout", Map.of("bake", "10m")));
-}
+  @BeforeEach
+  void publish() throws IOException {
+    Http.put(namespace, ITEM, "pool: small\n");
+    file("files/web.yaml", "pool: large\n");
+    changed = directory.resolve("files/web.yaml").toString();
+    put("", Map.of("rollout", Map.of("bake", "10m")));
+  }
 
-private void put(String path, Map<String, ?> body) { given().contentType("application/json").body(body).put(api(path)).then().statusCode(lessThan(300)); }
+  private void put(String path, Map<String, ?> body) {
+    given()
+        .contentType("application/json")
+        .body(body)
+        .put(api(path))
+        .then()
+        .statusCode(lessThan(300));
+  }
 
-private ValidatableResponse timeline() { return given().get(api("/changes")).then(); }
+  private ValidatableResponse timeline() {
+    return given().get(api("/changes")).then();
+  }
 
-private String newestRevision() { return timeline().extract().jsonPath().getString("changes[0].revision"); }
+  private String newestRevision() {
+    return timeline().extract().jsonPath().getString("changes[0].revision");
+  }
 
-private String read(String client, String path) { return given().header("Muster-Client", client).get(api(path)).asString(); }
+  private String read(String client, String path) {
+    return given().header("Muster-Client", client).get(api(path)).asString();
+  }
 
-private void startProcess() {
-read("web@1", "/effective/web");
-Await.that("the process is recorded").untilAsserted(() -> given().get(api("/applications/web")).then().body("counts.total", equalTo(1)));
-}
+  private void startProcess() {
+    read("web@1", "/effective/web");
+    Await.that("the process is recorded")
+        .untilAsserted(
+            () -> given().get(api("/applications/web")).then().body("counts.total", equalTo(1)));
+  }
 
-private void report(Map<String, String> result) {
-given().header("Muster-Client", "web@1").queryParam("revision", newestRevision()).queryParams(result).put(api("/reports/" + ITEM)).then().statusCode(lessThan(300));
-}
+  private void report(Map<String, String> result) {
+    given()
+        .header("Muster-Client", "web@1")
+        .queryParam("revision", newestRevision())
+        .queryParams(result)
+        .put(api("/reports/" + ITEM))
+        .then()
+        .statusCode(lessThan(300));
+  }
 
-@Test void everyKindOfWriteCanDeclineTheBakeTime() {
-String files = directory.resolve("files").toString();
-ok("config", "put", ITEM, changed, "--bake", "0s", "--wait-bake");
-ok("config", "delete", ITEM, "--bake", "0s");
-ok("apply", files, "--bake", "0s", "--wait-bake", "--timeout", "5");
-ok("rollout", "start", ITEM, changed, "--steps", "10:1h,100", "--bake", "0s", "--retest", "false");
-given().get(api("/rollouts/" + ITEM)).then().body("rollout.retest", equalTo(false));
-ok("rollout", "promote", ITEM);
-ok("config", "delete", ITEM, "--review", "--bake", "0s");
-ok("request", "publish", "1", "--wait-bake", "--timeout", "5");
-timeline().body("changes.size()", equalTo(6)).body("changes.find { it.bake }", nullValue());
+  @Test
+  void everyKindOfWriteCanDeclineTheBakeTime() {
+    String files = directory.resolve("files").toString();
+    ok("config", "put", ITEM, changed, "--bake", "0s", "--wait-bake");
+    ok("config", "delete", ITEM, "--bake", "0s");
+    ok("apply", files, "--bake", "0s", "--wait-bake", "--timeout", "5");
+    ok(
+        "rollout",
+        "start",
+        ITEM,
+        changed,
+        "--steps",
+        "10:1h,100",
+        "--bake",
+        "0s",
+        "--retest",
+        "false");
+    given().get(api("/rollouts/" + ITEM)).then().body("rollout.retest", equalTo(false));
+    ok("rollout", "promote", ITEM);
+    ok("config", "delete", ITEM, "--review", "--bake", "0s");
+    ok("request", "publish", "1", "--wait-bake", "--timeout", "5");
+    timeline().body("changes.size()", equalTo(6)).body("changes.find { it.bake }", nullValue());
 
-assertContains("bake", exits(1, "config", "put", ITEM, changed, "--bake", "5m").err());
-assertContains("baking", exits(3, "apply", files, "--wait-bake", "--timeout", "1").err());
-}
+    assertContains("bake", exits(1, "config", "put", ITEM, changed, "--bake", "5m").err());
+    assertContains("baking", exits(3, "apply", files, "--wait-bake", "--timeout", "1").err());
+  }
 
-@Test void theWaitEndsWhenTheBakeTimeHasPassed() {
-put("", Map.of("rollout", Map.of("bake", "1s")));
-assertContains("passed", ok("config", "put", ITEM, changed, "--wait-bake").err());
-}
+  @Test
+  void theWaitEndsWhenTheBakeTimeHasPassed() {
+    put("", Map.of("rollout", Map.of("bake", "1s")));
+    assertContains("passed", ok("config", "put", ITEM, changed, "--wait-bake").err());
+  }
 
-@Test void theWaitExitsWith3AfterARollback() {
-startProcess();
-var waiting = CompletableFuture.supplyAsync(() -> exits(3, "config", "put", ITEM, changed, "--wait-bake"), task -> new Thread(task).start());
-Await.until("the change is published", () -> read("web@1", "/effective/web").contains("large"));
-report(Map.of("failed", "too large"));
+  @Test
+  void theWaitExitsWith3AfterARollback() {
+    startProcess();
+    var waiting =
+        CompletableFuture.supplyAsync(
+            () -> exits(3, "config", "put", ITEM, changed, "--wait-bake"),
+            task -> new Thread(task).start());
+    Await.until("the change is published", () -> read("web@1", "/effective/web").contains("large"));
+    report(Map.of("failed", "too large"));
 
-assertContains("web@1 rejected it", waiting.orTimeout(60, TimeUnit.SECONDS).join().err());
-assertContains("web@1 rejected it", ok("changes").err());
-}
+    assertContains("web@1 rejected it", waiting.orTimeout(60, TimeUnit.SECONDS).join().err());
+    assertContains("web@1 rejected it", ok("changes").err());
+  }
 
-@Test void oneProcessGetsThePreviousValueUntilAnOperatorEndsTheBakeTime() throws IOException {
-HttpServer prometheus = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-prometheus.createContext("/", exchange -> {
-var headers = exchange.getRequestHeaders();
-boolean isAllowed = "Bearer s3cret".equals(headers.getFirst("Authorization")) && "shop".equals(headers.getFirst("X-Scope-OrgID"));
-byte[] body = "{\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"1\"]}}".getBytes(UTF_8);
-exchange.sendResponseHeaders(isAllowed ? 200 : 401, body.length);
-exchange.getResponseBody().write(body);
-exchange.close();
-});
-prometheus.start();
-try {
-String url = "http://127.0.0.1:" + prometheus.getAddress().getPort();
-put("/prometheus", Map.of("url", url, "credential", "s3cret", "tenant", "shop"));
-given().get(api("/prometheus")).then().body("hasCredential", equalTo(true)).body(not(containsString("s3cret")));
-put("", Map.of("rollout", Map.of("bake", "16s", "metric", Map.of("url", url, "query", "errors", "max", 0))));
-startProcess();
-ok("config", "put", ITEM, changed);
-report(Map.of());
-Await.that("the change is taken away").atMost(Duration.ofSeconds(30)).until(() -> read("web@1", "/effective/web").contains("small"));
-} finally { prometheus.stop(0); }
-assertContains("small", read("web@1", "/configs/" + ITEM));
-assertContains("large", read("web@2", "/effective/web"));
+  @Test
+  void oneProcessGetsThePreviousValueUntilAnOperatorEndsTheBakeTime() throws IOException {
+    HttpServer prometheus =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    prometheus.createContext(
+        "/",
+        exchange -> {
+          var headers = exchange.getRequestHeaders();
+          boolean isAllowed =
+              "Bearer s3cret".equals(headers.getFirst("Authorization"))
+                  && "shop".equals(headers.getFirst("X-Scope-OrgID"));
+          byte[] body =
+              "{\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"1\"]}}".getBytes(UTF_8);
+          exchange.sendResponseHeaders(isAllowed ? 200 : 401, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    prometheus.start();
+    try {
+      String url = "http://127.0.0.1:" + prometheus.getAddress().getPort();
+      put("/prometheus", Map.of("url", url, "credential", "s3cret", "tenant", "shop"));
+      given()
+          .get(api("/prometheus"))
+          .then()
+          .body("hasCredential", equalTo(true))
+          .body(not(containsString("s3cret")));
+      put(
+          "",
+          Map.of(
+              "rollout",
+              Map.of("bake", "16s", "metric", Map.of("url", url, "query", "errors", "max", 0))));
+      startProcess();
+      ok("config", "put", ITEM, changed);
+      report(Map.of());
+      Await.that("the change is taken away")
+          .atMost(Duration.ofSeconds(30))
+          .until(() -> read("web@1", "/effective/web").contains("small"));
+    } finally {
+      prometheus.stop(0);
+    }
+    assertContains("small", read("web@1", "/configs/" + ITEM));
+    assertContains("large", read("web@2", "/effective/web"));
 
-ok("rollout", "end-bake", newestRevision());
-assertContains("large", read("web@1", "/effective/web"));
-timeline().body("changes[0].bake.state", equalTo("ended"));
-assertContains("not in a bake time", exits(1, "rollout", "end-bake", newestRevision()).err());
-given().delete(api("/prometheus")).then().statusCode(200);
-given().get(api("/prometheus")).then().statusCode(404);
-}
+    ok("rollout", "end-bake", newestRevision());
+    assertContains("large", read("web@1", "/effective/web"));
+    timeline().body("changes[0].bake.state", equalTo("ended"));
+    assertContains("not in a bake time", exits(1, "rollout", "end-bake", newestRevision()).err());
+    given().delete(api("/prometheus")).then().statusCode(200);
+    given().get(api("/prometheus")).then().statusCode(404);
+  }
 }

@@ -1,16 +1,16 @@
 package dev.muster.outbound;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.time.Duration;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -48,7 +48,14 @@ class PrometheusTest {
 
   private OptionalDouble query(OutboundHttp client) {
     return new Prometheus(client)
-        .highest(new Prometheus.Endpoint("http://127.0.0.1:" + server.getAddress().getPort() + "/prefix/", "", "", "", Duration.ofSeconds(10)), "a&b");
+        .highest(
+            new Prometheus.Endpoint(
+                "http://127.0.0.1:" + server.getAddress().getPort() + "/prefix/",
+                "",
+                "",
+                "",
+                Duration.ofSeconds(10)),
+            "a&b");
   }
 
   private OptionalDouble result(String type, String result) {
@@ -82,18 +89,26 @@ class PrometheusTest {
     assertEquals(List.of(), forms);
   }
 
-@Test void aPartialResponseIsNoData() {
-data = "{'resultType':'scalar','result':[1,'0']},'warnings':['store 2 is unavailable']";
-assertEquals(OptionalDouble.empty(), query(http));
-data = data.replace("store 2 is unavailable", "PromQL info: metric might not be a counter");
-assertEquals(OptionalDouble.of(0), query(http));
-}
+  @Test
+  void aPartialResponseIsNoData() {
+    data = "{'resultType':'scalar','result':[1,'0']},'warnings':['store 2 is unavailable']";
+    assertEquals(OptionalDouble.empty(), query(http));
+    data = data.replace("store 2 is unavailable", "PromQL info: metric might not be a counter");
+    assertEquals(OptionalDouble.of(0), query(http));
+  }
 
-@Test void quotesOnlyAnErrorOfPrometheus() {
-status = 400;
-data = "{},'error':'unexpected end'";
-assertFalse(assertThrows(RemoteException.class, () -> query(http)).getMessage().contains("unexpected end"));
-data += ",'errorType':'bad_data'";
-assertTrue(assertThrows(RemoteException.class, () -> query(http)).getMessage().contains("unexpected end"));
-}
+  @Test
+  void quotesOnlyAnErrorOfPrometheus() {
+    status = 400;
+    data = "{},'error':'unexpected end'";
+    assertFalse(
+        assertThrows(RemoteException.class, () -> query(http))
+            .getMessage()
+            .contains("unexpected end"));
+    data += ",'errorType':'bad_data'";
+    assertTrue(
+        assertThrows(RemoteException.class, () -> query(http))
+            .getMessage()
+            .contains("unexpected end"));
+  }
 }

@@ -54,8 +54,10 @@ public final class ConfigEvents {
 
   /** Returns the event for a rollout that is halted with this plan, because of one of its items. */
   public static Notification halted(String namespace, String item, RolloutPlan plan) {
-    // What follows the first sentence is a client's error message, which may quote a secret.
-    String reason = Outbox.truncate(plan.reason().split("(?<=\\.) ", 2)[0]);
+    // Except in a retest's account, a client's error message may follow, and may quote a secret.
+    boolean isAccount = plan.reason().matches("(\\d+ canary instance|The metric of ).*");
+    String reason =
+        Outbox.truncate(isAccount ? plan.reason() : plan.reason().split("(?<=\\.) ", 2)[0]);
     int percent = plan.audience().percent();
     return new Notification(
         EventType.ROLLOUT_HALTED,

@@ -30,7 +30,8 @@ public final class ConfigWrites {
   public static final int ATTEMPTS_MAX = 8;
 
   /**
-   * The attempts of a write of items or rollouts. Other writers must not defeat an abort or a rollback.
+   * The attempts of a write of items or rollouts. Other writers must not defeat an abort or a
+   * rollback.
    */
   public static final int CHANGE_ATTEMPTS_MAX = RetryLoop.UNCONDITIONAL_ATTEMPTS_MAX;
 

@@ -1,7 +1,5 @@
 package dev.muster.config.change;
 
-import dev.muster.config.rollout.RolloutChecks;
-import dev.muster.config.rollout.Withdrawals;
 import dev.muster.config.WriteResult;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.change.Plan.Step;
@@ -15,8 +13,10 @@ import dev.muster.config.label.SharedLabel;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.rollout.Withdrawals;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.SecretException;
 import dev.muster.outbox.Notification;
@@ -105,7 +105,12 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
         guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
         blockers.addAll(Blocker.from(null, () -> SharedLabel.requireNone(state, namespace)));
       }
-      endWithdrawals(); if (changeSet.publication().skipsBake()) { blockers.addAll(Blocker.from(null, () -> RolloutChecks.requireRetests(state, "'bake=0s'"))); } if (plan.isRollback()) { guards.add(Rollouts.noneStarted(state, namespace));
+      endWithdrawals();
+      if (changeSet.publication().skipsBake()) {
+        blockers.addAll(Blocker.from(null, () -> RolloutChecks.requireRetests(state, "'bake=0s'")));
+      }
+      if (plan.isRollback()) {
+        guards.add(Rollouts.noneStarted(state, namespace));
         plan.endedRollouts().forEach(this::abort);
       }
       record();
@@ -184,11 +189,11 @@ record PlanTransaction(PlannedWrite write, List<Blocker> blockers) {
       }
       Rollout rollout = Rollouts.find(state, namespace, step.item());
       Path pending = Rollouts.path(namespace, step.item());
-if (state.tree().find(pending) == null) {
-guards.add(new Guard.Absent(pending)); // Excludes both a rollout and a withdrawal.
-} else {
-guards.add(Rollouts.unchanged(namespace, step.item(), rollout));
-}
+      if (state.tree().find(pending) == null) {
+        guards.add(new Guard.Absent(pending)); // Excludes both a rollout and a withdrawal.
+      } else {
+        guards.add(Rollouts.unchanged(namespace, step.item(), rollout));
+      }
       if (rollout != null) {
         end(rollout, change);
       }
@@ -197,13 +202,18 @@ guards.add(Rollouts.unchanged(namespace, step.item(), rollout));
       }
     }
 
-    /** Gives the clients of a bake time's retest the published content, if its items are written. */
-private void endWithdrawals() {
-plan.changedSteps().stream().map(step -> Withdrawals.revision(state, namespace, step.item())).filter(revision -> revision != 0).distinct()
-.forEach(revision -> changes.addAll(Withdrawals.end(state, namespace, revision)));
-}
+    /**
+     * Gives the clients of a bake time's retest the published content, if its items are written.
+     */
+    private void endWithdrawals() {
+      plan.changedSteps().stream()
+          .map(step -> Withdrawals.revision(state, namespace, step.item()))
+          .filter(revision -> revision != 0)
+          .distinct()
+          .forEach(revision -> changes.addAll(Withdrawals.end(state, namespace, revision)));
+    }
 
-/** Records a change that its releases do not describe. A promotion has its own record. */
+    /** Records a change that its releases do not describe. A promotion has its own record. */
     private void record() {
       boolean publishes =
           releaseCount > 0
@@ -235,7 +245,8 @@ plan.changedSteps().stream().map(step -> Withdrawals.revision(state, namespace, 
 
     private void abort(ChangeRollout rollout) {
       if (endedRollouts.add(rollout.path())) {
-        guards.add(rollout.unchanged()); String cause = plan.isRollback() ? "A rollback of the same applications has ended it." : "";
+        guards.add(rollout.unchanged());
+        String cause = plan.isRollback() ? "A rollback of the same applications has ended it." : "";
         changes.addAll(RolloutEnd.discard(state, rollout, ChangeRecord.End.ABORTED, cause));
         events.add(ConfigEvents.aborted(namespace, rollout.itemNames(), changeSet.publication()));
       }

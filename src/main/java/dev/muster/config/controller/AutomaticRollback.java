@@ -1,7 +1,5 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.rollout.Bake;
-import dev.muster.store.core.Reply;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.WriteResult;
@@ -13,11 +11,13 @@ import dev.muster.config.change.Planner;
 import dev.muster.config.change.Rollback;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.config.rollout.Bake;
 import dev.muster.config.secret.Secrets;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -63,21 +63,27 @@ public final class AutomaticRollback {
     return refused.sum();
   }
 
-  /** Completes with whether the outcome is stored and reported. Fails if the store is unavailable. */
-  CompletableFuture<Boolean> run(Guard fence, Trial trial, Bake bake, Decision.Halt halt) { String reason = Outbox.truncate(halt.reason());
+  /**
+   * Completes with whether the outcome is stored and reported. Fails if the store is unavailable.
+   */
+  CompletableFuture<Boolean> run(Guard fence, Trial trial, Bake bake, Decision.Halt halt) {
+    String reason = Outbox.truncate(halt.reason());
     List<Change> audit = AuditOutbox.recordSuccess(auditEvent(trial, reason));
     return ConfigWrites.runOnWorker(
             new GuardedStore(store, fence, bake.unchanged()),
             ConfigWrites.CHANGE_ATTEMPTS_MAX,
             state ->
                 plan(state, trial, reason)
-                    .with(List.of(), audit).with(List.of(), bake.end(state, Bake.Outcome.ROLLED_BACK, reason))
+                    .with(List.of(), audit)
+                    .with(List.of(), bake.end(state, Bake.Outcome.ROLLED_BACK, reason))
                     .withEvent(RolloutEvents.rolledBack(trial, reason)))
         .handle((result, failure) -> problem(result, failure))
         .thenCompose(
             problem -> {
               if (problem.isPresent()) {
-                String why = reason + " " + problem.get(); return report(fence, trial, bake, why, bake.end(store.local(), Bake.Outcome.FAILED, why));
+                String why = reason + " " + problem.get();
+                return report(
+                    fence, trial, bake, why, bake.end(store.local(), Bake.Outcome.FAILED, why));
               }
               completed.increment();
               return CompletableFuture.completedFuture(true);
@@ -113,14 +119,20 @@ public final class AutomaticRollback {
   }
 
   /** Tells people that a change stays although processes have failed, and updates its record. */
-CompletableFuture<Boolean> report(Guard fence, Trial trial, Bake bake, String reason, List<Change> update) {
+  CompletableFuture<Boolean> report(
+      Guard fence, Trial trial, Bake bake, String reason, List<Change> update) {
     List<Change> changes =
         new ArrayList<>(AuditOutbox.recordFailure(auditEvent(trial, Outbox.truncate(reason))));
     changes.addAll(Outbox.emit(store.local(), RolloutEvents.rollbackFailed(trial, reason)));
-    changes.addAll(update); return store.submit(new Command.Transact(List.of(fence, bake.unchanged()), changes))
+    changes.addAll(update);
+    return store
+        .submit(new Command.Transact(List.of(fence, bake.unchanged()), changes))
         .thenApply(
             reply -> {
-              if (!(reply instanceof Reply.Done)) { return false; } refused.increment();
+              if (!(reply instanceof Reply.Done)) {
+                return false;
+              }
+              refused.increment();
               LOG.errorf(
                   "Could not roll back revision %d of namespace %s. %s",
                   trial.revision(), trial.namespace(), reason);

@@ -138,7 +138,8 @@ public record CanaryProgress(
 
   /** Returns the failures that clients have reported, by item and client. */
   public static List<CanaryFailure> failures(State state, ChangeRollout rollout) {
-    return Evidence.rejections(state, rollout.namespace(), Trial.of(state, rollout).revisions()).stream()
+    return Evidence.rejections(state, rollout.namespace(), Trial.of(state, rollout).revisions())
+        .stream()
         .map(
             each -> new CanaryFailure(each.client(), each.items().iterator().next(), each.detail()))
         .toList();

@@ -1,27 +1,27 @@
 package dev.muster.config.controller;
 
-import java.util.Set;
-import dev.muster.config.rollout.Bake;
-import dev.muster.config.history.Releases;
-import dev.muster.config.application.process.Processes;
-import dev.muster.config.rollout.Withdrawals;
-import dev.muster.store.core.State;
-import java.util.HashSet;
-import dev.muster.config.history.Releases.Release;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
+import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Roster;
+import dev.muster.config.rollout.Withdrawals;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -60,28 +60,41 @@ public class CanarySeats {
     List<Guard> guards = new ArrayList<>();
     List<Change> changes = new ArrayList<>();
     State state = store.local();
-String namespace = request.namespace();
-Cohort cohort = Cohort.ofProfiles(request.app(), request.profiles(), process.kind() == Kind.READS_ONCE);
-for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
+    String namespace = request.namespace();
+    Cohort cohort =
+        Cohort.ofProfiles(request.app(), request.profiles(), process.kind() == Kind.READS_ONCE);
+    for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
       Roster roster = rollout.first().roster();
       if (roster.seats().isEmpty()
           || rollout.first().isHalted()
           || !rollout.plan().audience().admits(process.labels())) {
-        continue; }
+        continue;
+      }
       Roster taken = roster.withStart(process.client(), cohort, store.clock().millis());
-      if (taken != null && rollout.itemNames().stream().anyMatch(mayRead) && isJudged(state, namespace, process)) {
+      if (taken != null
+          && rollout.itemNames().stream().anyMatch(mayRead)
+          && isJudged(state, namespace, process)) {
         guards.add(rollout.unchangedWithRoster());
         changes.addAll(rollout.setRoster(taken));
       }
     }
     Set<Long> seen = new HashSet<>();
-for (String item : Withdrawals.items(state, namespace)) {
-Release release = Releases.latest(state, namespace, item);
-Bake bake = release != null && mayRead.test(item) && seen.add(release.revision()) ? Bake.find(state, namespace, release) : null;
-Roster taken = bake == null || process.isReader() ? null : bake.roster().withStart(process.client(), cohort, store.clock().millis());
-if (bake != null && taken != null) { guards.add(bake.unchanged()); changes.addAll(bake.setRoster(state, taken)); }
-}
-if (changes.isEmpty() || attemptsLeft == 0) {
+    for (String item : Withdrawals.items(state, namespace)) {
+      Release release = Releases.latest(state, namespace, item);
+      Bake bake =
+          release != null && mayRead.test(item) && seen.add(release.revision())
+              ? Bake.find(state, namespace, release)
+              : null;
+      Roster taken =
+          bake == null || process.isReader()
+              ? null
+              : bake.roster().withStart(process.client(), cohort, store.clock().millis());
+      if (bake != null && taken != null) {
+        guards.add(bake.unchanged());
+        changes.addAll(bake.setRoster(state, taken));
+      }
+    }
+    if (changes.isEmpty() || attemptsLeft == 0) {
       return CompletableFuture.completedFuture(null);
     }
     return store
@@ -95,7 +108,12 @@ if (changes.isEmpty() || attemptsLeft == 0) {
         .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-private static boolean isJudged(State state, String namespace, Identity process) {
-return !process.isReader() || Processes.unjoined(state, namespace).stream().noneMatch(each -> process.application().equals(each.application()) && each.identity().isRegistrar());
-}
+  private static boolean isJudged(State state, String namespace, Identity process) {
+    return !process.isReader()
+        || Processes.unjoined(state, namespace).stream()
+            .noneMatch(
+                each ->
+                    process.application().equals(each.application())
+                        && each.identity().isRegistrar());
+  }
 }

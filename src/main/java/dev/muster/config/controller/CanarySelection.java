@@ -1,23 +1,22 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.controller.Member.Use;
-import dev.muster.config.rollout.Retest;
-import java.util.Optional;
-import dev.muster.config.rollout.Retest.Phase;
-import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.controller.Findings.CohortFindings;
 import dev.muster.config.controller.Findings.Observed;
 import dev.muster.config.controller.Findings.Standing;
-import dev.muster.config.controller.Member.Condition;
+import dev.muster.config.controller.Member.Use;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Roster;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -41,7 +40,8 @@ final class CanarySelection {
     // A new process comes before old ones, which a deployment is about to replace.
     this.bestFirst =
         Comparator.comparing(Observed::isUnreachable)
-            .thenComparing(each -> !each.isWell()).thenComparing(each -> !isRetested(each.member()))
+            .thenComparing(each -> !each.isWell())
+            .thenComparing(each -> !isRetested(each.member()))
             .thenComparing(each -> each.member().awaitsRestart())
             .thenComparing(each -> !each.isNew())
             .thenComparingInt(each -> Audience.bucket(each.member().client(), seed))
@@ -49,47 +49,71 @@ final class CanarySelection {
   }
 
   private boolean isRetested(Member member) {
-Retest retest = before.retests().get(member.cohort());
-return retest != null && retest.clients().contains(member.client());
-}
+    Retest retest = before.retests().get(member.cohort());
+    return retest != null && retest.clients().contains(member.client());
+  }
 
-/** Returns the roster that replaces the trial's. */
-static Roster next(Trial trial, Findings findings, long seed, long nowMillis) {
-RolloutPlan plan = trial.plan();
-Roster before = trial.roster();
-var selection = new CanarySelection(plan, before, seed, nowMillis);
-// A rollout that selects by a hash keeps its clients, unless its promotion lacks a canary.
-boolean isStuck = plan.promotesNext() && findings.stepMillis() >= plan.stepMillis();
-boolean selects = !trial.isBake() && plan.hasSteps() && plan.audience().percent() > 0 && (plan.isCounted() || isStuck || !before.equals(Roster.EMPTY));
-for (CohortFindings cohort : findings.cohorts()) {
-Retest retest = findings.retests().get(cohort.cohort());
-if (retest != null && retest.phase() == Phase.WITHDRAWN) {
-if (trial.isBake()) { selection.withdrawFromOne(cohort, retest); }
-} else if (selects) {
-boolean repeatsStart = retest != null && retest.awaitsResult() && retest.cause() == Cause.NOT_STARTED && !cohort.background().hasStartedWith();
-selection.select(cohort, repeatsStart);
-}
-}
-return new Roster(selection.canaries, selection.seats, findings.retests());
-}
+  /** Returns the roster that replaces the trial's. */
+  static Roster next(Trial trial, Findings findings, long seed, long nowMillis) {
+    RolloutPlan plan = trial.plan();
+    Roster before = trial.roster();
+    var selection = new CanarySelection(plan, before, seed, nowMillis);
+    // A rollout that selects by a hash keeps its clients, unless its promotion lacks a canary.
+    boolean isStuck = plan.promotesNext() && findings.stepMillis() >= plan.stepMillis();
+    boolean selects =
+        !trial.isBake()
+            && plan.hasSteps()
+            && plan.audience().percent() > 0
+            && (plan.isCounted() || isStuck || !before.equals(Roster.EMPTY));
+    for (CohortFindings cohort : findings.cohorts()) {
+      Retest retest = findings.retests().get(cohort.cohort());
+      if (retest != null && retest.phase() == Phase.WITHDRAWN) {
+        if (trial.isBake()) {
+          selection.withdrawFromOne(cohort, retest);
+        }
+      } else if (selects) {
+        boolean repeatsStart =
+            retest != null
+                && retest.awaitsResult()
+                && retest.cause() == Cause.NOT_STARTED
+                && !cohort.background().hasStartedWith();
+        selection.select(cohort, repeatsStart);
+      }
+    }
+    return new Roster(selection.canaries, selection.seats, findings.retests());
+  }
 
-/** Selects the process that gets the previous content: a failed one, or else the next to start. */
-private void withdrawFromOne(CohortFindings cohort, Retest retest) {
-boolean isCurable = retest.cause() == Cause.UNHEALTHY || retest.cause() == Cause.METRIC;
-Optional<String> running = cohort.processes().stream().filter(each -> !each.member().isLeaseExpired())
-.filter(each -> isListed(each) || (isCurable && !each.member().readsOnce() && retest.clients().contains(each.member().client())))
-.max(Comparator.comparing(this::isListed)).map(each -> each.member().client());
-if (running.isEmpty() && !cohort.cohort().readsItems()) { seats.put(cohort.cohort(), 1); }
-else {
-String client = running.orElse(retest.clients().get(0)); // It may return under its name.
-canaries.put(client, before.canaries().getOrDefault(client, new Roster.Entry(nowMillis, null)));
-}
-}
+  /**
+   * Selects the process that gets the previous content: a failed one, or else the next to start.
+   */
+  private void withdrawFromOne(CohortFindings cohort, Retest retest) {
+    boolean isCurable = retest.cause() == Cause.UNHEALTHY || retest.cause() == Cause.METRIC;
+    Optional<String> running =
+        cohort.processes().stream()
+            .filter(each -> !each.member().isLeaseExpired())
+            .filter(
+                each ->
+                    isListed(each)
+                        || (isCurable
+                            && !each.member().readsOnce()
+                            && retest.clients().contains(each.member().client())))
+            .max(Comparator.comparing(this::isListed))
+            .map(each -> each.member().client());
+    if (running.isEmpty() && !cohort.cohort().readsItems()) {
+      seats.put(cohort.cohort(), 1);
+    } else {
+      String client = running.orElse(retest.clients().get(0)); // It may return under its name.
+      canaries.put(
+          client, before.canaries().getOrDefault(client, new Roster.Entry(nowMillis, null)));
+    }
+  }
 
   private void select(CohortFindings cohort, boolean repeatsStart) {
     List<Observed> pool = new ArrayList<>();
     for (Observed process : cohort.processes()) {
-      if (process.standing() == Standing.LEAVING || process.standing() == Standing.FAILED || process.member().use() == Use.REJECTED) {
+      if (process.standing() == Standing.LEAVING
+          || process.standing() == Standing.FAILED
+          || process.member().use() == Use.REJECTED) {
         keepIfListed(
             process); // Its configuration should not change again, but it needs a successor.
       } else if (process.member().isEligible() || process.member().isCanary()) {
@@ -108,7 +132,8 @@ canaries.put(client, before.canaries().getOrDefault(client, new Roster.Entry(now
             .filter(each -> !each.member().isCanary() && !each.member().readsOnce())
             .sorted(bestFirst)
             .toList();
-    boolean hasSubstitute = !candidates.isEmpty() && !candidates.get(0).isUnreachable() && candidates.get(0).isWell();
+    boolean hasSubstitute =
+        !candidates.isEmpty() && !candidates.get(0).isUnreachable() && candidates.get(0).isWell();
     for (Observed process :
         pool.stream()
             .filter(this::isListed)
@@ -120,11 +145,11 @@ canaries.put(client, before.canaries().getOrDefault(client, new Roster.Entry(now
       }
     }
     if (repeatsStart) {
-seats.compute(cohort.cohort(), (key, none) -> cohort.has(Standing.STARTING) ? null : 1);
-return;
-} else if (cohort.hasOutage() && cohort.hasCanary()) {
-return; // A further canary could show nothing.
-}
+      seats.compute(cohort.cohort(), (key, none) -> cohort.has(Standing.STARTING) ? null : 1);
+      return;
+    } else if (cohort.hasOutage() && cohort.hasCanary()) {
+      return; // A further canary could show nothing.
+    }
     int freeSeats =
         quota - (int) chosen.stream().filter(each -> each.standing().isActive()).count();
     if (cohort.needsStart() && freeSeats > 0 && hasRoom(chosen.size())) {
@@ -145,7 +170,7 @@ return; // A further canary could show nothing.
       // Rounding up keeps a canary while a deployment changes the number of processes.
       case TRYING -> process.member().readsOnce() || better < share(running, RoundingMode.CEILING);
       case UNWELL -> !hasSubstitute && better < share(running, RoundingMode.FLOOR);
-case SILENT ->
+      case SILENT ->
           !(process.isUnreachable() && hasSubstitute)
               && better < share(running, RoundingMode.FLOOR);
       default -> better < share(running, RoundingMode.FLOOR);

@@ -1,24 +1,21 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.rollout.Retest.Cause;
-import java.util.Set;
-import dev.muster.config.rollout.Retest;
-import java.util.function.Predicate;
-import dev.muster.config.controller.Findings.Observed;
-import java.util.HashMap;
-import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.controller.Findings.CohortFindings;
+import dev.muster.config.controller.Findings.Observed;
 import dev.muster.config.controller.Findings.Standing;
 import dev.muster.config.rollout.Cohort;
-import dev.muster.config.rollout.MetricCheck;
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Cause;
+import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.RolloutPlan;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,21 +45,23 @@ sealed interface Decision {
   /**
    * Decides about a rollout that has not halted.
    *
-   
    * @param obstacle what else would prevent the next step, such as a freeze; or null
    */
-  static Decision of(
-      Trial trial, Evidence evidence, Findings findings, @Nullable String obstacle) { RolloutPlan plan = trial.plan(); Halt halt = halt(trial, evidence, findings);
+  static Decision of(Trial trial, Evidence evidence, Findings findings, @Nullable String obstacle) {
+    RolloutPlan plan = trial.plan();
+    Halt halt = halt(trial, evidence, findings);
     if (halt != null) {
       return halt;
     }
     for (CohortFindings cohort : findings.cohorts()) {
-Retest retest = findings.retests().get(cohort.cohort());
-if (retest != null && retest.awaitsResult()) { return new Wait(request(retest, cohort) + retest.account()); }
-}
-Integer percent = plan.nextPercent();
+      Retest retest = findings.retests().get(cohort.cohort());
+      if (retest != null && retest.awaitsResult()) {
+        return new Wait(request(retest, cohort) + retest.account());
+      }
+    }
+    Integer percent = plan.nextPercent();
     // The result of a retest is stored before the next step.
-if (percent == null || !findings.retests().equals(trial.roster().retests())) {
+    if (percent == null || !findings.retests().equals(trial.roster().retests())) {
       return new Wait("");
     }
     boolean isDue = findings.stepMillis() >= plan.stepMillis();
@@ -87,44 +86,63 @@ if (percent == null || !findings.retests().equals(trial.roster().retests())) {
   }
 
   /** Returns the sentence that asks for the restart without which a retest cannot go on, if any. */
-private static String request(Retest retest, CohortFindings cohort) {
-String name = cohort.cohort().describe();
-if (retest.phase() == Phase.WITHDRAWN) {
-boolean keepsChange = cohort.count(each -> each.member().readsOnce() && each.member().isCanary()) > 0;
-return keepsChange ? "Restart the canaries of %s without the change. ".formatted(name) : "";
-}
-boolean needsStart = cohort.needsStart() || retest.cause() == Cause.NOT_STARTED;
-return needsStart && !cohort.isInDoubt() && !cohort.background().hasStartedWith() ? "Restart one instance of %s to try the change again. ".formatted(name) : "";
-}
+  private static String request(Retest retest, CohortFindings cohort) {
+    String name = cohort.cohort().describe();
+    if (retest.phase() == Phase.WITHDRAWN) {
+      boolean keepsChange =
+          cohort.count(each -> each.member().readsOnce() && each.member().isCanary()) > 0;
+      return keepsChange ? "Restart the canaries of %s without the change. ".formatted(name) : "";
+    }
+    boolean needsStart = cohort.needsStart() || retest.cause() == Cause.NOT_STARTED;
+    return needsStart && !cohort.isInDoubt() && !cohort.background().hasStartedWith()
+        ? "Restart one instance of %s to try the change again. ".formatted(name)
+        : "";
+  }
 
-/** Returns whether a canary has been well for the whole step, by the metric too. */
-static boolean hasPassed(RolloutPlan plan, Findings findings, CohortFindings cohort) {
-MetricWatch.Sample metric = findings.metrics().get(cohort.cohort());
-return cohort.healthyMillis() >= plan.stepMillis() && (plan.checks().metric() == null || (metric != null && metric.isFinal() && metric.passes()));
-}
+  /** Returns whether a canary has been well for the whole step, by the metric too. */
+  static boolean hasPassed(RolloutPlan plan, Findings findings, CohortFindings cohort) {
+    MetricWatch.Sample metric = findings.metrics().get(cohort.cohort());
+    return cohort.healthyMillis() >= plan.stepMillis()
+        && (plan.checks().metric() == null
+            || (metric != null && metric.isFinal() && metric.passes()));
+  }
 
-/** Returns whether clients have read once and never registered, unlike their application. */
-private static boolean isScript(Findings findings, CohortFindings cohort) {
-Predicate<Observed> isLive = each -> !each.member().readsOnce() || each.member().isRegistered();
-return !cohort.processes().isEmpty() && cohort.count(isLive) == 0 && findings.cohorts().stream()
-.filter(other -> other.cohort().describe().equals(cohort.cohort().describe())).anyMatch(other -> other.count(isLive) > 0);
-}
+  /** Returns whether clients have read once and never registered, unlike their application. */
+  private static boolean isScript(Findings findings, CohortFindings cohort) {
+    Predicate<Observed> isLive = each -> !each.member().readsOnce() || each.member().isRegistered();
+    return !cohort.processes().isEmpty()
+        && cohort.count(isLive) == 0
+        && findings.cohorts().stream()
+            .filter(other -> other.cohort().describe().equals(cohort.cohort().describe()))
+            .anyMatch(other -> other.count(isLive) > 0);
+  }
 
-/** Returns null if a cohort has passed the step, or is not waited for. */
-private static @Nullable Wait waitFor(RolloutPlan plan, Findings findings, CohortFindings cohort, boolean isDue) {
-String name = cohort.cohort().describe();
-MetricWatch.Sample metric = findings.metrics().get(cohort.cohort());
-Wait time = new Wait("");
-boolean isUnhealthy = plan.failuresMax() == 0 && cohort.failures().stream().anyMatch(each -> each.cause() == Cause.UNHEALTHY);
-if (cohort.hasOutage() && !cohort.failures().isEmpty()) { return new Wait("Processes of %s are unhealthy, with and without the change.".formatted(name)); }
-else if (isUnhealthy) { return new Wait("A canary of %s is unhealthy.".formatted(name)); }
-else if (cohort.hasExits() && cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS) { return new Wait("Canaries of %s have exited, and no process has taken their place.".formatted(name)); }
-else if (cohort.isInDoubt() || cohort.hasExits()) { return time; }
-else if (hasPassed(plan, findings, cohort)) { return null; }
-else if (metric != null && metric.isFinal() && !metric.passes()) {
-boolean isUntried = metric.result() == MetricWatch.Result.NO_DATA && plan.checks().publishesUntried();
-return isUntried ? null : new Wait(metric.describeProblem(cohort.cohort()));
-} else if (cohort.isExcused() || isScript(findings, cohort) || !canBeTried(plan, cohort)) {
+  /** Returns null if a cohort has passed the step, or is not waited for. */
+  private static @Nullable Wait waitFor(
+      RolloutPlan plan, Findings findings, CohortFindings cohort, boolean isDue) {
+    String name = cohort.cohort().describe();
+    MetricWatch.Sample metric = findings.metrics().get(cohort.cohort());
+    Wait time = new Wait("");
+    boolean isUnhealthy =
+        plan.failuresMax() == 0
+            && cohort.failures().stream().anyMatch(each -> each.cause() == Cause.UNHEALTHY);
+    if (cohort.hasOutage() && !cohort.failures().isEmpty()) {
+      return new Wait(
+          "Processes of %s are unhealthy, with and without the change.".formatted(name));
+    } else if (isUnhealthy) {
+      return new Wait("A canary of %s is unhealthy.".formatted(name));
+    } else if (cohort.hasExits() && cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS) {
+      return new Wait(
+          "Canaries of %s have exited, and no process has taken their place.".formatted(name));
+    } else if (cohort.isInDoubt() || cohort.hasExits()) {
+      return time;
+    } else if (hasPassed(plan, findings, cohort)) {
+      return null;
+    } else if (metric != null && metric.isFinal() && !metric.passes()) {
+      boolean isUntried =
+          metric.result() == MetricWatch.Result.NO_DATA && plan.checks().publishesUntried();
+      return isUntried ? null : new Wait(metric.describeProblem(cohort.cohort()));
+    } else if (cohort.isExcused() || isScript(findings, cohort) || !canBeTried(plan, cohort)) {
       return null;
     } else if (cohort.has(Standing.TRYING)
         || (!cohort.needsStart()
@@ -132,7 +150,10 @@ return isUntried ? null : new Wait(metric.describeProblem(cohort.cohort()));
       return time;
     } else if (plan.checks().publishesUntried()) {
       return null;
-    } else if (cohort.has(Standing.UNWELL)) { return new Wait("No canary of %s is known to be healthy and to reject nothing.".formatted(name)); } else if (cohort.needsStart()) {
+    } else if (cohort.has(Standing.UNWELL)) {
+      return new Wait(
+          "No canary of %s is known to be healthy and to reject nothing.".formatted(name));
+    } else if (cohort.needsStart()) {
       return new Wait("Restart one instance of %s to try the change.".formatted(name));
     }
     return isDue && cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS
@@ -154,42 +175,59 @@ return isUntried ? null : new Wait(metric.describeProblem(cohort.cohort()));
 
   /** Returns the halt that the findings call for in any state of a rollout, or null. */
   static @Nullable Halt halt(Trial trial, Evidence evidence, Findings findings) {
-for (CohortFindings cohort : findings.cohorts()) {
-Retest retest = findings.retests().get(cohort.cohort());
-if (retest != null && (retest.phase() == Phase.CONFIRMED || (retest.phase() == Phase.UNRESOLVED && !trial.isBake()))) {
-return new Halt(retest.account(), cohort.items().isEmpty() ? trial.items() : new TreeSet<>(cohort.items()));
-}
-}
-return halt(trial, evidence);
-}
+    for (CohortFindings cohort : findings.cohorts()) {
+      Retest retest = findings.retests().get(cohort.cohort());
+      if (retest != null
+          && (retest.phase() == Phase.CONFIRMED
+              || (retest.phase() == Phase.UNRESOLVED && !trial.isBake()))) {
+        return new Halt(
+            retest.account(),
+            cohort.items().isEmpty() ? trial.items() : new TreeSet<>(cohort.items()));
+      }
+    }
+    return halt(trial, evidence);
+  }
 
-/** Returns the halt if more processes reject the change than the plan tolerates, or all of a cohort do. */
-static @Nullable Halt halt(Trial trial, Evidence evidence) {
-List<Failure> failures = evidence.rejections();
-Set<String> clients = failures.stream().map(Failure::client).collect(Collectors.toSet());
-Map<Cohort, Boolean> allReject = new HashMap<>();
-evidence.members().stream().filter(each -> each.isEligible() && !each.isEnded() && !each.cohort().application().equals(Cohort.UNKNOWN_APPLICATION))
-.forEach(each -> allReject.merge(each.cohort(), clients.contains(each.client()), Boolean::logicalAnd));
-if (clients.size() <= trial.plan().failuresMax() && !allReject.containsValue(true)) { return null; }
-Failure first = failures.get(0);
-SortedSet<String> suspects = new TreeSet<>();
-failures.forEach(each -> suspects.addAll(each.items()));
-String items = trial.revisions().size() == 1 ? "" : " (" + reportedItems(first, failures) + ")";
-// A rollback's reason is stored in the history, and a client's message may quote a secret.
-String detail = trial.isBake() ? " rejected it." : items + ": " + first.detail();
-return new Halt("%d process(es) failed to apply the new content. %s%s".formatted(clients.size(), first.name(), detail), suspects);
-}
+  /**
+   * Returns the halt if more processes reject the change than the plan tolerates, or all of a
+   * cohort do.
+   */
+  static @Nullable Halt halt(Trial trial, Evidence evidence) {
+    List<Failure> failures = evidence.rejections();
+    Set<String> clients = failures.stream().map(Failure::client).collect(Collectors.toSet());
+    Map<Cohort, Boolean> allReject = new HashMap<>();
+    evidence.members().stream()
+        .filter(
+            each ->
+                each.isEligible()
+                    && !each.isEnded()
+                    && !each.cohort().application().equals(Cohort.UNKNOWN_APPLICATION))
+        .forEach(
+            each ->
+                allReject.merge(
+                    each.cohort(), clients.contains(each.client()), Boolean::logicalAnd));
+    if (clients.size() <= trial.plan().failuresMax() && !allReject.containsValue(true)) {
+      return null;
+    }
+    Failure first = failures.get(0);
+    SortedSet<String> suspects = new TreeSet<>();
+    failures.forEach(each -> suspects.addAll(each.items()));
+    String items = trial.revisions().size() == 1 ? "" : " (" + reportedItems(first, failures) + ")";
+    // A rollback's reason is stored in the history, and a client's message may quote a secret.
+    String detail = trial.isBake() ? " rejected it." : items + ": " + first.detail();
+    return new Halt(
+        "%d process(es) failed to apply the new content. %s%s"
+            .formatted(clients.size(), first.name(), detail),
+        suspects);
+  }
 
   /** Lists the items that a client has rejected. It may not know which one is at fault. */
   private static String reportedItems(Failure failure, List<Failure> all) {
     List<String> items =
         all.stream()
-            .filter(
-                each -> each.client().equals(failure.client()))
+            .filter(each -> each.client().equals(failure.client()))
             .flatMap(each -> each.items().stream())
             .toList();
     return items.size() > LISTED_MAX ? items.size() + " items" : String.join(" or ", items);
   }
-
-  
 }

@@ -1,7 +1,6 @@
 package dev.muster.config.controller;
 
 import dev.muster.config.delivery.Deliveries;
-import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -25,7 +23,6 @@ record Evidence(
     SortedMap<String, SortedSet<String>> applications) {
 
   /** Returns all failures that clients have reported on some revisions. */
-
   static List<Failure> rejections(
       State state, String namespace, SortedMap<String, Long> revisions) {
     List<Failure> failures = new ArrayList<>();

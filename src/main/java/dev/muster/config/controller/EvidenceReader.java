@@ -1,9 +1,5 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.rollout.Retest;
-import java.util.Map;
-import java.util.HashMap;
-import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.ProcessLimits;
 import dev.muster.config.application.process.ProcessRecord.Identity;
@@ -19,19 +15,22 @@ import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +42,9 @@ final class EvidenceReader {
   static final long SETTLE_MILLIS = 10_000;
 
   /** How the Spring Boot starter begins the report of a start that has failed for any reason. */
-private static final String FAILED_START = "The application failed to start";
+  private static final String FAILED_START = "The application failed to start";
 
-private final State state;
+  private final State state;
   private final String namespace;
   private final Trial trial;
   private final Roster roster;
@@ -53,10 +52,11 @@ private final State state;
   private final LongUnaryOperator ageMillis;
   private final TrialReaders readers;
   private final TrialDeliveries deliveries;
-  private final List<Failure> rejections; private final OtherChanges others;
+  private final List<Failure> rejections;
+  private final OtherChanges others;
 
-/** The clients that read the change, but have no say in it. */
-private final Set<String> unjudged = new HashSet<>();
+  /** The clients that read the change, but have no say in it. */
+  private final Set<String> unjudged = new HashSet<>();
 
   EvidenceReader(
       State state, Trial trial, RegisteredInstance.Decoder registry, LongUnaryOperator ageMillis) {
@@ -66,7 +66,8 @@ private final Set<String> unjudged = new HashSet<>();
     this.roster = trial.roster();
     this.processes = Processes.of(state, namespace, registry);
     this.ageMillis = ageMillis;
-    this.others = new OtherChanges(state, trial); this.readers = new TrialReaders(state, trial);
+    this.others = new OtherChanges(state, trial);
+    this.readers = new TrialReaders(state, trial);
     this.deliveries = new TrialDeliveries(state, trial);
     this.rejections = Evidence.rejections(state, namespace, trial.revisions());
   }
@@ -75,36 +76,57 @@ private final Set<String> unjudged = new HashSet<>();
     List<Member> members = new ArrayList<>();
     for (ClientProcess process : processes.all()) {
       SortedSet<String> items = readers.changedItems(process, deliveries.items(process.client()));
-      if (items.isEmpty()) { continue; }
-if (isJudged(process)) { members.add(member(process, items)); } else { unjudged.add(process.client()); }
-}
+      if (items.isEmpty()) {
+        continue;
+      }
+      if (isJudged(process)) {
+        members.add(member(process, items));
+      } else {
+        unjudged.add(process.client());
+      }
+    }
     addUnrecorded(members);
     addUnidentified(members);
     Map<String, Member> byClient = new HashMap<>();
-members.forEach(member -> byClient.put(member.client(), member));
-rejections.removeIf(each -> !isConclusive(each, byClient.get(each.client())));
-return new Evidence(members, rejections, readers.applications());
+    members.forEach(member -> byClient.put(member.client(), member));
+    rejections.removeIf(each -> !isConclusive(each, byClient.get(each.client())));
+    return new Evidence(members, rejections, readers.applications());
   }
 
-/** A reader is judged only if its application has no better process, and causes no rollback. */
-private boolean isJudged(ClientProcess process) {
-if (!process.identity().isReader() || !process.instances().isEmpty()) { return true; }
-String application = Objects.requireNonNullElseGet(process.application(), () -> application(process.client(), deliveries.items(process.client())));
-return !trial.isBake() && processes.ofApplication(application).stream().noneMatch(each -> each.identity().isRegistrar());
-}
+  /** A reader is judged only if its application has no better process, and causes no rollback. */
+  private boolean isJudged(ClientProcess process) {
+    if (!process.identity().isReader() || !process.instances().isEmpty()) {
+      return true;
+    }
+    String application =
+        Objects.requireNonNullElseGet(
+            process.application(),
+            () -> application(process.client(), deliveries.items(process.client())));
+    return !trial.isBake()
+        && processes.ofApplication(application).stream()
+            .noneMatch(each -> each.identity().isRegistrar());
+  }
 
-/** Returns whether a rejection needs no retest, because the process was well until the change. */
-private boolean isConclusive(Failure rejection, @Nullable Member member) {
-if (member == null) { return !trial.isBake() && !unjudged.contains(rejection.client()); }
-else if (!trial.plan().hasSteps()) {
-return true; // An operator runs this rollout by hand, and no step could repeat a start.
-}
-List<ClientProcess> records = processes.ofClient(member.client());
-// A deletion has no revision of its own, so its rejection is reported on an earlier item.
-boolean wasRejecting = !trial.deletions().containsAll(member.items()) && records.stream().anyMatch(others::rejectsEarlier);
-boolean wasRunning = !records.isEmpty() && member.startMillis() == null && member.condition() != Condition.ALREADY_CRITICAL;
-return !wasRejecting && !rejection.detail().startsWith(FAILED_START) && (wasRunning || !trial.isBake());
-}
+  /** Returns whether a rejection needs no retest, because the process was well until the change. */
+  private boolean isConclusive(Failure rejection, @Nullable Member member) {
+    if (member == null) {
+      return !trial.isBake() && !unjudged.contains(rejection.client());
+    } else if (!trial.plan().hasSteps()) {
+      return true; // An operator runs this rollout by hand, and no step could repeat a start.
+    }
+    List<ClientProcess> records = processes.ofClient(member.client());
+    // A deletion has no revision of its own, so its rejection is reported on an earlier item.
+    boolean wasRejecting =
+        !trial.deletions().containsAll(member.items())
+            && records.stream().anyMatch(others::rejectsEarlier);
+    boolean wasRunning =
+        !records.isEmpty()
+            && member.startMillis() == null
+            && member.condition() != Condition.ALREADY_CRITICAL;
+    return !wasRejecting
+        && !rejection.detail().startsWith(FAILED_START)
+        && (wasRunning || !trial.isBake());
+  }
 
   private Member member(ClientProcess process, SortedSet<String> items) {
     Identity identity = process.identity();
@@ -132,18 +154,20 @@ return !wasRejecting && !rejection.detail().startsWith(FAILED_START) && (wasRunn
       use = useOfDeletions(process, items, spec != null);
     }
     // The roster has the last word on a client that it has dropped, unless that cannot return.
-    boolean mayBeTargeted = !roster.has(Phase.WITHDRAWN) && (!trial.plan().isCounted() || !trial.plan().audience().addresses().isEmpty());
-boolean isCanary = isTargeted || (use != Use.NONE && !trial.isBake() && (readsOnce || mayBeTargeted));
-Retest retest = trial.retest(cohort);
-boolean startedLater = process.createdRevision() > trial.revision() && (retest == null || !retest.clients().contains(client));
+    boolean mayBeTargeted =
+        !roster.has(Phase.WITHDRAWN)
+            && (!trial.plan().isCounted() || !trial.plan().audience().addresses().isEmpty());
+    boolean isCanary =
+        isTargeted || (use != Use.NONE && !trial.isBake() && (readsOnce || mayBeTargeted));
+    Retest retest = trial.retest(cohort);
+    boolean startedLater =
+        process.createdRevision() > trial.revision()
+            && (retest == null || !retest.clients().contains(client));
 
     Roster.Entry entry = roster.canaries().get(client);
     Long startMillis =
         entry != null && entry.startedIn() != null ? Long.valueOf(entry.sinceMillis()) : null;
-    if (entry == null
-        && isTargeted
-        && use != Use.NONE
-        && (readsOnce || startedLater)) {
+    if (entry == null && isTargeted && use != Use.NONE && (readsOnce || startedLater)) {
       startMillis = trial.sinceMillis();
     }
     List<RegisteredInstance> instances =
@@ -157,7 +181,8 @@ boolean startedLater = process.createdRevision() > trial.revision() && (retest =
         isCanary,
         trial.plan().audience().admits(identity.labels()),
         readsOnce,
-        deliveries.awaitsRestart(client), (retest == null || !retest.awaitsResult()) && others.hasNewer(process),
+        deliveries.awaitsRestart(client),
+        (retest == null || !retest.awaitsResult()) && others.hasNewer(process),
         startMillis,
         result,
         use,
@@ -202,7 +227,8 @@ boolean startedLater = process.createdRevision() > trial.revision() && (retest =
    */
   private void addUnrecorded(List<Member> members) {
     boolean hasRecords = state.settings().has(Feature.PROCESSES);
-    Set<String> recorded = new HashSet<>(unjudged); members.forEach(member -> recorded.add(member.client()));
+    Set<String> recorded = new HashSet<>(unjudged);
+    members.forEach(member -> recorded.add(member.client()));
     roster
         .canaries()
         .forEach(
@@ -237,7 +263,9 @@ boolean startedLater = process.createdRevision() > trial.revision() && (retest =
         client,
         cohort,
         items,
-        trial.isBake() ? startMillis == null : result != null || startMillis != null, false, false,
+        trial.isBake() ? startMillis == null : result != null || startMillis != null,
+        false,
+        false,
         false,
         false,
         startMillis,
@@ -276,7 +304,9 @@ boolean startedLater = process.createdRevision() > trial.revision() && (retest =
               && processes.ofApplication(application).isEmpty()
               && (readers.names().contains(application) || readers.names().isEmpty());
       for (RegisteredInstance instance : processes.unjoined(application)) {
-        boolean isTargeted = trial.plan().audience().includesAddress(instance.address()) && !roster.has(Phase.WITHDRAWN);
+        boolean isTargeted =
+            trial.plan().audience().includesAddress(instance.address())
+                && !roster.has(Phase.WITHDRAWN);
         if ((isUnknown || isTargeted) && joined.add(instance)) {
           members.add(
               new Member(
@@ -285,7 +315,8 @@ boolean startedLater = process.createdRevision() > trial.revision() && (retest =
                   readers.itemsOf(application),
                   isTargeted,
                   isUnknown,
-                  true, false,
+                  true,
+                  false,
                   false,
                   null,
                   null,
@@ -336,9 +367,10 @@ boolean startedLater = process.createdRevision() > trial.revision() && (retest =
   }
 
   /** A failure that began before the current phase of a retest is not counted again. */
-private Condition condition(String client, Cohort cohort, List<RegisteredInstance> instances) {
-Retest retest = trial.retest(cohort);
-long phaseMillis = retest == null ? Long.MAX_VALUE : ageMillis.applyAsLong(retest.sinceMillis());
+  private Condition condition(String client, Cohort cohort, List<RegisteredInstance> instances) {
+    Retest retest = trial.retest(cohort);
+    long phaseMillis =
+        retest == null ? Long.MAX_VALUE : ageMillis.applyAsLong(retest.sinceMillis());
     return instances.stream()
         .map(instance -> condition(instance, Math.min(phaseMillis, triedMillis(client))))
         .max(Comparator.naturalOrder())

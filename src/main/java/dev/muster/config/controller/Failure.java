@@ -3,6 +3,7 @@ package dev.muster.config.controller;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.rollout.Retest.Cause;
 import java.util.Set;
+
 /**
  * A process that speaks against a change.
  *
@@ -11,6 +12,10 @@ import java.util.Set;
  * @param detail a rejection's reason, or empty
  * @param onsetMillis how long it had been well with the change
  */
-record Failure(Cause cause, String client, String name, Set<String> items, String detail, long onsetMillis) {
-static Failure rejection(DeliveryRecord report, String item) { return new Failure(Cause.REJECTED, report.client(), report.client(), Set.of(item), report.failure(), 0); }
+record Failure(
+    Cause cause, String client, String name, Set<String> items, String detail, long onsetMillis) {
+  static Failure rejection(DeliveryRecord report, String item) {
+    return new Failure(
+        Cause.REJECTED, report.client(), report.client(), Set.of(item), report.failure(), 0);
+  }
 }

@@ -27,7 +27,8 @@ record Member(
     boolean isCanary,
     boolean isEligible,
     boolean readsOnce,
-    boolean awaitsRestart, boolean hasNewerChange,
+    boolean awaitsRestart,
+    boolean hasNewerChange,
     @Nullable Long startMillis,
     @Nullable Result result,
     Use use,
@@ -58,8 +59,8 @@ record Member(
     HEALTHY,
     /** It was critical before it got the change, which may be the cure. */
     ALREADY_CRITICAL,
-/** The instances may be those of other processes. */
-AMBIGUOUS,
+    /** The instances may be those of other processes. */
+    AMBIGUOUS,
     /** It is being shut down in an orderly way. */
     DRAINED,
     /** It has been critical for so short a time that it may recover. */
@@ -71,9 +72,11 @@ AMBIGUOUS,
     return condition != Condition.UNREGISTERED;
   }
 
-  boolean isCritical() { return condition == Condition.ALREADY_CRITICAL || condition.compareTo(Condition.SETTLING) >= 0; }
+  boolean isCritical() {
+    return condition == Condition.ALREADY_CRITICAL || condition.compareTo(Condition.SETTLING) >= 0;
+  }
 
-/** Returns whether an instance has stopped sending heartbeats without deregistering. */
+  /** Returns whether an instance has stopped sending heartbeats without deregistering. */
   boolean isLeaseExpired() {
     return instances.stream().anyMatch(each -> each.isLeaseExpired() && !each.isDrained());
   }

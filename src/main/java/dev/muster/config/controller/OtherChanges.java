@@ -1,60 +1,86 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.RegisteredInstance;
-import java.util.stream.Stream;
+import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.history.Releases;
-import java.util.Optional;
-import java.util.List;
+import dev.muster.config.history.Releases.Release;
 import dev.muster.config.rollout.ChangeRollout;
-import java.util.Map;
 import dev.muster.store.core.State;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import dev.muster.config.history.Releases.Release;
-import dev.muster.config.delivery.Deliveries;
-import dev.muster.config.application.process.ClientProcess;
-/** Finds the changes besides a trial's own that may explain a process's failure. Not thread-safe. */
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the changes besides a trial's own that may explain a process's failure. Not thread-safe.
+ */
 final class OtherChanges {
-private final State state;
-private final Trial trial;
-private final Map<String, Optional<Release>> laterReleases = new HashMap<>();
-private final Map<String, List<DeliveryRecord>> earlierRejections = new HashMap<>();
+  private final State state;
+  private final Trial trial;
+  private final Map<String, Optional<Release>> laterReleases = new HashMap<>();
+  private final Map<String, List<DeliveryRecord>> earlierRejections = new HashMap<>();
 
-/** When each client got a later canary. */
-private final Map<String, Long> laterCanaries = new HashMap<>();
+  /** When each client got a later canary. */
+  private final Map<String, Long> laterCanaries = new HashMap<>();
 
-OtherChanges(State state, Trial trial) {
-this.state = state;
-this.trial = trial;
-for (ChangeRollout rollout : ChangeRollout.list(state, trial.namespace())) {
-if (trial.isBake() && rollout.first().revision() > trial.revision()) {
-rollout.items().stream().flatMap(part -> Deliveries.of(state, trial.namespace(), part.item(), part.revision()).stream())
-.forEach(record -> laterCanaries.merge(record.client(), record.millis(), Math::min));
-}
-}
-}
+  OtherChanges(State state, Trial trial) {
+    this.state = state;
+    this.trial = trial;
+    for (ChangeRollout rollout : ChangeRollout.list(state, trial.namespace())) {
+      if (trial.isBake() && rollout.first().revision() > trial.revision()) {
+        rollout.items().stream()
+            .flatMap(
+                part ->
+                    Deliveries.of(state, trial.namespace(), part.item(), part.revision()).stream())
+            .forEach(record -> laterCanaries.merge(record.client(), record.millis(), Math::min));
+      }
+    }
+  }
 
-/** Returns whether a process got a later change than a published one, before any failure began. */
-boolean hasNewer(ClientProcess process) {
-long failedMillis = process.instances().stream().map(RegisteredInstance::criticalSinceMillis).filter(Objects::nonNull).reduce(Long.MAX_VALUE, Math::min);
-Stream<Long> released = process.items().flatMap(item -> laterReleases.computeIfAbsent(item, this::firstLater).stream()).map(Release::millis);
-return trial.isBake() && Stream.concat(released, Stream.ofNullable(laterCanaries.get(process.client()))).anyMatch(millis -> millis <= failedMillis);
-}
+  /**
+   * Returns whether a process got a later change than a published one, before any failure began.
+   */
+  boolean hasNewer(ClientProcess process) {
+    long failedMillis =
+        process.instances().stream()
+            .map(RegisteredInstance::criticalSinceMillis)
+            .filter(Objects::nonNull)
+            .reduce(Long.MAX_VALUE, Math::min);
+    Stream<Long> released =
+        process
+            .items()
+            .flatMap(item -> laterReleases.computeIfAbsent(item, this::firstLater).stream())
+            .map(Release::millis);
+    return trial.isBake()
+        && Stream.concat(released, Stream.ofNullable(laterCanaries.get(process.client())))
+            .anyMatch(millis -> millis <= failedMillis);
+  }
 
-private Optional<Release> firstLater(String item) {
-return Releases.newestFirst(state, trial.namespace(), item).takeWhile(release -> release.revision() > trial.revision()).reduce((newer, older) -> older);
-}
+  private Optional<Release> firstLater(String item) {
+    return Releases.newestFirst(state, trial.namespace(), item)
+        .takeWhile(release -> release.revision() > trial.revision())
+        .reduce((newer, older) -> older);
+  }
 
-/** Returns whether a process rejects content that was published before the trial. */
-boolean rejectsEarlier(ClientProcess process) {
-// A canary that is meant to correct a rejected item is judged by that item.
-return process.items().filter(item -> trial.isBake() || !trial.revisions().containsKey(item))
-.flatMap(item -> earlierRejections.computeIfAbsent(item, this::rejectionsBefore).stream()).anyMatch(report -> report.client().equals(process.client()));
-}
+  /** Returns whether a process rejects content that was published before the trial. */
+  boolean rejectsEarlier(ClientProcess process) {
+    // A canary that is meant to correct a rejected item is judged by that item.
+    return process
+        .items()
+        .filter(item -> trial.isBake() || !trial.revisions().containsKey(item))
+        .flatMap(item -> earlierRejections.computeIfAbsent(item, this::rejectionsBefore).stream())
+        .anyMatch(report -> report.client().equals(process.client()));
+  }
 
-private List<DeliveryRecord> rejectionsBefore(String item) {
-return Releases.newestFirst(state, trial.namespace(), item).filter(release -> release.revision() < trial.revision()).findFirst()
-.map(release -> Deliveries.failures(state, trial.namespace(), item, release.revision())).orElse(List.of());
-}
+  private List<DeliveryRecord> rejectionsBefore(String item) {
+    return Releases.newestFirst(state, trial.namespace(), item)
+        .filter(release -> release.revision() < trial.revision())
+        .findFirst()
+        .map(release -> Deliveries.failures(state, trial.namespace(), item, release.revision()))
+        .orElse(List.of());
+  }
 }

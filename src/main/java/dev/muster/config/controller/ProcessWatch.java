@@ -1,292 +1,378 @@
 package dev.muster.config.controller;
 
-import java.util.EnumSet;
-import java.util.Set;
-import dev.muster.config.controller.Member.Use;
-import org.jspecify.annotations.Nullable;
-import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.config.rollout.Retest;
-import dev.muster.config.controller.Findings.Observed;
-import java.util.List;
-import java.util.Map;
-import java.util.HashSet;
-import dev.muster.config.rollout.Cohort;
-import java.util.HashMap;
+import dev.muster.config.controller.Findings.Background;
 import dev.muster.config.controller.Findings.CohortFindings;
-import dev.muster.config.rollout.Retest.Phase;
-import java.util.ArrayList;
+import dev.muster.config.controller.Findings.Observed;
 import dev.muster.config.controller.Findings.Standing;
 import dev.muster.config.controller.Member.Condition;
+import dev.muster.config.controller.Member.Use;
+import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
-import dev.muster.config.controller.Findings.Background;
+import dev.muster.config.rollout.Retest.Phase;
+import dev.muster.config.rollout.RolloutPlan;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the processes of one cohort from round to round, for what no single state shows: how long
  * each has been well, and how it has started and ended. {@link Verdict} draws the conclusions.
  */
 final class ProcessWatch {
-/** How long a selected process may take to fetch and confirm the change. */
-static final long CONFIRM_MILLIS = 30_000;
+  /** How long a selected process may take to fetch and confirm the change. */
+  static final long CONFIRM_MILLIS = 30_000;
 
-private static final long START_MILLIS_MIN = 60_000;
-private static final long START_MILLIS_MAX = 300_000;
+  private static final long START_MILLIS_MIN = 60_000;
+  private static final long START_MILLIS_MAX = 300_000;
 
-/** A record can still say "ended" for a moment after a restart under the same name. */
-private static final long RECORD_DELAY_MILLIS = 10_000;
+  /** A record can still say "ended" for a moment after a restart under the same name. */
+  private static final long RECORD_DELAY_MILLIS = 10_000;
 
-private final Cohort cohort;
-private final Map<String, Life> lives = new HashMap<>();
+  private final Cohort cohort;
+  private final Map<String, Life> lives = new HashMap<>();
 
-/** The failed starts and the ends of processes with the change, until another has done better. */
-private final List<Failure> losses = new ArrayList<>();
+  /** The failed starts and the ends of processes with the change, until another has done better. */
+  private final List<Failure> losses = new ArrayList<>();
 
-private final Set<Cause> unrelated = EnumSet.noneOf(Cause.class);
-private Set<String> items = Set.of();
-private @Nullable Retest retest;
-private boolean registers;
-private boolean needsStart;
-private boolean isExcused;
-private boolean hasStartedWith;
-private boolean hasStartedWithout;
-private int wellBefore;
-private int departures;
-private long phaseMillis;
-private long idleMillis;
-private long emptyMillis;
+  private final Set<Cause> unrelated = EnumSet.noneOf(Cause.class);
+  private Set<String> items = Set.of();
+  private @Nullable Retest retest;
+  private boolean registers;
+  private boolean needsStart;
+  private boolean isExcused;
+  private boolean hasStartedWith;
+  private boolean hasStartedWithout;
+  private int wellBefore;
+  private int departures;
+  private long phaseMillis;
+  private long idleMillis;
+  private long emptyMillis;
 
-/** Whether a process of the cohort is expected again although none runs, as in a restart. */
-private boolean returns;
+  /** The time since a process without the change has failed to start. */
+  private long unrelatedStartMillis;
 
-/** One life of a process. */
-private static final class Life {
-Member last;
-final boolean isNew;
-final boolean startedWithChange;
-Standing standing = Standing.OTHER;
-boolean isUp;
-boolean isGone;
-boolean isUnreachable;
-boolean hadChange;
+  /** Whether a process of the cohort is expected again although none runs, as in a restart. */
+  private boolean returns;
 
-/** Whether its start has been counted as failed, or belongs to an earlier phase. */
-boolean isStartCounted;
+  /** One life of a process. */
+  private static final class Life {
+    Member last;
+    final boolean isNew;
+    final boolean startedWithChange;
+    Standing standing = Standing.OTHER;
+    boolean isUp;
+    boolean isGone;
+    boolean isUnreachable;
+    boolean hadChange;
 
-long waitedMillis;
-long wellMillis;
-long onsetMillis;
-long stepMillis;
+    /** Whether its start has been counted as failed, or belongs to an earlier phase. */
+    boolean isStartCounted;
 
-Life(Member first, boolean isNew) {
-this.last = first;
-this.isNew = isNew;
-this.startedWithChange = first.isCanary() && first.startMillis() != null;
-this.isUp = first.startMillis() == null && (!isNew || first.isCanary());
-}
+    long waitedMillis;
+    long wellMillis;
+    long onsetMillis;
+    long stepMillis;
 
-Failure failure(Cause cause) { return new Failure(cause, last.client(), last.name(), last.items(), "", onsetMillis); }
-}
+    Life(Member first, boolean isNew) {
+      this.last = first;
+      this.isNew = isNew;
+      this.startedWithChange = first.isCanary() && first.startMillis() != null;
+      this.isUp = first.startMillis() == null && (!isNew || first.isCanary());
+    }
 
-/**
- * Starts to watch a cohort.
- *
- * @param registers whether its processes are known to register
- * @param isExcused whether it has appeared after the step's time was over
- */
-ProcessWatch(Cohort cohort, boolean registers, boolean isExcused) { this.cohort = cohort; this.registers = registers; this.isExcused = isExcused; }
+    Failure failure(Cause cause) {
+      return new Failure(cause, last.client(), last.name(), last.items(), "", onsetMillis);
+    }
+  }
 
-void startStep() {
-isExcused = false;
-idleMillis = 0;
-lives.values().forEach(life -> life.stepMillis = 0);
-}
+  /**
+   * Starts to watch a cohort.
+   *
+   * @param registers whether its processes are known to register
+   * @param isExcused whether it has appeared after the step's time was over
+   */
+  ProcessWatch(Cohort cohort, boolean registers, boolean isExcused) {
+    this.cohort = cohort;
+    this.registers = registers;
+    this.isExcused = isExcused;
+  }
 
-/** Each phase of a retest is judged by what happens within it. */
-private void startPhase(Retest next) {
-retest = next;
-losses.clear();
-phaseMillis = 0;
-departures = 0;
-lives.values().forEach(life -> life.isStartCounted = true);
-if (next.awaitsResult()) {
-startStep();
-lives.values().forEach(life -> life.wellMillis = 0);
-}
-if (next.phase() == Phase.WITHDRAWN) { hasStartedWith = false; hasStartedWithout = false; }
-}
+  void startStep() {
+    isExcused = false;
+    idleMillis = 0;
+    lives.values().forEach(life -> life.stepMillis = 0);
+  }
 
-/**
- * Takes the members of one round, and returns null if the cohort does not run.
- *
- * @param isFirst whether this is the trial's first round, in which no process is new
- * @param isDue whether the step's time is over
- */
-@Nullable CohortFindings observe(Trial trial, List<Member> members, long elapsedMillis, boolean isFirst, boolean isDue) {
-Retest current = trial.retest(cohort);
-if (current != null && !current.equals(retest)) { startPhase(current); }
-phaseMillis += elapsedMillis;
-registers |= members.stream().anyMatch(Member::isRegistered);
-List<Life> running = new ArrayList<>();
-List<Life> ended = new ArrayList<>();
-Set<String> missing = new HashSet<>(lives.keySet());
-for (Member member : members) {
-missing.remove(member.client());
-items = member.items();
-Life life = life(member, isFirst);
-if (life.isGone) { continue; }
-if (life.isUp && (member.isEnded() || (life.last.isRegistered() && !member.isRegistered()))) {
-ended.add(life);
-continue;
-}
-advance(life, member, trial.plan(), elapsedMillis);
-if (life.isUp || member.isRegistered() || life.standing == Standing.STARTING) { running.add(life); }
-}
-// A process that reports its profiles late only moves to another cohort.
-missing.stream().map(lives::remove).filter(life -> !life.isGone && life.isUp && life.last.isRegistered()).forEach(ended::add);
-ended.forEach(life -> end(life, trial));
-if (!trial.isBake() && ended.stream().anyMatch(life -> !life.hadChange)) {
-losses.removeIf(loss -> loss.cause() == Cause.EXITED); // A deployment ends others too.
-}
-return summarize(trial.plan(), running, elapsedMillis, isDue);
-}
+  /** Each phase of a retest is judged by what happens within it. */
+  private void startPhase(Retest next) {
+    retest = next;
+    losses.clear();
+    phaseMillis = 0;
+    departures = 0;
+    lives.values().forEach(life -> life.isStartCounted = true);
+    if (next.awaitsResult()) {
+      startStep();
+      lives.values().forEach(life -> life.wellMillis = 0);
+    }
+    if (next.phase() == Phase.WITHDRAWN) {
+      hasStartedWith = false;
+      hasStartedWithout = false;
+    }
+  }
 
-/** The step's duration says how long a start may take. A plan that names the service is exact. */
-private long startMillisMax(RolloutPlan plan) {
-long floor = cohort.application().equals(plan.service()) ? 0 : START_MILLIS_MIN;
-return plan.stepMillis() == 0 ? START_MILLIS_MAX : Math.max(floor, Math.min(plan.stepMillis(), START_MILLIS_MAX));
-}
+  /**
+   * Takes the members of one round, and returns null if the cohort does not run.
+   *
+   * @param isFirst whether this is the trial's first round, in which no process is new
+   * @param isDue whether the step's time is over
+   */
+  @Nullable CohortFindings observe(
+      Trial trial, List<Member> members, long elapsedMillis, boolean isFirst, boolean isDue) {
+    Retest current = trial.retest(cohort);
+    if (current != null && !current.equals(retest)) {
+      startPhase(current);
+    }
+    phaseMillis += elapsedMillis;
+    unrelatedStartMillis += elapsedMillis;
+    if (unrelatedStartMillis > START_MILLIS_MAX) {
+      unrelated.remove(Cause.NOT_STARTED);
+    }
+    registers |= members.stream().anyMatch(Member::isRegistered);
+    List<Life> running = new ArrayList<>();
+    List<Life> ended = new ArrayList<>();
+    Set<String> missing = new HashSet<>(lives.keySet());
+    for (Member member : members) {
+      missing.remove(member.client());
+      items = member.items();
+      Life life = life(member, isFirst);
+      if (life.isGone) {
+        continue;
+      }
+      if (life.isUp && (member.isEnded() || (life.last.isRegistered() && !member.isRegistered()))) {
+        ended.add(life);
+        continue;
+      }
+      advance(life, member, trial.plan(), elapsedMillis);
+      if (life.isUp || member.isRegistered() || life.standing == Standing.STARTING) {
+        running.add(life);
+      }
+    }
+    // A process that reports its profiles late only moves to another cohort.
+    missing.stream()
+        .map(lives::remove)
+        .filter(life -> !life.isGone && life.isUp && life.last.isRegistered())
+        .forEach(ended::add);
+    ended.forEach(life -> end(life, trial));
+    if (!trial.isBake() && ended.stream().anyMatch(life -> !life.hadChange)) {
+      losses.removeIf(loss -> loss.cause() == Cause.EXITED); // A deployment ends others too.
+    }
+    return summarize(trial.plan(), running, elapsedMillis, isDue);
+  }
 
-/** Returns a member's life, which is a new one if it has started again under the same name. */
-private Life life(Member member, boolean isFirst) {
-Life known = lives.get(member.client());
-if (known != null && !hasRestarted(known, member)) {
-if (known.isGone && member.isEnded()) { known.last = member; }
-return known;
-}
-Life life = new Life(member, !isFirst);
-Long start = member.startMillis();
-life.isGone = member.isEnded() && (start == null || member.use().isInUse());
-life.isStartCounted = isFirst && retest != null && start != null && start < retest.sinceMillis();
-lives.put(member.client(), life);
-return life;
-}
+  /** The step's duration says how long a start may take. A plan that names the service is exact. */
+  private long startMillisMax(RolloutPlan plan) {
+    long floor = cohort.application().equals(plan.service()) ? 0 : START_MILLIS_MIN;
+    return plan.stepMillis() == 0
+        ? START_MILLIS_MAX
+        : Math.max(floor, Math.min(plan.stepMillis(), START_MILLIS_MAX));
+  }
 
-private static boolean hasRestarted(Life known, Member member) {
-Member last = known.last;
-boolean tookSeat = member.startMillis() != null && !member.startMillis().equals(last.startMillis());
-boolean hasReadAgain = member.readsOnce() && last.use().isInUse() && member.use() == Use.NONE;
-boolean isBack = known.isGone && (last.isEnded() || (last.isRegistered() && member.isRegistered()));
-return tookSeat || (!member.isEnded() && (hasReadAgain || isBack));
-}
+  /** Returns a member's life, which is a new one if it has started again under the same name. */
+  private Life life(Member member, boolean isFirst) {
+    Life known = lives.get(member.client());
+    if (known != null && !hasRestarted(known, member)) {
+      if (known.isGone && member.isEnded()) {
+        known.last = member;
+      }
+      return known;
+    }
+    Life life = new Life(member, !isFirst);
+    Long start = member.startMillis();
+    life.isGone = member.isEnded() && (start == null || member.use().isInUse());
+    life.isStartCounted =
+        isFirst && retest != null && start != null && start < retest.sinceMillis();
+    lives.put(member.client(), life);
+    return life;
+  }
 
-private void end(Life life, Trial trial) {
-Member last = life.last;
-life.isGone = true;
-returns = needsStart || last.isRegistered();
-if (!life.hadChange) {
-departures++;
-if (life.isNew && !registers) {
-unrelated.add(Cause.EXITED); // It has come and gone like a job.
-}
-} else if (last.isCanary() && !last.hasNewerChange() && life.standing != Standing.UNWELL) {
-if (life.standing == Standing.FAILED || (life.standing == Standing.SETTLING && last.isLeaseExpired())) {
-losses.add(life.failure(Cause.DIED));
-} else if (life.isNew || !trial.isBake()) { // A deployment ends all older processes.
-losses.add(life.failure(Cause.EXITED));
-}
-}
-}
+  private static boolean hasRestarted(Life known, Member member) {
+    Member last = known.last;
+    boolean tookSeat =
+        member.startMillis() != null && !member.startMillis().equals(last.startMillis());
+    boolean hasReadAgain = member.readsOnce() && last.use().isInUse() && member.use() == Use.NONE;
+    boolean isBack =
+        known.isGone && (last.isEnded() || (last.isRegistered() && member.isRegistered()));
+    return tookSeat || (!member.isEnded() && (hasReadAgain || isBack));
+  }
 
-private void advance(Life life, Member member, RolloutPlan plan, long elapsedMillis) {
-Standing before = life.standing;
-boolean isSameContent = member.isCanary() == life.last.isCanary();
-life.last = member;
-life.hadChange |= member.use() != Use.NONE;
-if (!life.isUp && hasComeUp(life)) {
-life.isUp = true;
-life.waitedMillis = 0;
-unrelated.remove(Cause.NOT_STARTED);
-hasStartedWithout |= !life.startedWithChange || !member.isCanary();
-if (life.startedWithChange && member.isCanary() && (life.isNew || !life.isStartCounted)) {
-hasStartedWith = true;
-losses.removeIf(loss -> loss.cause() == Cause.NOT_STARTED);
-}
-}
-life.standing = life.isUp ? standing(life, elapsedMillis) : starting(life, plan, elapsedMillis);
-boolean staysWell = isSameContent && before == life.standing && observed(life).isWell();
-life.wellMillis = staysWell ? life.wellMillis + elapsedMillis : 0;
-if (staysWell) { life.onsetMillis = Math.min(life.wellMillis, Math.max(plan.stepMillis(), 2 * START_MILLIS_MIN)); }
-}
+  private void end(Life life, Trial trial) {
+    Member last = life.last;
+    life.isGone = true;
+    returns = needsStart || last.isRegistered();
+    if (!life.hadChange) {
+      departures++;
+      if (life.isNew && !registers) {
+        unrelated.add(Cause.EXITED); // It has come and gone like a job.
+      }
+    } else if (last.isCanary() && !last.hasNewerChange() && life.standing != Standing.UNWELL) {
+      if (life.standing == Standing.FAILED
+          || (life.standing == Standing.SETTLING && last.isLeaseExpired())) {
+        losses.add(life.failure(Cause.DIED));
+      } else if (life.isNew || !trial.isBake()) { // A deployment ends all older processes.
+        losses.add(life.failure(Cause.EXITED));
+      }
+    }
+  }
 
-/** A report shows that a process has started. Otherwise only a registration can, if one is due. */
-private boolean hasComeUp(Life life) {
-Member member = life.last;
-Use use = member.use();
-boolean needsReport = life.startedWithChange && (member.isCanary() || !member.isRegistered());
-boolean isConfirmed = !needsReport || use.isInUse() || use == Use.NEEDS_RESTART;
-return member.isRegistered() ? isConfirmed && !member.isCritical() : use == Use.APPLIED || (isConfirmed && !registers);
-}
+  private void advance(Life life, Member member, RolloutPlan plan, long elapsedMillis) {
+    Standing before = life.standing;
+    boolean isSameContent = member.isCanary() == life.last.isCanary();
+    life.last = member;
+    life.hadChange |= member.use() != Use.NONE;
+    if (!life.isUp && hasComeUp(life)) {
+      life.isUp = true;
+      life.waitedMillis = 0;
+      unrelated.remove(Cause.NOT_STARTED);
+      hasStartedWithout |= !life.startedWithChange || !member.isCanary();
+      if (life.startedWithChange && member.isCanary() && (life.isNew || !life.isStartCounted)) {
+        hasStartedWith = true;
+        losses.removeIf(loss -> loss.cause() == Cause.NOT_STARTED);
+      }
+    }
+    life.standing = life.isUp ? standing(life, elapsedMillis) : starting(life, plan, elapsedMillis);
+    boolean staysWell = isSameContent && before == life.standing && observed(life).isWell();
+    life.wellMillis = staysWell ? life.wellMillis + elapsedMillis : 0;
+    if (staysWell) {
+      life.onsetMillis =
+          Math.min(life.wellMillis, Math.max(plan.stepMillis(), 2 * START_MILLIS_MIN));
+    }
+  }
 
-private Standing starting(Life life, RolloutPlan plan, long elapsedMillis) {
-Member member = life.last;
-life.waitedMillis += life.standing == Standing.STARTING ? elapsedMillis : 0;
-boolean hasFailed = member.use() == Use.REJECTED || life.waitedMillis >= startMillisMax(plan)
- || (member.isEnded() && !member.readsOnce() && life.waitedMillis >= RECORD_DELAY_MILLIS);
-if (hasFailed && !life.isStartCounted) {
-life.isStartCounted = true;
-if (!life.startedWithChange) { unrelated.add(Cause.NOT_STARTED); }
-else if (!member.hasNewerChange()) { losses.add(life.failure(Cause.NOT_STARTED)); }
-}
-return life.isStartCounted ? Standing.UNWELL : Standing.STARTING;
-}
+  /**
+   * A report shows that a process has started. Otherwise only a registration can, if one is due.
+   */
+  private boolean hasComeUp(Life life) {
+    Member member = life.last;
+    Use use = member.use();
+    boolean needsReport = life.startedWithChange && (member.isCanary() || !member.isRegistered());
+    boolean isConfirmed = !needsReport || use.isInUse() || use == Use.NEEDS_RESTART;
+    return member.isRegistered()
+        ? isConfirmed && !member.isCritical() && !member.isLeaseExpired()
+        : use == Use.APPLIED || (isConfirmed && !registers);
+  }
 
-private static Standing standing(Life life, long elapsedMillis) {
-Member member = life.last;
-Condition condition = member.condition();
-boolean mayFail = member.isCanary() && member.use() != Use.NONE && !member.hasNewerChange();
-if (condition == Condition.DRAINED) { return Standing.LEAVING; }
-else if (mayFail && condition.compareTo(Condition.SETTLING) >= 0) { return condition == Condition.SETTLING ? Standing.SETTLING : Standing.FAILED; }
-else if (condition.compareTo(Condition.HEALTHY) > 0 || (member.isCanary() && member.use() == Use.REJECTED)) { return Standing.UNWELL; }
-else if (!member.isCanary()) { life.waitedMillis = 0; return Standing.OTHER; }
-else if (member.use().isInUse()) { return Standing.TRYING; }
-else if (member.use() == Use.NEEDS_RESTART || member.readsOnce()) { return Standing.NEEDS_RESTART; }
-life.waitedMillis += elapsedMillis;
-life.isUnreachable |= member.use() == Use.NONE && life.waitedMillis >= CONFIRM_MILLIS;
-return life.waitedMillis < CONFIRM_MILLIS ? Standing.AWAITED : Standing.SILENT;
-}
+  private Standing starting(Life life, RolloutPlan plan, long elapsedMillis) {
+    Member member = life.last;
+    life.waitedMillis += life.standing == Standing.STARTING ? elapsedMillis : 0;
+    boolean hasFailed =
+        member.use() == Use.REJECTED
+            || life.waitedMillis >= startMillisMax(plan)
+            || (member.isEnded()
+                && !member.readsOnce()
+                && life.waitedMillis >= RECORD_DELAY_MILLIS);
+    if (hasFailed && !life.isStartCounted) {
+      life.isStartCounted = true;
+      if (!life.startedWithChange) {
+        unrelated.add(Cause.NOT_STARTED);
+        unrelatedStartMillis = 0;
+      } else if (!member.hasNewerChange()) {
+        losses.add(life.failure(Cause.NOT_STARTED));
+      }
+    }
+    return life.isStartCounted ? Standing.UNWELL : Standing.STARTING;
+  }
 
-private static Observed observed(Life life) { return new Observed(life.last, life.standing, life.wellMillis, life.isNew, life.isUnreachable); }
+  private static Standing standing(Life life, long elapsedMillis) {
+    Member member = life.last;
+    Condition condition = member.condition();
+    boolean mayFail = member.isCanary() && member.use() != Use.NONE && !member.hasNewerChange();
+    if (condition == Condition.DRAINED) {
+      return Standing.LEAVING;
+    } else if (mayFail && condition.compareTo(Condition.SETTLING) >= 0) {
+      return condition == Condition.SETTLING ? Standing.SETTLING : Standing.FAILED;
+    } else if (condition.compareTo(Condition.HEALTHY) > 0
+        || (member.isCanary() && member.use() == Use.REJECTED)) {
+      return Standing.UNWELL;
+    } else if (!member.isCanary()) {
+      life.waitedMillis = 0;
+      return Standing.OTHER;
+    } else if (member.use().isInUse()) {
+      return Standing.TRYING;
+    } else if (member.use() == Use.NEEDS_RESTART || member.readsOnce()) {
+      return Standing.NEEDS_RESTART;
+    }
+    life.waitedMillis += elapsedMillis;
+    life.isUnreachable |= member.use() == Use.NONE && life.waitedMillis >= CONFIRM_MILLIS;
+    return life.waitedMillis < CONFIRM_MILLIS ? Standing.AWAITED : Standing.SILENT;
+  }
 
-private @Nullable CohortFindings summarize(RolloutPlan plan, List<Life> running, long elapsedMillis, boolean isDue) {
-List<Failure> failures = new ArrayList<>();
-boolean isSettling = running.stream().anyMatch(life -> life.standing == Standing.SETTLING);
-long healthyMillis = 0;
-idleMillis += elapsedMillis;
-for (Life life : running) {
-needsStart |= life.standing == Standing.NEEDS_RESTART || life.last.readsOnce();
-idleMillis = life.last.isCanary() && life.standing.isActive() ? 0 : idleMillis;
-if (life.standing == Standing.FAILED) {
-failures.add(life.failure(life.last.isLeaseExpired() ? Cause.DIED : Cause.UNHEALTHY));
-} else if (life.standing == Standing.TRYING) {
-life.stepMillis += isSettling ? 0 : elapsedMillis;
-healthyMillis = Math.max(healthyMillis, life.stepMillis);
-losses.removeIf(loss -> loss.cause() != Cause.NOT_STARTED && life.wellMillis >= loss.onsetMillis() + Verdict.RECOVERY_MILLIS);
-}
-}
-losses.removeIf(loss -> unrelated.contains(loss.cause()) || (loss.cause() == Cause.EXITED && idleMillis >= START_MILLIS_MAX));
-failures.addAll(losses);
-List<Observed> processes = running.stream().map(ProcessWatch::observed).toList();
-int well = (int) processes.stream().filter(Observed::isWell).count();
-boolean isRetesting = retest != null && retest.awaitsResult();
-if (failures.isEmpty() && !isRetesting && well == running.size() && well > 0) {
-// The lowest number leaves out the extra processes of a deployment.
-wellBefore = wellBefore == 0 ? well : Math.min(well, wellBefore);
-}
-emptyMillis = running.isEmpty() ? emptyMillis + elapsedMillis : 0;
-if (running.isEmpty() && failures.isEmpty() && !isRetesting && (!returns || emptyMillis >= startMillisMax(plan))) {
-isExcused |= isDue;
-return null;
-}
-var background = new Background(phaseMillis, wellBefore == 0 ? well + failures.size() : wellBefore, departures, hasStartedWith, hasStartedWithout, Set.copyOf(unrelated));
-return new CohortFindings(cohort, items, processes, failures, background, healthyMillis, idleMillis, needsStart, isExcused || unrelated.contains(Cause.EXITED));
-}
+  private static Observed observed(Life life) {
+    return new Observed(life.last, life.standing, life.wellMillis, life.isNew, life.isUnreachable);
+  }
+
+  private @Nullable CohortFindings summarize(
+      RolloutPlan plan, List<Life> running, long elapsedMillis, boolean isDue) {
+    List<Failure> failures = new ArrayList<>();
+    boolean isSettling = running.stream().anyMatch(life -> life.standing == Standing.SETTLING);
+    long healthyMillis = 0;
+    idleMillis += elapsedMillis;
+    for (Life life : running) {
+      needsStart |= life.standing == Standing.NEEDS_RESTART || life.last.readsOnce();
+      idleMillis = life.last.isCanary() && life.standing.isActive() ? 0 : idleMillis;
+      if (life.standing == Standing.FAILED) {
+        failures.add(life.failure(life.last.isLeaseExpired() ? Cause.DIED : Cause.UNHEALTHY));
+      } else if (life.standing == Standing.TRYING) {
+        life.stepMillis += isSettling ? 0 : elapsedMillis;
+        healthyMillis = Math.max(healthyMillis, life.stepMillis);
+        losses.removeIf(
+            loss ->
+                loss.cause() != Cause.NOT_STARTED
+                    && life.wellMillis >= loss.onsetMillis() + Verdict.RECOVERY_MILLIS);
+      }
+    }
+    losses.removeIf(
+        loss ->
+            unrelated.contains(loss.cause())
+                || (loss.cause() == Cause.EXITED && idleMillis >= START_MILLIS_MAX));
+    failures.addAll(losses);
+    List<Observed> processes = running.stream().map(ProcessWatch::observed).toList();
+    int well = (int) processes.stream().filter(Observed::isWell).count();
+    boolean isRetesting = retest != null && retest.awaitsResult();
+    if (failures.isEmpty() && !isRetesting && well == running.size() && well > 0) {
+      // The lowest number leaves out the extra processes of a deployment.
+      wellBefore = wellBefore == 0 ? well : Math.min(well, wellBefore);
+    }
+    emptyMillis = running.isEmpty() ? emptyMillis + elapsedMillis : 0;
+    if (running.isEmpty()
+        && failures.isEmpty()
+        && !isRetesting
+        && (!returns || emptyMillis >= startMillisMax(plan))) {
+      isExcused |= isDue;
+      return null;
+    }
+    var background =
+        new Background(
+            phaseMillis,
+            wellBefore == 0 ? well + failures.size() : wellBefore,
+            departures,
+            hasStartedWith,
+            hasStartedWithout,
+            Set.copyOf(unrelated));
+    return new CohortFindings(
+        cohort,
+        items,
+        processes,
+        failures,
+        background,
+        healthyMillis,
+        idleMillis,
+        needsStart,
+        isExcused || unrelated.contains(Cause.EXITED));
+  }
 }

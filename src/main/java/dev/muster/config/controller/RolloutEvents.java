@@ -34,10 +34,7 @@ final class RolloutEvents {
 
   static Notification unverified(Trial trial, String reason) {
     return ofBake(
-        EventType.ROLLOUT_UNVERIFIED,
-        "The bake time of %s ended without evidence",
-        trial,
-        reason);
+        EventType.ROLLOUT_UNVERIFIED, "The bake time of %s ended without evidence", trial, reason);
   }
 
   private static Notification ofBake(EventType type, String format, Trial trial, String reason) {

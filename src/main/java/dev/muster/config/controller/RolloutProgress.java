@@ -1,14 +1,11 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.secret.Secrets;
-import dev.muster.config.secret.MasterKeys;
-import dev.muster.config.controller.Findings.CohortFindings;
-import java.util.stream.Collectors;
 import dev.muster.audit.AuditEntry;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.controller.Findings.CohortFindings;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.config.review.ChangeRule;
@@ -17,6 +14,8 @@ import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.rollout.Roster;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
@@ -35,11 +34,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A leader task that watches each rollout's canaries, selects them, and carries out the {@link
- * Decision}. Each step is applied once, and only if the rollout has not changed meanwhile. The same rounds drive the {@link BakeProgress}.
+ * Decision}. Each step is applied once, and only if the rollout has not changed meanwhile. The same
+ * rounds drive the {@link BakeProgress}.
  */
 public final class RolloutProgress implements LeaderTask {
   private final ReplicatedStore store;
@@ -47,7 +48,8 @@ public final class RolloutProgress implements LeaderTask {
   private final RegisteredInstance.Decoder registry;
   private final ClusterClock clock;
   private final MetricSource metrics;
-  private final Executor worker; private final AutomaticRollback rollback;
+  private final Executor worker;
+  private final AutomaticRollback rollback;
   private Term term;
 
   /** Creates a task that works on the calling thread, and has no source of metrics. */
@@ -62,7 +64,8 @@ public final class RolloutProgress implements LeaderTask {
         clock,
         auditLog,
         (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty()),
-        new AutomaticRollback(store, new Secrets(MasterKeys.NONE)), Runnable::run);
+        new AutomaticRollback(store, new Secrets(MasterKeys.NONE)),
+        Runnable::run);
   }
 
   /**
@@ -76,7 +79,9 @@ public final class RolloutProgress implements LeaderTask {
       ClusterClock clock,
       Consumer<AuditEntry> auditLog,
       MetricSource metrics,
-      AutomaticRollback rollback, Executor worker) { this.rollback = rollback;
+      AutomaticRollback rollback,
+      Executor worker) {
+    this.rollback = rollback;
     this.store = store;
     this.updates = new RolloutUpdates(store, registry, auditLog);
     this.registry = registry;
@@ -108,13 +113,15 @@ public final class RolloutProgress implements LeaderTask {
 
   /** What one term has observed. Only one round at a time uses its watches. */
   private final class Term {
-    private final Guard fence; private final BakeProgress bakes;
+    private final Guard fence;
+    private final BakeProgress bakes;
     private final Rounds rounds = new Rounds(store, worker);
     private Map<Path, Watch> watches = Map.of();
     private long scannedRevision = -1;
 
     Term(LeaderTerm leaderTerm) {
-      this.fence = leaderTerm.fence(); this.bakes = new BakeProgress(store, fence, rollback, registry, metrics);
+      this.fence = leaderTerm.fence();
+      this.bakes = new BakeProgress(store, fence, rollback, registry, metrics);
     }
 
     void tick(long termMillis) {
@@ -123,7 +130,9 @@ public final class RolloutProgress implements LeaderTask {
           Math.max(
               state.tree().subtreeRevision(Rollouts.ALL),
               state.tree().subtreeRevision(Deliveries.ALL));
-      boolean hasCanaries = ChangeRollout.listAll(state).stream().anyMatch(each -> !each.first().isHalted()); if (!hasCanaries && rounds.latest().isDone() && bakes.skipsRound(state)) {
+      boolean hasCanaries =
+          ChangeRollout.listAll(state).stream().anyMatch(each -> !each.first().isHalted());
+      if (!hasCanaries && rounds.latest().isDone() && bakes.skipsRound(state)) {
         rounds.skip(termMillis);
       } else if (rounds.tick(termMillis, hasCanaries && revision != scannedRevision, this::round)) {
         scannedRevision = revision;
@@ -146,7 +155,8 @@ public final class RolloutProgress implements LeaderTask {
               () -> writes.add(watch.advance(fence, state, rollout, elapsedMillis)));
         }
       }
-      watches = next; bakes.round(state, elapsedMillis, writes);
+      watches = next;
+      bakes.round(state, elapsedMillis, writes);
       return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
     }
   }
@@ -171,21 +181,24 @@ public final class RolloutProgress implements LeaderTask {
       RolloutPlan plan = rollout.plan();
       long elapsedMillis = startStepIfChanged(rollout, roundMillis);
       Trial trial = Trial.of(state, rollout);
-Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
-Findings findings = canaries.observe(state, trial, evidence, elapsedMillis, clock.millis());
-Decision decision = Decision.of(trial, evidence, findings, obstacle(state, rollout));
+      Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
+      Findings findings = canaries.observe(state, trial, evidence, elapsedMillis, clock.millis());
+      Decision decision = Decision.of(trial, evidence, findings, obstacle(state, rollout));
       if (decision instanceof Decision.Halt halt) {
         return updates.halt(List.of(fence), state, rollout, halt);
       } else if (decision instanceof Decision.Step step) {
         return updates.step(fence, state, rollout, step.percent());
       } else if (decision instanceof Decision.Wait wait) {
         Roster roster =
-            CanarySelection.next(
-                trial, findings, rollout.first().seed(), clock.millis());
+            CanarySelection.next(trial, findings, rollout.first().seed(), clock.millis());
         return updates.hold(
             fence, state, rollout, roster, wait.reason(), !announced.contains(wait.reason()));
       }
-      Set<Cohort> passed = findings.cohorts().stream().filter(cohort -> Decision.hasPassed(plan, findings, cohort)).map(CohortFindings::cohort).collect(Collectors.toSet());
+      Set<Cohort> passed =
+          findings.cohorts().stream()
+              .filter(cohort -> Decision.hasPassed(plan, findings, cohort))
+              .map(CohortFindings::cohort)
+              .collect(Collectors.toSet());
       Set<String> untried = evidence.untried(passed);
       return updates.promote(
           fence, state, rollout, !passed.isEmpty() && untried.isEmpty(), untried);
@@ -206,7 +219,7 @@ Decision decision = Decision.of(trial, evidence, findings, obstacle(state, rollo
       lastPlan = plan;
       if (restarts) {
         canaries.startStep();
-        
+
         announced.clear();
       }
       announced.add(plan.reason());

@@ -1,11 +1,11 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.audit.AuditEntry;
 import dev.muster.audit.AuditOutbox;
 import dev.muster.audit.AuditedOperation;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.ConfigEvents;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.Deliveries;
@@ -37,7 +37,8 @@ import java.util.function.Consumer;
 /** Writes the automatic changes of rollouts. Each applies only if the rollout is still the same. */
 public final class RolloutUpdates {
   private final ReplicatedStore store;
-  private final RolloutWriter rollouts; private final RegisteredInstance.Decoder registry;
+  private final RolloutWriter rollouts;
+  private final RegisteredInstance.Decoder registry;
   private final Consumer<AuditEntry> auditLog;
 
   /**
@@ -45,7 +46,9 @@ public final class RolloutUpdates {
    *
    * @param auditLog receives the audit events that do not fit in the data budget
    */
-  public RolloutUpdates(ReplicatedStore store, RegisteredInstance.Decoder registry, Consumer<AuditEntry> auditLog) { this.registry = registry;
+  public RolloutUpdates(
+      ReplicatedStore store, RegisteredInstance.Decoder registry, Consumer<AuditEntry> auditLog) {
+    this.registry = registry;
     this.store = store;
     this.rollouts = new RolloutWriter(store);
     this.auditLog = auditLog;
@@ -62,12 +65,20 @@ public final class RolloutUpdates {
     if (rollout == null || rollout.first().isHalted()) {
       return CompletableFuture.completedFuture(null);
     }
-    boolean isSlow = rollout.items().size() > 1 || Deliveries.isExpensiveToScan(state, namespace, item) || state.settings().has(Feature.PROCESSES);
-Trial trial = Trial.of(state, rollout);
-return ParseExecutor.run(isSlow, () -> new EvidenceReader(state, trial, registry, state::ageMillis).read()).thenCompose(evidence -> {
-Decision.Halt halt = Decision.halt(trial, evidence);
-return halt == null ? CompletableFuture.completedFuture(null) : halt(List.of(), state, rollout, halt);
-});
+    boolean isSlow =
+        rollout.items().size() > 1
+            || Deliveries.isExpensiveToScan(state, namespace, item)
+            || state.settings().has(Feature.PROCESSES);
+    Trial trial = Trial.of(state, rollout);
+    return ParseExecutor.run(
+            isSlow, () -> new EvidenceReader(state, trial, registry, state::ageMillis).read())
+        .thenCompose(
+            evidence -> {
+              Decision.Halt halt = Decision.halt(trial, evidence);
+              return halt == null
+                  ? CompletableFuture.completedFuture(null)
+                  : halt(List.of(), state, rollout, halt);
+            });
   }
 
   CompletableFuture<Reply> halt(
@@ -120,7 +131,8 @@ return halt == null ? CompletableFuture.completedFuture(null) : halt(List.of(), 
     }
     return changes.isEmpty()
         ? CompletableFuture.completedFuture(null)
-        : store.submit(new Command.Transact(List.of(fence, rollout.unchangedWithRoster()), changes));
+        : store.submit(
+            new Command.Transact(List.of(fence, rollout.unchangedWithRoster()), changes));
   }
 
   /**

@@ -1,22 +1,22 @@
 package dev.muster.config.controller;
 
-import dev.muster.format.selector.Selector;
-import dev.muster.config.rollout.Bake;
-import dev.muster.config.rollout.RolloutSteps;
-import dev.muster.config.rollout.Retest;
-import java.util.List;
-import dev.muster.config.rollout.Cohort;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Roster;
+import dev.muster.format.selector.Selector;
 import dev.muster.store.core.State;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -41,7 +41,8 @@ record Trial(
     long sinceMillis,
     Set<String> additions,
     Set<String> deletions,
-    Roster roster, @Nullable ChangeRollout rollout) {
+    Roster roster,
+    @Nullable ChangeRollout rollout) {
 
   static Trial of(State state, ChangeRollout rollout) {
     SortedMap<String, Long> revisions = new TreeMap<>();
@@ -57,15 +58,25 @@ record Trial(
     }
     long sinceMillis = rollout.first().content().stat().modifiedMillis();
     return new Trial(
-        rollout.namespace(), rollout.plan(), revisions, sinceMillis, additions, deletions, rollout.first().roster(), rollout);
+        rollout.namespace(),
+        rollout.plan(),
+        revisions,
+        sinceMillis,
+        additions,
+        deletions,
+        rollout.first().roster(),
+        rollout);
   }
 
   /** Returns the trial of the releases that one revision has created, by item. */
   static Trial of(Bake bake, Map<String, Release> releases) {
-// Everyone has the change. A start or a first metric must fit into the bake time.
-RolloutPlan own = bake.plan();
-var step = new RolloutSteps.Step(RolloutSteps.PROMOTION_PERCENT, own.checks().bakeMillis() / 2);
-RolloutPlan plan = RolloutPlan.of(new RolloutSteps(List.of(step)), Selector.all(), own.failuresMax()).withHealthGate(own.service()).withChecks(own.checks());
+    // Everyone has the change. A start or a first metric must fit into the bake time.
+    RolloutPlan own = bake.plan();
+    var step = new RolloutSteps.Step(RolloutSteps.PROMOTION_PERCENT, own.checks().bakeMillis() / 2);
+    RolloutPlan plan =
+        RolloutPlan.of(new RolloutSteps(List.of(step)), Selector.all(), own.failuresMax())
+            .withHealthGate(own.service())
+            .withChecks(own.checks());
     SortedMap<String, Long> revisions = new TreeMap<>();
     Set<String> deletions = new HashSet<>();
     releases.forEach(
@@ -75,7 +86,15 @@ RolloutPlan plan = RolloutPlan.of(new RolloutSteps(List.of(step)), Selector.all(
             deletions.add(item);
           }
         });
-    return new Trial(bake.namespace(), plan, revisions, bake.publishedMillis(), Set.of(), deletions, bake.roster(), null);
+    return new Trial(
+        bake.namespace(),
+        plan,
+        revisions,
+        bake.publishedMillis(),
+        Set.of(),
+        deletions,
+        bake.roster(),
+        null);
   }
 
   SortedSet<String> items() {
@@ -86,13 +105,19 @@ RolloutPlan plan = RolloutPlan.of(new RolloutSteps(List.of(step)), Selector.all(
     return revisions.values().iterator().next();
   }
 
-  boolean isBake() { return rollout == null; }
+  boolean isBake() {
+    return rollout == null;
+  }
 
-@Nullable Retest retest(Cohort cohort) { return roster.retests().get(cohort); }
+  @Nullable Retest retest(Cohort cohort) {
+    return roster.retests().get(cohort);
+  }
 
   /** Returns whether a client is served the change. */
   boolean targets(Recipient recipient) {
-    return rollout == null ? !roster.canaries().containsKey(recipient.client()) : rollout.first().evaluate(recipient).isTargeted();
+    return rollout == null
+        ? !roster.canaries().containsKey(recipient.client())
+        : rollout.first().evaluate(recipient).isTargeted();
   }
 
   /** Returns the applications that read each item. May parse items. */

@@ -1,14 +1,14 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.rollout.Retest;
-import dev.muster.config.rollout.MetricCheck;
-import dev.muster.store.core.State;
-import java.util.HashMap;
-import dev.muster.store.core.Feature;
 import dev.muster.config.controller.Findings.CohortFindings;
 import dev.muster.config.rollout.Cohort;
+import dev.muster.config.rollout.MetricCheck;
+import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.State;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,22 +23,32 @@ import java.util.stream.Collectors;
  */
 final class TrialWatch {
   private final SortedMap<Cohort, ProcessWatch> cohorts = new TreeMap<>();
-  private final Map<Cohort, MetricWatch> metrics = new HashMap<>(); private final MetricSource source; private boolean isFirst = true;
+  private final Map<Cohort, MetricWatch> metrics = new HashMap<>();
+  private final MetricSource source;
+  private boolean isFirst = true;
   private long stepMillis;
 
-  TrialWatch(MetricSource source) { this.source = source; }
+  TrialWatch(MetricSource source) {
+    this.source = source;
+  }
 
-void startStep() { metrics.clear();
+  void startStep() {
+    metrics.clear();
     stepMillis = 0;
     cohorts.values().forEach(ProcessWatch::startStep);
   }
 
   /** Takes one round's evidence, which stands for the time since the previous round. */
-  Findings observe(State state, Trial trial, Evidence evidence, long elapsedMillis, long nowMillis) { RolloutPlan plan = trial.plan();
+  Findings observe(
+      State state, Trial trial, Evidence evidence, long elapsedMillis, long nowMillis) {
+    RolloutPlan plan = trial.plan();
     Map<Cohort, List<Member>> members =
         evidence.members().stream().collect(Collectors.groupingBy(Member::cohort));
     boolean wasDue = !isFirst && stepMillis >= plan.stepMillis();
-    SortedMap<Cohort, Retest> retests = new TreeMap<>(trial.roster().retests()); Set<Cohort> known = new TreeSet<>(members.keySet()); known.addAll(retests.keySet()); for (Cohort cohort : known) {
+    SortedMap<Cohort, Retest> retests = new TreeMap<>(trial.roster().retests());
+    Set<Cohort> known = new TreeSet<>(members.keySet());
+    known.addAll(retests.keySet());
+    for (Cohort cohort : known) {
       if (!cohorts.containsKey(cohort)) {
         // The first process to show itself stands for the application's unidentified instances.
         Cohort unidentified = Cohort.unidentified(cohort.application());
@@ -51,20 +61,28 @@ void startStep() { metrics.clear();
     stepMillis += elapsedMillis;
     boolean isDue = stepMillis >= plan.stepMillis();
     // Older members would serve the change to the clients that it is taken from.
-boolean mayRetest = state.settings().has(Feature.RETESTS) && !plan.checks().skipsRetest();
-MetricCheck check = plan.checks().metric();
-List<CohortFindings> running = new ArrayList<>();
-Map<Cohort, MetricWatch.Sample> samples = new TreeMap<>();
-cohorts.forEach((cohort, watch) -> {
-CohortFindings found = watch.observe(trial, members.getOrDefault(cohort, List.of()), elapsedMillis, isFirst, isDue);
-if (found != null) {
-running.add(found);
-MetricWatch metric = metrics.computeIfAbsent(cohort, first -> new MetricWatch(source));
-var sample = samples.compute(cohort, (key, none) -> check == null ? null : metric.update(trial, check, found));
-retests.compute(cohort, (key, before) -> new Verdict(trial, found, sample, nowMillis).next(mayRetest));
-}
-});
-isFirst = false;
-return new Findings(stepMillis, running, samples, retests);
-}
+    boolean mayRetest = state.settings().has(Feature.RETESTS) && !plan.checks().skipsRetest();
+    MetricCheck check = plan.checks().metric();
+    List<CohortFindings> running = new ArrayList<>();
+    Map<Cohort, MetricWatch.Sample> samples = new TreeMap<>();
+    cohorts.forEach(
+        (cohort, watch) -> {
+          CohortFindings found =
+              watch.observe(
+                  trial, members.getOrDefault(cohort, List.of()), elapsedMillis, isFirst, isDue);
+          if (found != null) {
+            running.add(found);
+            MetricWatch metric = metrics.computeIfAbsent(cohort, first -> new MetricWatch(source));
+            var sample =
+                samples.compute(
+                    cohort,
+                    (key, none) -> check == null ? null : metric.update(trial, check, found));
+            retests.compute(
+                cohort,
+                (key, before) -> new Verdict(trial, found, sample, nowMillis).next(mayRetest));
+          }
+        });
+    isFirst = false;
+    return new Findings(stepMillis, running, samples, retests);
+  }
 }

@@ -1,16 +1,17 @@
 package dev.muster.config.controller;
 
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import dev.muster.config.rollout.Retest;
-import java.util.function.Predicate;
-import dev.muster.config.controller.Findings.Observed;
-import java.util.List;
 import dev.muster.config.controller.Findings.CohortFindings;
+import dev.muster.config.controller.Findings.Observed;
+import dev.muster.config.controller.Findings.Standing;
+import dev.muster.config.rollout.Retest;
+import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
 import java.util.Collections;
-import dev.muster.config.controller.Findings.Standing;
-import dev.muster.config.rollout.Retest.Cause;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Decides whether one cohort's failures count against a change, in a canary or a bake time. It is a
  * pure function from what the leader has observed to the next state of the cohort's {@link Retest}.
@@ -23,124 +24,231 @@ import dev.muster.config.rollout.Retest.Cause;
  *
  * @param metric the latest sample of the current phase, if there is one
  */
-record Verdict(Trial trial, CohortFindings cohort, MetricWatch.@Nullable Sample metric, long nowMillis) {
-/** How long a process must be well to have recovered. */
-static final long RECOVERY_MILLIS = 15_000;
+record Verdict(
+    Trial trial, CohortFindings cohort, MetricWatch.@Nullable Sample metric, long nowMillis) {
+  /** How long a process must be well to have recovered. */
+  static final long RECOVERY_MILLIS = 15_000;
 
-/** How much longer than the first time a process must stay well to clear the change. */
-private static final long PROBATION_MILLIS = 60_000;
+  /** How much longer than the first time a process must stay well to clear the change. */
+  private static final long PROBATION_MILLIS = 60_000;
 
-private static final long PATIENCE_MILLIS = 600_000;
-private static final long BAKE_PATIENCE_MILLIS = 120_000;
-private static final int CLIENTS_MAX = 20;
+  private static final long PATIENCE_MILLIS = 600_000;
+  private static final long BAKE_PATIENCE_MILLIS = 120_000;
+  private static final int CLIENTS_MAX = 20;
 
-/**
- * Returns the cohort's retest after this round, or null if it has never failed.
- *
- * @param retests false if the first failure counts
- */
-@Nullable Retest next(boolean retests) {
-Retest retest = trial.retest(cohort.cohort());
-if (retest != null && retest.awaitsResult() && cohort.background().unrelated().contains(retest.cause())) {
-return retest.then(Phase.CLEARED, nowMillis, "Processes did the same without the change.");
-} else if (retest != null && retest.phase() == Phase.WITHDRAWN) { return awaitRecovery(retest); }
-else if (cohort.hasOutage()) { return retest; }
-Retest suspicion = suspicion();
-boolean isRepeated = retest != null && retest.phase() == Phase.REPEATED;
-if (retest != null && isRepeated && isReproduced(retest, suspicion)) {
-return retest.then(Phase.CONFIRMED, nowMillis, "The failure came back.");
-} else if (suspicion == null) { return retest != null && isRepeated ? awaitProbation(retest) : retest; }
-String from = trial.isBake() ? "one process, or the next to start" : "the canaries";
-return retests ? suspicion.then(Phase.WITHDRAWN, nowMillis, "Muster took the change from " + from + ".") : suspicion;
-}
+  /**
+   * Returns the cohort's retest after this round, or null if it has never failed.
+   *
+   * @param retests false if the first failure counts
+   */
+  @Nullable Retest next(boolean retests) {
+    Retest retest = trial.retest(cohort.cohort());
+    if (retest != null
+        && retest.awaitsResult()
+        && cohort.background().unrelated().contains(retest.cause())) {
+      return retest.then(Phase.CLEARED, nowMillis, "Processes did the same without the change.");
+    } else if (retest != null && retest.phase() == Phase.WITHDRAWN) {
+      return awaitRecovery(retest);
+    } else if (cohort.hasOutage()) {
+      return retest;
+    }
+    Retest suspicion = suspicion();
+    boolean isRepeated = retest != null && retest.phase() == Phase.REPEATED;
+    if (retest != null && isRepeated && isReproduced(retest, suspicion)) {
+      return retest.then(Phase.CONFIRMED, nowMillis, "The failure came back.");
+    } else if (suspicion == null) {
+      return retest != null && isRepeated ? awaitProbation(retest) : retest;
+    }
+    String from = trial.isBake() ? "one process, or the next to start" : "the canaries";
+    return retests
+        ? suspicion.then(Phase.WITHDRAWN, nowMillis, "Muster took the change from " + from + ".")
+        : suspicion;
+  }
 
-/** Returns the failure that speaks against the change, as if it were confirmed, or else null. */
-private @Nullable Retest suspicion() {
-String application = cohort.cohort().application();
-List<Failure> failures = cohort.failures();
-if (hasFailed()) {
-Cause cause = Collections.min(failures.stream().map(Failure::cause).toList());
-String verb = switch (cause) { case DIED -> "died"; case NOT_STARTED -> "could not start"; case EXITED -> "exited"; default -> "turned unhealthy"; };
-List<String> names = failures.stream().filter(each -> each.cause() == cause).map(Failure::name).distinct().toList();
-String account = "%d %sinstance(s) of '%s' %s: %s.".formatted(names.size(), trial.isBake() ? "" : "canary ", application, verb, list(names));
-return suspicion(cause, failures.stream().map(Failure::onsetMillis), failures.stream().map(Failure::client), account);
-} else if (metric == null || !metric.exceedsLimit()) { return null; }
-List<String> names = metric.measured().stream().map(each -> each.member().name()).toList();
-return suspicion(Cause.METRIC, Stream.of(0L), metric.measured().stream().map(each -> each.member().client()),
- "The metric of '%s' %s, for %s.".formatted(application, metric.problem(), list(names)));
-}
+  /** Returns the failure that speaks against the change, as if it were confirmed, or else null. */
+  private @Nullable Retest suspicion() {
+    String application = cohort.cohort().application();
+    List<Failure> failures = cohort.failures();
+    if (hasFailed()) {
+      Cause cause = Collections.min(failures.stream().map(Failure::cause).toList());
+      String verb =
+          switch (cause) {
+            case DIED -> "died";
+            case NOT_STARTED -> "could not start";
+            case EXITED -> "exited";
+            default -> "turned unhealthy";
+          };
+      List<String> names =
+          failures.stream()
+              .filter(each -> each.cause() == cause)
+              .map(Failure::name)
+              .distinct()
+              .toList();
+      String account =
+          "%d %sinstance(s) of '%s' %s: %s."
+              .formatted(
+                  names.size(), trial.isBake() ? "" : "canary ", application, verb, list(names));
+      return suspicion(
+          cause,
+          failures.stream().map(Failure::onsetMillis),
+          failures.stream().map(Failure::client),
+          account);
+    } else if (metric == null || !metric.exceedsLimit()) {
+      return null;
+    }
+    List<String> names = metric.measured().stream().map(each -> each.member().name()).toList();
+    return suspicion(
+        Cause.METRIC,
+        metric.measured().stream()
+            .map(each -> Math.min(each.wellMillis(), trial.plan().stepMillis())),
+        metric.measured().stream().map(each -> each.member().client()),
+        "The metric of '%s' %s, for %s.".formatted(application, metric.problem(), list(names)));
+  }
 
-private Retest suspicion(Cause cause, Stream<Long> onsets, Stream<String> clients, String account) {
-return new Retest(Phase.CONFIRMED, cause, nowMillis, cohort.background().wellBefore(), onsets.reduce(0L, Math::max), clients.distinct().limit(CLIENTS_MAX).toList(), account);
-}
+  private Retest suspicion(
+      Cause cause, Stream<Long> onsets, Stream<String> clients, String account) {
+    // A published change is retested within the patience, however late its failure came.
+    long onsetMillis =
+        Math.min(
+            onsets.reduce(0L, Math::max), trial.isBake() ? PATIENCE_MILLIS / 2 : Long.MAX_VALUE);
+    return new Retest(
+        Phase.CONFIRMED,
+        cause,
+        nowMillis,
+        cohort.background().wellBefore(),
+        onsetMillis,
+        clients.distinct().limit(CLIENTS_MAX).toList(),
+        account);
+  }
 
-private boolean hasFailed() {
-long exits = count(Cause.EXITED);
-long starts = count(Cause.NOT_STARTED);
-// One orderly exit is routine, unless it has left the application without a process.
-boolean isDeserted = !trial.isBake() && cohort.processes().isEmpty() && cohort.idleMillis() >= 2 * PROBATION_MILLIS;
-long failed = cohort.failures().size() - (exits == 1 && !isDeserted ? 1 : 0);
-long others = cohort.count(each -> each.isWell() || each.standing() == Standing.SETTLING);
-if (failed == 0) { return false; }
-else if (trial.plan().failuresMax() > 0) { return failed > trial.plan().failuresMax() || others == 0; }
-else if (trial.isBake()) { return failed > others || starts >= 2 || exits >= 2; }
-return starts > 0 || failed >= cohort.count(each -> each.standing() == Standing.TRYING);
-}
+  private boolean hasFailed() {
+    long exits = count(Cause.EXITED);
+    long starts = count(Cause.NOT_STARTED);
+    // One orderly exit is routine, unless it has left the application without a process.
+    boolean isDeserted =
+        !trial.isBake()
+            && cohort.processes().isEmpty()
+            && cohort.idleMillis() >= 2 * PROBATION_MILLIS;
+    long failed = cohort.failures().size() - (exits == 1 && !isDeserted ? 1 : 0);
+    long others = cohort.count(each -> each.isWell() || each.standing() == Standing.SETTLING);
+    if (failed == 0) {
+      return false;
+    } else if (trial.plan().failuresMax() > 0) {
+      return failed > trial.plan().failuresMax() || others == 0;
+    } else if (trial.isBake()) {
+      return failed > others || starts >= 2 || exits >= 2;
+    }
+    return starts > 0 || failed >= cohort.count(each -> each.standing() == Standing.TRYING);
+  }
 
-private long count(Cause cause) { return cohort.failures().stream().filter(each -> each.cause() == cause).count(); }
+  private long count(Cause cause) {
+    return cohort.failures().stream().filter(each -> each.cause() == cause).count();
+  }
 
-private Retest awaitRecovery(Retest retest) {
-// A process that exits late looks well until then, so its successor must outlive it.
-long outliveMillis = Math.min(retest.onsetMillis(), PATIENCE_MILLIS / 2) + RECOVERY_MILLIS;
-long wellMillis = retest.cause() == Cause.EXITED ? outliveMillis : RECOVERY_MILLIS;
-boolean isMetricWell = retest.cause() != Cause.METRIC || (metric != null && metric.passes());
-Predicate<Observed> isTested = each -> !trial.isBake() || !each.member().isCanary();
-List<String> recovered = cohort.processes().stream().filter(isTested.and(each -> each.wellMillis() >= wellMillis)).map(each -> each.member().client()).toList();
-var background = cohort.background();
-if (!trial.isBake()) {
-boolean hasRecovered = isMetricWell && recovered.size() + background.departures() >= retest.wellBefore()
- && cohort.count(each -> retest.clients().contains(each.member().client()) && each.member().isCritical() && !each.member().isLeaseExpired()) == 0
- && (retest.cause() != Cause.NOT_STARTED || background.hasStartedWithout() || background.hasStartedWith());
-return hasRecovered ? retest.then(Phase.REPEATED, nowMillis, "The application recovered, so Muster gave it again.") : giveUpAfter(PATIENCE_MILLIS, retest);
-}
-long keptAndWell = cohort.count(each -> each.standing() == Standing.TRYING && each.wellMillis() >= (each.isNew() ? outliveMillis : wellMillis));
-boolean hasPassedByItself = switch (retest.cause()) {
-case NOT_STARTED -> background.hasStartedWith();
-case METRIC -> isMetricWell && cohort.count(isTested) == 0;
-default -> keptAndWell > 0 && 2 * keptAndWell >= retest.wellBefore();
-};
-if (hasPassedByItself) { return retest.then(Phase.CLEARED, nowMillis, "The processes that kept it recovered."); }
-else if (isMetricWell && !recovered.isEmpty()) {
-return retest.withClients(recovered).then(Phase.REPEATED, nowMillis, list(recovered) + " recovered, so Muster gave it again.");
-}
-boolean mayRecover = (metric == null || metric.passes()) && cohort.count(each -> isTested.test(each) ? each.isWell() || each.standing() == Standing.STARTING : each.isNew() && each.isWell()) > 0;
-return giveUpAfter(mayRecover ? PATIENCE_MILLIS : BAKE_PATIENCE_MILLIS, retest);
-}
+  private Retest awaitRecovery(Retest retest) {
+    // A process that exits late looks well until then, so its successor must outlive it.
+    long outliveMillis = Math.min(retest.onsetMillis(), PATIENCE_MILLIS / 2) + RECOVERY_MILLIS;
+    long wellMillis = retest.cause() == Cause.EXITED ? outliveMillis : RECOVERY_MILLIS;
+    boolean isMetricWell = retest.cause() != Cause.METRIC || (metric != null && metric.passes());
+    Predicate<Observed> isTested = each -> !trial.isBake() || !each.member().isCanary();
+    List<String> recovered =
+        cohort.processes().stream()
+            .filter(isTested.and(each -> each.wellMillis() >= wellMillis))
+            .map(each -> each.member().client())
+            .toList();
+    var background = cohort.background();
+    if (!trial.isBake()) {
+      boolean hasRecovered =
+          isMetricWell
+              && recovered.size() + background.departures() >= retest.wellBefore()
+              && cohort.count(
+                      each ->
+                          retest.clients().contains(each.member().client())
+                              && each.member().isCritical()
+                              && !each.member().isLeaseExpired())
+                  == 0
+              && (retest.cause() != Cause.NOT_STARTED
+                  || background.hasStartedWithout()
+                  || background.hasStartedWith());
+      return hasRecovered
+          ? retest.then(
+              Phase.REPEATED, nowMillis, "The application recovered, so Muster gave it again.")
+          : giveUpAfter(PATIENCE_MILLIS, retest);
+    }
+    long keptAndWell =
+        cohort.count(
+            each ->
+                each.standing() == Standing.TRYING
+                    && each.wellMillis() >= (each.isNew() ? outliveMillis : wellMillis));
+    boolean hasPassedByItself =
+        switch (retest.cause()) {
+          case NOT_STARTED -> background.hasStartedWith();
+          case METRIC -> isMetricWell && cohort.count(isTested) == 0;
+          default -> keptAndWell > 0 && 2 * keptAndWell >= retest.wellBefore();
+        };
+    if (hasPassedByItself) {
+      return retest.then(Phase.CLEARED, nowMillis, "The processes that kept it recovered.");
+    } else if (isMetricWell && !recovered.isEmpty()) {
+      return retest
+          .withClients(recovered)
+          .then(
+              Phase.REPEATED, nowMillis, list(recovered) + " recovered, so Muster gave it again.");
+    }
+    boolean mayRecover =
+        (metric == null || metric.passes())
+            && cohort.count(
+                    each ->
+                        isTested.test(each)
+                            ? each.isWell() || each.standing() == Standing.STARTING
+                            : each.isNew() && each.isWell())
+                > 0;
+    return giveUpAfter(mayRecover ? PATIENCE_MILLIS : BAKE_PATIENCE_MILLIS, retest);
+  }
 
-private Retest giveUpAfter(long millis, Retest retest) {
-String sentence = retest.phase() == Phase.WITHDRAWN ? "No recovery followed" : "No process tried it again";
-return cohort.background().phaseMillis() < millis ? retest
- : retest.then(Phase.UNRESOLVED, nowMillis, "%s within %d minutes.".formatted(sentence, millis / 60_000));
-}
+  private Retest giveUpAfter(long millis, Retest retest) {
+    String sentence =
+        retest.phase() == Phase.WITHDRAWN ? "No recovery followed" : "No process tried it again";
+    return cohort.background().phaseMillis() < millis
+        ? retest
+        : retest.then(
+            Phase.UNRESOLVED,
+            nowMillis,
+            "%s within %d minutes.".formatted(sentence, millis / 60_000));
+  }
 
-/** In a bake time, only the process that has recovered or a new one can repeat the failure. */
-private boolean isReproduced(Retest retest, @Nullable Retest suspicion) {
-if (retest.cause() == Cause.METRIC) { return metric != null && metric.exceedsLimit(); }
-Predicate<Failure> isAlike = each -> each.cause() != Cause.EXITED || retest.cause() == Cause.EXITED;
-Predicate<Failure> isRetested = each -> retest.clients().contains(each.client()) || (each.cause() == retest.cause() && each.cause() != Cause.UNHEALTHY);
-return cohort.failures().stream().anyMatch(isAlike.and(isRetested)) || (!trial.isBake() && suspicion != null && suspicion.cause() != Cause.METRIC);
-}
+  /** In a bake time, only the process that has recovered or a new one can repeat the failure. */
+  private boolean isReproduced(Retest retest, @Nullable Retest suspicion) {
+    if (retest.cause() == Cause.METRIC) {
+      return metric != null && metric.exceedsLimit();
+    }
+    Predicate<Failure> isAlike =
+        each -> each.cause() != Cause.EXITED || retest.cause() == Cause.EXITED;
+    Predicate<Failure> isRetested =
+        each ->
+            retest.clients().contains(each.client())
+                || (each.cause() == retest.cause() && each.cause() != Cause.UNHEALTHY);
+    return cohort.failures().stream().anyMatch(isAlike.and(isRetested))
+        || (!trial.isBake() && suspicion != null && suspicion.cause() != Cause.METRIC);
+  }
 
-private Retest awaitProbation(Retest retest) {
-boolean staysWell = !cohort.isInDoubt()
- && cohort.count(each -> each.runsChange() && each.wellMillis() >= retest.onsetMillis() + PROBATION_MILLIS) > 0
- && (retest.cause() != Cause.METRIC || (metric != null && metric.passes()))
- && (retest.cause() != Cause.NOT_STARTED || cohort.background().hasStartedWith());
-if (staysWell) { return retest.then(Phase.CLEARED, nowMillis, "The failure did not come back."); }
-return trial.isBake() ? giveUpAfter(PATIENCE_MILLIS, retest) : retest;
-}
+  private Retest awaitProbation(Retest retest) {
+    boolean staysWell =
+        !cohort.isInDoubt()
+            && cohort.count(
+                    each ->
+                        each.runsChange()
+                            && each.wellMillis() >= retest.onsetMillis() + PROBATION_MILLIS)
+                > 0
+            && (retest.cause() != Cause.METRIC || (metric != null && metric.passes()))
+            && (retest.cause() != Cause.NOT_STARTED || cohort.background().hasStartedWith());
+    if (staysWell) {
+      return retest.then(Phase.CLEARED, nowMillis, "The failure did not come back.");
+    }
+    return trial.isBake() ? giveUpAfter(PATIENCE_MILLIS, retest) : retest;
+  }
 
-private static String list(List<String> names) {
-return String.join(", ", names.stream().limit(Decision.LISTED_MAX).toList()) + (names.size() > Decision.LISTED_MAX ? " and others" : "");
-}
+  private static String list(List<String> names) {
+    return String.join(", ", names.stream().limit(Decision.LISTED_MAX).toList())
+        + (names.size() > Decision.LISTED_MAX ? " and others" : "");
+  }
 }

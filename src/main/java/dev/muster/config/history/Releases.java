@@ -38,7 +38,7 @@ public final class Releases {
   private static final String AUTHOR = "author";
   private static final String MESSAGE = "message";
   private static final String SKIPS_BAKE = "skips-bake";
-private static final String ORIGIN = "origin";
+  private static final String ORIGIN = "origin";
 
   /** Holds the kind of the release's change and its number of items, as in "GIT 3". */
   private static final String CHANGE = "change";
@@ -313,7 +313,8 @@ private static final String ORIGIN = "origin";
 
   public static PSortedMap<String, String> with(
       PSortedMap<String, String> attributes, Publication publication) {
-    var all = publication.skipsBake() ? attributes.plus(SKIPS_BAKE, "") : attributes; return with(with(all, AUTHOR, publication.author()), MESSAGE, publication.message());
+    var all = publication.skipsBake() ? attributes.plus(SKIPS_BAKE, "") : attributes;
+    return with(with(all, AUTHOR, publication.author()), MESSAGE, publication.message());
   }
 
   /** Adds the kind and the number of items of a change to the attributes of one of its releases. */
@@ -370,7 +371,9 @@ private static final String ORIGIN = "origin";
   public static Publication publication(Node release) {
     PSortedMap<String, String> attributes = release.attributes();
     return new Publication(
-        attributes.getOrDefault(AUTHOR, ""), attributes.getOrDefault(MESSAGE, ""), attributes.containsKey(SKIPS_BAKE));
+        attributes.getOrDefault(AUTHOR, ""),
+        attributes.getOrDefault(MESSAGE, ""),
+        attributes.containsKey(SKIPS_BAKE));
   }
 
   /** Returns whether a history, which must not be empty, ends with the item's deletion. */

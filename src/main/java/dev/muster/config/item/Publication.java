@@ -10,7 +10,10 @@ import dev.muster.store.core.Limits;
  *
  * @param skipsBake whether the author has declined the bake time
  */
-public record Publication(String author, String message, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean skipsBake) {
+public record Publication(
+    String author,
+    String message,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean skipsBake) {
   public static final int AUTHOR_BYTES_MAX = 256;
   public static final int MESSAGE_BYTES_MAX = 2_048;
 
@@ -22,12 +25,16 @@ public record Publication(String author, String message, @JsonInclude(JsonInclud
         "release.message", Bytes.utf8(message).length(), MESSAGE_BYTES_MAX, "bytes");
   }
 
-  public Publication(String author, String message) { this(author, message, false); }
+  public Publication(String author, String message) {
+    this(author, message, false);
+  }
 
-/** Fills empty fields from another publication. */
+  /** Fills empty fields from another publication. */
   public Publication withDefaultsFrom(Publication other) {
     return new Publication(
-        author.isEmpty() ? other.author : author, message.isEmpty() ? other.message : message, skipsBake || other.skipsBake);
+        author.isEmpty() ? other.author : author,
+        message.isEmpty() ? other.message : message,
+        skipsBake || other.skipsBake);
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.muster.config.namespace;
 
-import dev.muster.config.rollout.MetricServer;
 import static dev.muster.config.NamespaceAttributes.withAppNamedLayers;
 import static dev.muster.store.namespace.NamespaceNodes.ALL;
 import static dev.muster.store.namespace.NamespaceNodes.INSTANCES_MAX;
@@ -27,6 +26,7 @@ import dev.muster.config.history.Retention;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.DefaultRollout;
+import dev.muster.config.rollout.MetricServer;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
@@ -326,7 +326,8 @@ public class Namespaces {
         new ArrayList<>(
             List.of(
                 Schemas.path(name),
-                Rollouts.path(name), MetricServer.path(name),
+                Rollouts.path(name),
+                MetricServer.path(name),
                 DataKeys.of(name),
                 source(name),
                 webhooks(name),

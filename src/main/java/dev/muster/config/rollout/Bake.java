@@ -1,24 +1,25 @@
 package dev.muster.config.rollout;
 
-import java.util.Locale;
-import dev.muster.store.core.Change;
-import dev.muster.store.core.Path;
-import org.jspecify.annotations.Nullable;
-import dev.muster.store.core.Guard;
-import java.util.SortedMap;
-import org.pcollections.TreePMap;
-import dev.muster.config.history.Releases;
-import java.util.List;
-import dev.muster.store.core.State;
-import dev.muster.config.DisplayText;
-import java.util.concurrent.TimeUnit;
-import dev.muster.store.core.NodeLifetime;
-import dev.muster.config.rollout.Retest.Phase;
-import java.util.ArrayList;
-import dev.muster.store.core.Feature;
-import dev.muster.config.history.Releases.Release;
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.DisplayText;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.rollout.Retest.Phase;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.NodeLifetime;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
 /**
  * The bake time of a published change. A write stores nothing for it. The leader finds the change
  * among the latest releases, and keeps this record at {@code /muster/bakes/{namespace}/{revision}}.
@@ -26,80 +27,125 @@ import dev.muster.store.core.Node;
  * @param verdict why it has ended; may be empty
  * @param node null until the leader has stored the record
  */
-public record Bake(String namespace, long revision, long publishedMillis, RolloutPlan plan, Outcome outcome, String verdict, Roster roster, @Nullable Node node) {
-/** How long after the end of a bake time a failure within it can still lead to a retest. */
-public static final long OVERTIME_MILLIS = TimeUnit.MINUTES.toMillis(15);
+public record Bake(
+    String namespace,
+    long revision,
+    long publishedMillis,
+    RolloutPlan plan,
+    Outcome outcome,
+    String verdict,
+    Roster roster,
+    @Nullable Node node) {
+  /** How long after the end of a bake time a failure within it can still lead to a retest. */
+  public static final long OVERTIME_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
-private static final Path ALL = Path.of("/muster/bakes");
-private static final String OUTCOME = "outcome";
-private static final String VERDICT = "verdict";
+  private static final Path ALL = Path.of("/muster/bakes");
+  private static final String OUTCOME = "outcome";
+  private static final String VERDICT = "verdict";
 
-/** The names are stored. */
-public enum Outcome {
-BAKING,
-PASSED,
-/** The time is over, but evidence is missing. */
-UNVERIFIED,
-/** Processes have failed, and the change was neither cleared nor rolled back. */
-FAILED,
-ROLLED_BACK,
-/** An operator or a later write has ended it early. */
-ENDED;
+  /** The names are stored. */
+  public enum Outcome {
+    BAKING,
+    PASSED,
+    /** The time is over, but evidence is missing. */
+    UNVERIFIED,
+    /** Processes have failed, and the change was neither cleared nor rolled back. */
+    FAILED,
+    ROLLED_BACK,
+    /** An operator or a later write has ended it early. */
+    ENDED;
 
-public String text() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
-}
+    public String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
 
-public static Path path(String namespace) { return ALL.child(namespace); }
+  public static Path path(String namespace) {
+    return ALL.child(namespace);
+  }
 
-private Path path() { return path(namespace).child(Long.toString(revision)); }
+  private Path path() {
+    return path(namespace).child(Long.toString(revision));
+  }
 
-/** Returns the bake time of a release's change, or null if it has none or that is forgotten. */
-public static @Nullable Bake find(State state, String namespace, Release release) {
-long revision = release.revision();
-Node node = state.tree().find(path(namespace).child(Long.toString(revision)));
-if (node != null) {
-var attributes = node.attributes();
-return new Bake(namespace, revision, release.millis(), RolloutPlan.of(attributes), Outcome.valueOf(attributes.getOrDefault(OUTCOME, "")), attributes.getOrDefault(VERDICT, ""), Roster.decode(node), node);
-}
-RolloutPlan plan = release.isRollback() || release.publication().skipsBake() ? null : RolloutNotes.bakePlan(state, namespace, revision);
-return plan == null || state.ageMillis(release.millis()) >= plan.checks().bakeMillis() ? null
- : new Bake(namespace, revision, release.millis(), plan, Outcome.BAKING, "", Roster.EMPTY, null);
-}
+  /** Returns the bake time of a release's change, or null if it has none or that is forgotten. */
+  public static @Nullable Bake find(State state, String namespace, Release release) {
+    long revision = release.revision();
+    Node node = state.tree().find(path(namespace).child(Long.toString(revision)));
+    if (node != null) {
+      var attributes = node.attributes();
+      return new Bake(
+          namespace,
+          revision,
+          release.millis(),
+          RolloutPlan.of(attributes),
+          Outcome.valueOf(attributes.getOrDefault(OUTCOME, "")),
+          attributes.getOrDefault(VERDICT, ""),
+          Roster.decode(node),
+          node);
+    }
+    RolloutPlan plan =
+        release.isRollback() || release.publication().skipsBake()
+            ? null
+            : RolloutNotes.bakePlan(state, namespace, revision);
+    return plan == null || state.ageMillis(release.millis()) >= plan.checks().bakeMillis()
+        ? null
+        : new Bake(
+            namespace, revision, release.millis(), plan, Outcome.BAKING, "", Roster.EMPTY, null);
+  }
 
-/** Returns the releases of the change that no later write has replaced, by item. */
-public SortedMap<String, Release> standing(State state) {
-SortedMap<String, Release> releases = Releases.createdBy(state, namespace, revision);
-releases.entrySet().removeIf(own -> Releases.find(state, namespace, own.getKey(), own.getValue().number() + 1) != null);
-return releases;
-}
+  /** Returns the releases of the change that no later write has replaced, by item. */
+  public SortedMap<String, Release> standing(State state) {
+    SortedMap<String, Release> releases = Releases.createdBy(state, namespace, revision);
+    releases
+        .entrySet()
+        .removeIf(
+            own ->
+                Releases.find(state, namespace, own.getKey(), own.getValue().number() + 1) != null);
+    return releases;
+  }
 
-public Guard unchanged() { return node == null ? new Guard.Absent(path()) : new Guard.Modified(path(), node.stat().modifiedRevision()); }
+  public Guard unchanged() {
+    return node == null
+        ? new Guard.Absent(path())
+        : new Guard.Modified(path(), node.stat().modifiedRevision());
+  }
 
-/** Returns the changes that store a roster, and serve the previous content to its clients. */
-public List<Change> setRoster(State state, Roster next) {
-List<Change> changes = put(state, Outcome.BAKING, "", next);
-changes.addAll(next.has(Phase.WITHDRAWN) ? Withdrawals.put(state, this, next.canaries().keySet()) : Withdrawals.end(state, namespace, revision));
-return changes;
-}
+  /** Returns the changes that store a roster, and serve the previous content to its clients. */
+  public List<Change> setRoster(State state, Roster next) {
+    List<Change> changes = put(state, Outcome.BAKING, "", next);
+    changes.addAll(
+        next.has(Phase.WITHDRAWN)
+            ? Withdrawals.put(state, this, next.canaries().keySet())
+            : Withdrawals.end(state, namespace, revision));
+    return changes;
+  }
 
-/** Returns the changes that end the bake time, and give all clients the published content. */
-public List<Change> end(State state, Outcome result, String reason) {
-List<Change> changes = put(state, result, reason, Roster.EMPTY);
-if (result != Outcome.ROLLED_BACK) { // Like any write, a rollback ends the withdrawal itself.
-changes.addAll(Withdrawals.end(state, namespace, revision));
-}
-return changes;
-}
+  /** Returns the changes that end the bake time, and give all clients the published content. */
+  public List<Change> end(State state, Outcome result, String reason) {
+    List<Change> changes = put(state, result, reason, Roster.EMPTY);
+    if (result != Outcome.ROLLED_BACK) { // Like any write, a rollback ends the withdrawal itself.
+      changes.addAll(Withdrawals.end(state, namespace, revision));
+    }
+    return changes;
+  }
 
-private List<Change> put(State state, Outcome result, String reason, Roster next) {
-List<Change> changes = new ArrayList<>();
-if (!state.settings().has(Feature.RETESTS)) { return changes; }
-// Writes can be frequent, so a record with nothing to explain is kept only briefly.
-boolean isBrief = result != Outcome.BAKING && reason.isEmpty();
-var lifetime = new NodeLifetime.Ttl(isBrief ? OVERTIME_MILLIS : TimeUnit.DAYS.toMillis(7));
-var attributes = plan.addTo(TreePMap.singleton(OUTCOME, result.name())).plus(VERDICT, DisplayText.oneLine(reason, ConfigLimits.ROLLOUT_REASON_CHARS_MAX));
-changes.add(node == null ? new Change.Ensure(path(namespace), NodeLifetime.container()) : new Change.Delete(path()));
-changes.add(new Change.Create(path(), next.encode(), attributes, lifetime, false));
-return changes;
-}
+  private List<Change> put(State state, Outcome result, String reason, Roster next) {
+    List<Change> changes = new ArrayList<>();
+    if (!state.settings().has(Feature.RETESTS)) {
+      return changes;
+    }
+    // Writes can be frequent, so a record with nothing to explain is kept only briefly.
+    boolean isBrief = result != Outcome.BAKING && reason.isEmpty();
+    var lifetime = new NodeLifetime.Ttl(isBrief ? OVERTIME_MILLIS : TimeUnit.DAYS.toMillis(7));
+    var attributes =
+        plan.addTo(TreePMap.singleton(OUTCOME, result.name()))
+            .plus(VERDICT, DisplayText.oneLine(reason, ConfigLimits.ROLLOUT_REASON_CHARS_MAX));
+    changes.add(
+        node == null
+            ? new Change.Ensure(path(namespace), NodeLifetime.container())
+            : new Change.Delete(path()));
+    changes.add(new Change.Create(path(), next.encode(), attributes, lifetime, false));
+    return changes;
+  }
 }

@@ -126,7 +126,8 @@ public final class CanaryFeed implements ChangeFeed {
     Rollouts.page(state, namespace, "", Integer.MAX_VALUE, item -> true).entries().stream()
         .map(Rollout::item)
         .filter(isWatched)
-        .forEach(names::add); Withdrawals.items(state, namespace).stream().filter(isWatched).forEach(names::add);
+        .forEach(names::add);
+    Withdrawals.items(state, namespace).stream().filter(isWatched).forEach(names::add);
     List<Event> events = new ArrayList<>();
     for (String name : names) {
       Node item = Configs.find(state, namespace, name);

@@ -40,7 +40,10 @@ public final class CanaryView {
 
   /** Returns the state as a client sees it. */
   public static State of(State state, String namespace, Recipient recipient) {
-    return of(withWithdrawals(state, namespace, recipient.client()), namespace, rollout -> rollout.evaluate(recipient).isTargeted());
+    return of(
+        withWithdrawals(state, namespace, recipient.client()),
+        namespace,
+        rollout -> rollout.evaluate(recipient).isTargeted());
   }
 
   /** Returns the state with the selected rollouts applied, or the same object if there are none. */
@@ -67,18 +70,25 @@ public final class CanaryView {
     return state.withView(path, changed);
   }
 
-  /** Returns the state without the changes that are {@linkplain Withdrawals withdrawn} from a client. */
-public static State withWithdrawals(State state, String namespace, @Nullable String client) {
-List<Edit> edits = new ArrayList<>();
-for (String item : Withdrawals.items(state, namespace)) {
-Node previous = Withdrawals.find(state.tree().find(Rollouts.path(namespace)), item, client);
-if (previous != null) { edits.add(new Edit(Configs.path(namespace, item), previous)); }
-}
-Path path = NamespaceNodes.configs(namespace);
-return edits.isEmpty() ? state : state.withView(path, apply(state.tree().find(path), edits, path.depth()));
-}
+  /**
+   * Returns the state without the changes that are {@linkplain Withdrawals withdrawn} from a
+   * client.
+   */
+  public static State withWithdrawals(State state, String namespace, @Nullable String client) {
+    List<Edit> edits = new ArrayList<>();
+    for (String item : Withdrawals.items(state, namespace)) {
+      Node previous = Withdrawals.find(state.tree().find(Rollouts.path(namespace)), item, client);
+      if (previous != null) {
+        edits.add(new Edit(Configs.path(namespace, item), previous));
+      }
+    }
+    Path path = NamespaceNodes.configs(namespace);
+    return edits.isEmpty()
+        ? state
+        : state.withView(path, apply(state.tree().find(path), edits, path.depth()));
+  }
 
-private record Edit(Path path, Node canary) {}
+  private record Edit(Path path, Node canary) {}
 
   private static List<Edit> edits(String namespace, List<ChangeRollout> rollouts) {
     return rollouts.stream()

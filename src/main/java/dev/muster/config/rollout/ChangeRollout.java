@@ -134,9 +134,11 @@ public record ChangeRollout(String namespace, List<Rollout> items) {
   }
 
   /** Like {@link #unchanged}, for a write that also depends on the roster. */
-public Guard unchangedWithRoster() { return new Guard.Unchanged(path(), first().node().stat().subtreeRevision()); }
+  public Guard unchangedWithRoster() {
+    return new Guard.Unchanged(path(), first().node().stat().subtreeRevision());
+  }
 
-/** Returns the changes that replace the plan and wake each item's watchers. The plan is last. */
+  /** Returns the changes that replace the plan and wake each item's watchers. The plan is last. */
   public List<Change> setPlan(RolloutPlan plan) {
     List<Change> changes = new ArrayList<>();
     for (Rollout part : items) {

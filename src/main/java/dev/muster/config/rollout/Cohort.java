@@ -44,9 +44,11 @@ public record Cohort(String application, String profiles, String variant)
   }
 
   /** Returns whether its processes read single items. Their starts cannot take a seat. */
-public boolean readsItems() { return !variant.isEmpty() && !variant.equals("once"); }
+  public boolean readsItems() {
+    return !variant.isEmpty() && !variant.equals("once");
+  }
 
-public boolean isUnidentified() {
+  public boolean isUnidentified() {
     return profiles.equals(ANY);
   }
 

@@ -51,7 +51,8 @@ public final class DefaultRollout {
   /** Throws if a member of the cluster would ignore the requested setting. */
   public static void requireSupported(State state, @Nullable RolloutPlan requested) {
     if (requested != null && !requested.equals(RolloutPlan.NONE)) {
-      requireFeature(state); requested.requireSupported(state);
+      requireFeature(state);
+      requested.requireSupported(state);
     }
   }
 

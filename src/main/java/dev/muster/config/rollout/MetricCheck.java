@@ -54,22 +54,26 @@ public record MetricCheck(String url, String query, double max) {
         Bytes.utf8(query).length(),
         ConfigLimits.ROLLOUT_METRIC_QUERY_BYTES_MAX,
         "bytes");
-    
+
     TOKEN.matcher(query).results().map(MatchResult::group).forEach(MetricCheck::checkPlaceholders);
     return new MetricCheck(url, query, max);
   }
 
   /** Returns the URL of a server, or throws {@link IllegalArgumentException} if it is invalid. */
-public static String checkUrl(String url) {Limits.requireAtMost(
+  public static String checkUrl(String url) {
+    Limits.requireAtMost(
         "rollout.metric.url",
         url.length(),
         ConfigLimits.ROLLOUT_METRIC_URL_CHARS_MAX,
-        "characters");if (!url.matches("(?i)https?://[^?#@]+") || URI.create(url).getHost() == null) {
+        "characters");
+    if (!url.matches("(?i)https?://[^?#@]+") || URI.create(url).getHost() == null) {
       throw new IllegalArgumentException(
           "The URL must be like http://prometheus:9090, without a user, a password or a query.");
-    }return url; }
+    }
+    return url;
+  }
 
-/** Clients choose their names, so a text may appear only where {@link #escape} protects it. */
+  /** Clients choose their names, so a text may appear only where {@link #escape} protects it. */
   private static void checkPlaceholders(String token) {
     Matcher placeholder = PLACEHOLDER.matcher(token);
     while (placeholder.find()) {

@@ -1,6 +1,7 @@
 package dev.muster.config.rollout;
 
 import java.util.List;
+
 /**
  * The attempt to reproduce one cohort's failure, by taking a change away and giving it again. It is
  * replicated as JSON in the {@link Roster}, so a new leader goes on from the same phase.
@@ -11,31 +12,56 @@ import java.util.List;
  * @param clients the processes that the retest is about
  * @param account tells people what has failed, what Muster has tried, and what happened then
  */
-public record Retest(Phase phase, Cause cause, long sinceMillis, int wellBefore, long onsetMillis, List<String> clients, String account) {
+public record Retest(
+    Phase phase,
+    Cause cause,
+    long sinceMillis,
+    int wellBefore,
+    long onsetMillis,
+    List<String> clients,
+    String account) {
 
-/** The names are stored. */
-public enum Phase {
-/** The change is taken away, and the processes have yet to recover. */
-WITHDRAWN,
-/** They have recovered, and get the change again. */
-REPEATED,
-/** The change was not at fault. */
-CLEARED,
-/** Muster cannot tell whether the change was at fault. */
-UNRESOLVED,
-/** The failure counts against the change. */
-CONFIRMED
-}
+  /** The names are stored. */
+  public enum Phase {
+    /** The change is taken away, and the processes have yet to recover. */
+    WITHDRAWN,
+    /** They have recovered, and get the change again. */
+    REPEATED,
+    /** The change was not at fault. */
+    CLEARED,
+    /** Muster cannot tell whether the change was at fault. */
+    UNRESOLVED,
+    /** The failure counts against the change. */
+    CONFIRMED
+  }
 
-/** The names are stored. */
-public enum Cause { REJECTED, UNHEALTHY, DIED, NOT_STARTED, EXITED, METRIC }
+  /** The names are stored. */
+  public enum Cause {
+    REJECTED,
+    UNHEALTHY,
+    DIED,
+    NOT_STARTED,
+    EXITED,
+    METRIC
+  }
 
-public boolean awaitsResult() { return phase == Phase.WITHDRAWN || phase == Phase.REPEATED; }
+  public boolean awaitsResult() {
+    return phase == Phase.WITHDRAWN || phase == Phase.REPEATED;
+  }
 
-/** Returns the retest in its next phase, with one more sentence in its account. */
-public Retest then(Phase next, long nowMillis, String sentence) {
-return new Retest(next, cause, nowMillis, wellBefore, onsetMillis, clients, (account + " " + sentence).strip());
-}
+  /** Returns the retest in its next phase, with one more sentence in its account. */
+  public Retest then(Phase next, long nowMillis, String sentence) {
+    return new Retest(
+        next,
+        cause,
+        nowMillis,
+        wellBefore,
+        onsetMillis,
+        clients,
+        (account + " " + sentence).strip());
+  }
 
-public Retest withClients(List<String> others) { return new Retest(phase, cause, sinceMillis, wellBefore, onsetMillis, others, account); }
+  public Retest withClients(List<String> others) {
+    return new Retest(phase, cause, sinceMillis, wellBefore, onsetMillis, others, account);
+  }
 }

@@ -1,12 +1,12 @@
 package dev.muster.config.rollout;
 
-import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.NodeCache;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.Retest.Phase;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Node;
 import java.util.function.LongUnaryOperator;
@@ -49,11 +49,14 @@ public record Rollout(String item, long request, RolloutPlan plan, Node node, No
   /** Decides whether a client receives the canary. */
   public Audience.Targeting evaluate(Recipient recipient) {
     // Names, addresses and hashes do not tell applications apart, so a retest suspends them all.
-if (!isHalted() && Roster.of(node).has(Phase.WITHDRAWN) && roster().has(Phase.WITHDRAWN)
- && (recipient.client() == null || !roster().canaries().containsKey(recipient.client()))) {
-return new Audience.Targeting(false, "The change is taken away until failed canaries recover.");
-}
-return isHalted()
+    if (!isHalted()
+        && Roster.of(node).has(Phase.WITHDRAWN)
+        && roster().has(Phase.WITHDRAWN)
+        && (recipient.client() == null || !roster().canaries().containsKey(recipient.client()))) {
+      return new Audience.Targeting(
+          false, "The change is taken away until failed canaries recover.");
+    }
+    return isHalted()
         ? new Audience.Targeting(false, "the rollout is halted")
         : plan.audience().evaluate(recipient, this::byName);
   }

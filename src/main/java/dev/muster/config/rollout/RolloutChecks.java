@@ -1,12 +1,12 @@
 package dev.muster.config.rollout;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Feature;
-import dev.muster.store.core.State;
-import dev.muster.config.WriteResult.Rejected;
-import dev.muster.config.ConfigLimits;
 import dev.muster.store.core.Limits;
+import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -14,38 +14,51 @@ import org.pcollections.PSortedMap;
  * What a rollout asks of its canaries, apart from their reports and their health. Immutable.
  *
  * @param publishesUntried whether to go on without the applications that do not use the canary yet
- * @param bakeMillis how long after its publication a change is rolled back if it fails; 0 for the namespace's
+ * @param bakeMillis how long after its publication a change is rolled back if it fails; 0 for the
+ *     namespace's
  * @param skipsBake whether there is no bake time, even if the namespace has one
  * @param skipsRetest whether the first failure counts, without a {@link Retest}
  */
 public record RolloutChecks(
-    boolean publishesUntried, @Nullable MetricCheck metric, long bakeMillis, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean skipsBake, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean skipsRetest) {
+    boolean publishesUntried,
+    @Nullable MetricCheck metric,
+    long bakeMillis,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean skipsBake,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean skipsRetest) {
   public static final RolloutChecks NONE = new RolloutChecks(false, null, 0);
 
   private static final String UNTRIED = "untried";
   private static final String METRIC_URL = "metric-url";
   private static final String METRIC_QUERY = "metric-query";
   private static final String METRIC_MAX = "metric-max";
-  private static final String BAKE = "bake"; private static final String RETEST = "retest";
+  private static final String BAKE = "bake";
+  private static final String RETEST = "retest";
 
   public RolloutChecks {
     Limits.requireBetween(
         "rollout.bake", bakeMillis, 0, ConfigLimits.ROLLOUT_BAKE_MILLIS_MAX, "ms");
   }
 
-  public RolloutChecks(boolean publishesUntried, @Nullable MetricCheck metric, long bakeMillis) { this(publishesUntried, metric, bakeMillis, false, false); }
+  public RolloutChecks(boolean publishesUntried, @Nullable MetricCheck metric, long bakeMillis) {
+    this(publishesUntried, metric, bakeMillis, false, false);
+  }
 
-/** Throws if a member of the cluster would ignore the named option. */
-public static void requireRetests(State state, String option) {
-if (!state.settings().has(Feature.RETESTS)) {
-throw new Rejected(ErrorCode.INAPPLICABLE_CHANGE, option + " needs all members of the cluster to be upgraded.").toException();
-}
-}
+  /** Throws if a member of the cluster would ignore the named option. */
+  public static void requireRetests(State state, String option) {
+    if (!state.settings().has(Feature.RETESTS)) {
+      throw new Rejected(
+              ErrorCode.INAPPLICABLE_CHANGE,
+              option + " needs all members of the cluster to be upgraded.")
+          .toException();
+    }
+  }
 
-/** Returns the setting {@code retest}, or null for its default. */
-public @Nullable Boolean retest() { return skipsRetest ? false : null; }
+  /** Returns the setting {@code retest}, or null for its default. */
+  public @Nullable Boolean retest() {
+    return skipsRetest ? false : null;
+  }
 
-/**
+  /**
    * Parses the setting {@code untried}, and returns whether it is {@code publish}.
    *
    * @throws IllegalArgumentException if it is invalid
@@ -64,7 +77,10 @@ public @Nullable Boolean retest() { return skipsRetest ? false : null; }
 
   /** Returns the bake time as users write it, or null if there is none. */
   public @Nullable String bake() {
-    if (skipsBake) { return "0s"; } return bakeMillis == 0 ? null : RolloutSteps.formatDuration(bakeMillis);
+    if (skipsBake) {
+      return "0s";
+    }
+    return bakeMillis == 0 ? null : RolloutSteps.formatDuration(bakeMillis);
   }
 
   static RolloutChecks of(PSortedMap<String, String> attributes) {
@@ -77,7 +93,9 @@ public @Nullable Boolean retest() { return skipsRetest ? false : null; }
                 url,
                 attributes.getOrDefault(METRIC_QUERY, ""),
                 Double.parseDouble(attributes.getOrDefault(METRIC_MAX, "0"))),
-        Long.parseLong(attributes.getOrDefault(BAKE, "0")), "0".equals(attributes.get(BAKE)), attributes.containsKey(RETEST));
+        Long.parseLong(attributes.getOrDefault(BAKE, "0")),
+        "0".equals(attributes.get(BAKE)),
+        attributes.containsKey(RETEST));
   }
 
   PSortedMap<String, String> addTo(PSortedMap<String, String> attributes) {
@@ -89,6 +107,7 @@ public @Nullable Boolean retest() { return skipsRetest ? false : null; }
               .plus(METRIC_QUERY, metric.query())
               .plus(METRIC_MAX, Double.toString(metric.max()));
     }
-    all = skipsRetest ? all.plus(RETEST, "false") : all; return bake() == null ? all : all.plus(BAKE, Long.toString(bakeMillis));
+    all = skipsRetest ? all.plus(RETEST, "false") : all;
+    return bake() == null ? all : all.plus(BAKE, Long.toString(bakeMillis));
   }
 }

@@ -65,7 +65,9 @@ public final class RolloutNotes {
     return Stream.concat(
             notes(state, namespace, revision).map(note -> RolloutPlan.find(note.attributes())),
             Stream.of(fallback))
-        .filter(plan -> plan != null && plan.checks().bake() != null).findFirst().filter(plan -> !plan.checks().skipsBake())
+        .filter(plan -> plan != null && plan.checks().bake() != null)
+        .findFirst()
+        .filter(plan -> !plan.checks().skipsBake())
         .orElse(null);
   }
 
@@ -73,7 +75,8 @@ public final class RolloutNotes {
   public static boolean mayBake(State state, String namespace) {
     RolloutPlan setting = DefaultRollout.setting(NamespaceNodes.find(state, namespace));
     return (setting != null && setting.checks().bakeMillis() > 0)
-        || state.tree().find(Bake.path(namespace)) != null || notes(state, namespace).anyMatch(note -> !note.attributes().isEmpty());
+        || state.tree().find(Bake.path(namespace)) != null
+        || notes(state, namespace).anyMatch(note -> !note.attributes().isEmpty());
   }
 
   private static Stream<Node> notes(State state, String namespace, long revision) {

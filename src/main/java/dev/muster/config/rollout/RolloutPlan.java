@@ -155,7 +155,10 @@ public record RolloutPlan(
   }
 
   /** Throws if a member of the cluster would ignore the plan's checks. */
-  public void requireSupported(State state) { if (checks.skipsBake() || checks.skipsRetest()) { RolloutChecks.requireRetests(state, checks.skipsBake() ? "'bake=0s'" : "'retest=false'"); }
+  public void requireSupported(State state) {
+    if (checks.skipsBake() || checks.skipsRetest()) {
+      RolloutChecks.requireRetests(state, checks.skipsBake() ? "'bake=0s'" : "'retest=false'");
+    }
     if (!checks.equals(RolloutChecks.NONE) && !state.settings().has(Feature.CANARY_EVIDENCE)) {
       throw new Rejected(
               ErrorCode.INAPPLICABLE_CHANGE,

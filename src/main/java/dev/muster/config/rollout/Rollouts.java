@@ -139,8 +139,11 @@ public final class Rollouts {
   public static @Nullable Node select(
       @Nullable Node namespaceRollouts, String name, @Nullable Node item, Recipient recipient) {
     Rollout rollout = find(namespaceRollouts, name);
-    Node served = rollout != null && applies(rollout, item) && rollout.evaluate(recipient).isTargeted() ? rollout.content() : Withdrawals.find(namespaceRollouts, name, recipient.client());
-return served == null ? item : Configs.asItem(served);
+    Node served =
+        rollout != null && applies(rollout, item) && rollout.evaluate(recipient).isTargeted()
+            ? rollout.content()
+            : Withdrawals.find(namespaceRollouts, name, recipient.client());
+    return served == null ? item : Configs.asItem(served);
   }
 
   /** Returns false for the rollout of an item that a member on an older version has deleted. */
@@ -206,9 +209,11 @@ return served == null ? item : Configs.asItem(served);
    */
   public static long lastChanged(State state, String namespace, String item) {
     Rollout rollout = find(state, namespace, item);
-    
+
     Node history = state.tree().find(Releases.path(namespace, item));
-    return Math.max(rollout == null ? 0 : rollout.node().stat().subtreeRevision(), history == null ? 0 : history.stat().modifiedRevision());
+    return Math.max(
+        rollout == null ? 0 : rollout.node().stat().subtreeRevision(),
+        history == null ? 0 : history.stat().modifiedRevision());
   }
 
   public static Rejected notFound(String item) {
@@ -231,20 +236,32 @@ return served == null ? item : Configs.asItem(served);
             "A rollout of '" + item + "' is in progress. Publish or abort that rollout first.");
   }
 
-  /** Returns a guard that the rollout has the same plan and content or, for null, that the item still has none. It ignores the roster, which each starting process may change. */
-public static Guard unchanged(String namespace, String item, @Nullable Rollout rollout) {
-return rollout == null ? new Guard.Absent(path(namespace, item).child(CONTENT)) : new Guard.Modified(planPath(namespace, item, rollout.request()), rollout.node().stat().modifiedRevision());
-}
+  /**
+   * Returns a guard that the rollout has the same plan and content or, for null, that the item
+   * still has none. It ignores the roster, which each starting process may change.
+   */
+  public static Guard unchanged(String namespace, String item, @Nullable Rollout rollout) {
+    return rollout == null
+        ? new Guard.Absent(path(namespace, item).child(CONTENT))
+        : new Guard.Modified(
+            planPath(namespace, item, rollout.request()), rollout.node().stat().modifiedRevision());
+  }
 
-/** Returns the changes with which the start of a rollout fails {@link #noneStarted}. */
-public static List<Change> markStart(String namespace) {
-return List.of(new Change.Ensure(path(namespace), NodeLifetime.persistent()), new Change.SetData(path(namespace), Bytes.EMPTY));
-}
+  /** Returns the changes with which the start of a rollout fails {@link #noneStarted}. */
+  public static List<Change> markStart(String namespace) {
+    return List.of(
+        new Change.Ensure(path(namespace), NodeLifetime.persistent()),
+        new Change.SetData(path(namespace), Bytes.EMPTY));
+  }
 
-/** Returns a guard that no rollout has started since a state. Older members mark no start. */
-public static Guard noneStarted(State state, String namespace) {
-Node all = state.tree().find(path(namespace));
-if (all == null) { return new Guard.Absent(path(namespace)); }
-return state.settings().has(Feature.RETESTS) ? new Guard.Modified(path(namespace), all.stat().modifiedRevision()) : new Guard.Unchanged(path(namespace), state.revision());
-}
+  /** Returns a guard that no rollout has started since a state. Older members mark no start. */
+  public static Guard noneStarted(State state, String namespace) {
+    Node all = state.tree().find(path(namespace));
+    if (all == null) {
+      return new Guard.Absent(path(namespace));
+    }
+    return state.settings().has(Feature.RETESTS)
+        ? new Guard.Modified(path(namespace), all.stat().modifiedRevision())
+        : new Guard.Unchanged(path(namespace), state.revision());
+  }
 }

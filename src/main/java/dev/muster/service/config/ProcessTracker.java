@@ -79,10 +79,14 @@ public class ProcessTracker {
    * upgrade or a start from its cache.
    */
   void holds(Call call, WatchTargets targets) {
-    if (targets.isPrefix() || targets.size() == 0) { return; }
-String namespace = Path.trusted(targets.path(0)).segment(1);
-Identity identity = identify(call, namespace, call.application());
-if (identity == null) { return; }
+    if (targets.isPrefix() || targets.size() == 0) {
+      return;
+    }
+    String namespace = Path.trusted(targets.path(0)).segment(1);
+    Identity identity = identify(call, namespace, call.application());
+    if (identity == null) {
+      return;
+    }
     recorder.markHeard(identity);
     if (recorder.isKnown(namespace, identity.client())) {
       return;
@@ -114,12 +118,17 @@ if (identity == null) { return; }
     }
     Kind foreign = call.protocol().equals(Protocols.SPRING) ? Kind.READS_ONCE : Kind.FOREIGN;
     String named = Objects.requireNonNullElse(application, "");
-    boolean mayRegister = call.isAllowedWithin(Verb.REGISTER, named.isEmpty() ? Addresses.services(namespace) : Addresses.service(namespace, named)); return new Identity(
+    boolean mayRegister =
+        call.isAllowedWithin(
+            Verb.REGISTER,
+            named.isEmpty() ? Addresses.services(namespace) : Addresses.service(namespace, named));
+    return new Identity(
         client,
         ProcessLimits.isApplicationName(named) ? named : "",
         call.caller().address(),
         call.protocol(),
         isOwn ? Kind.OWN : foreign,
-        call.caller().labels(), recorder.recordsRights() ? mayRegister : null);
+        call.caller().labels(),
+        recorder.recordsRights() ? mayRegister : null);
   }
 }

@@ -56,8 +56,11 @@ public enum Feature {
   /** Allows a standby to follow a namespace's setup, and an old primary to refuse changes. */
   STANDBY(15),
 
-/** Allows the retests of canaries and bake times, the records of bake times, writes without one, and a namespace's connection to Prometheus. */
-RETESTS(16);
+  /**
+   * Allows the retests of canaries and bake times, the records of bake times, writes without one,
+   * and a namespace's connection to Prometheus.
+   */
+  RETESTS(16);
 
   private final int number;
 

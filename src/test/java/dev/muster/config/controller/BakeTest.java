@@ -1,13 +1,8 @@
 package dev.muster.config.controller;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Set;
-import dev.muster.config.rollout.Bake;
-import dev.muster.config.rollout.Withdrawals;
-import dev.muster.store.core.Feature;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.change.ItemWriter;
@@ -16,18 +11,23 @@ import dev.muster.config.controller.Pod.Style;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Withdrawals;
 import dev.muster.discovery.instance.Health;
+import dev.muster.store.core.Feature;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Published changes are rolled back if they fail within their bake time. */
 class BakeTest {
@@ -52,35 +52,44 @@ class BakeTest {
   }
 
   private void runWithStarts(Style style, int minutes) {
-for (int i = 0; i < minutes; i++) { fleet.run(MINUTE); fleet.deploy("cart", style, 1); }
-}
+    for (int i = 0; i < minutes; i++) {
+      fleet.run(MINUTE);
+      fleet.deploy("cart", style, 1);
+    }
+  }
 
-private void outage(List<Pod> pods, long millis) {
-pods.forEach(pod -> fleet.setUnready(pod, true));
-fleet.run(millis);
-pods.forEach(pod -> fleet.setUnready(pod, false));
-}
+  private void outage(List<Pod> pods, long millis) {
+    pods.forEach(pod -> fleet.setUnready(pod, true));
+    fleet.run(millis);
+    pods.forEach(pod -> fleet.setUnready(pod, false));
+  }
 
-private void assertStays() {
-fleet.run(11 * MINUTE);
-assertEquals(List.of(), fleet.events());
-assertEquals(Bake.Outcome.PASSED, fleet.bake("cart.yml").outcome());
-assertEquals(List.of(), fleet.canaries());
-}
+  private void assertStays() {
+    fleet.run(11 * MINUTE);
+    assertEquals(List.of(), fleet.events());
+    assertEquals(Bake.Outcome.PASSED, fleet.bake("cart.yml").outcome());
+    assertEquals(List.of(), fleet.canaries());
+  }
 
-private Release latest() {
+  private Release latest() {
     return Releases.latest(fleet.store.local(), Fleet.NS, "cart.yml");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "OWN, WRONG_TYPE", "OWN, WRONG_PASSWORD", "WATCHER, KILLS", "WATCHER, ERRORS", "OWN, CRASH_AT_START", "READS_ONCE, CRASH_AT_START"})
-void aBadWriteIsRolledBackOnce(Style style, Effect effect) {
-bakeDirectWrites(style);
-fleet.publish("cart.yml", effect);
-runWithStarts(style, 15);
-assertEquals(1, latest().origin());
-assertEquals(Bake.Outcome.ROLLED_BACK, fleet.bake("cart.yml").outcome());
+    "OWN, WRONG_TYPE",
+    "OWN, WRONG_PASSWORD",
+    "WATCHER, KILLS",
+    "WATCHER, ERRORS",
+    "OWN, CRASH_AT_START",
+    "READS_ONCE, CRASH_AT_START"
+  })
+  void aBadWriteIsRolledBackOnce(Style style, Effect effect) {
+    bakeDirectWrites(style);
+    fleet.publish("cart.yml", effect);
+    runWithStarts(style, 15);
+    assertEquals(1, latest().origin());
+    assertEquals(Bake.Outcome.ROLLED_BACK, fleet.bake("cart.yml").outcome());
     fleet.pods.forEach(pod -> fleet.setHealth(pod, Health.CRITICAL));
     fleet.electLeader();
     fleet.run(5 * MINUTE);
@@ -109,7 +118,8 @@ assertEquals(Bake.Outcome.ROLLED_BACK, fleet.bake("cart.yml").outcome());
     bakeDirectWrites(Style.OWN);
     fleet.publish("application.yml", Effect.GOOD);
     fleet.run(20_000);
-    fleet.commit(Fleet.plan("10:2m,100").withChecks(BAKE), effect, "cart.yml"); fleet.run(12 * MINUTE);
+    fleet.commit(Fleet.plan("10:2m,100").withChecks(BAKE), effect, "cart.yml");
+    fleet.run(12 * MINUTE);
 
     assertTrue(fleet.outcome().startsWith("halted"), fleet.outcome());
     assertEquals(0, fleet.rollbacks.completed());
@@ -121,7 +131,8 @@ assertEquals(Bake.Outcome.ROLLED_BACK, fleet.bake("cart.yml").outcome());
     bakeDirectWrites(Style.OWN);
     fleet.publish("application.yml", Effect.GOOD);
     fleet.run(5_000);
-    fleet.publish("cart.yml", effect); runWithStarts(Style.OWN, 11);
+    fleet.publish("cart.yml", effect);
+    runWithStarts(Style.OWN, 11);
 
     assertTrue(latest().isRollback());
     assertEquals(1, fleet.rollbacks.completed());
@@ -129,115 +140,135 @@ assertEquals(Bake.Outcome.ROLLED_BACK, fleet.bake("cart.yml").outcome());
 
   @Test
   void aLaterWriteEndsARetestAndStays() {
-bakeDirectWrites(Style.OWN);
-fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
-fleet.run(20_000);
-assertEquals(1, fleet.canaries().size());
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
+    fleet.run(20_000);
+    assertEquals(1, fleet.canaries().size());
 
-long revision = fleet.publish("cart.yml", Effect.GOOD);
-assertEquals(Set.of(), Withdrawals.items(fleet.store.local(), Fleet.NS));
-assertStays();
-assertEquals(revision, latest().revision());
-}
+    long revision = fleet.publish("cart.yml", Effect.GOOD);
+    assertEquals(Set.of(), Withdrawals.items(fleet.store.local(), Fleet.NS));
+    assertStays();
+    assertEquals(revision, latest().revision());
+  }
 
-@Test void aFailureIsTriedAgainstTheNewestChangeWhenItBegan() {
-bakeDirectWrites(Style.OWN);
-fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
-fleet.run(5_000);
-fleet.publish("application.yml", Effect.GOOD);
-fleet.run(11 * MINUTE);
-assertTrue(latest().isRollback());
-assertEquals(1, fleet.rollbacks.completed());
-}
+  @Test
+  void aFailureIsTriedAgainstTheNewestChangeWhenItBegan() {
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
+    fleet.run(5_000);
+    fleet.publish("application.yml", Effect.GOOD);
+    fleet.run(11 * MINUTE);
+    assertTrue(latest().isRollback());
+    assertEquals(1, fleet.rollbacks.completed());
+  }
 
-@Test void newLeadersGoOnWithARetestAndExplainIt() {
-bakeDirectWrites(Style.OWN);
-fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
-for (int i = 0; i < 4; i++) { fleet.run(25_000); fleet.electLeader(); }
-assertEquals("3 instance(s) of 'cart' turned unhealthy: pod-10.0.0.1, pod-10.0.0.2, pod-10.0.0.3."
-+ " Muster took the change from one process, or the next to start."
-+ " host-0-5f recovered, so Muster gave it again. The failure came back.", fleet.bake("cart.yml").verdict());
-}
+  @Test
+  void newLeadersGoOnWithARetestAndExplainIt() {
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
+    for (int i = 0; i < 4; i++) {
+      fleet.run(25_000);
+      fleet.electLeader();
+    }
+    assertEquals(
+        "3 instance(s) of 'cart' turned unhealthy: pod-10.0.0.1, pod-10.0.0.2, pod-10.0.0.3."
+            + " Muster took the change from one process, or the next to start."
+            + " host-0-5f recovered, so Muster gave it again. The failure came back.",
+        fleet.bake("cart.yml").verdict());
+  }
 
-@Test void anUnreadyPodAnAutoscalerAndABadBuildAreNoFailure() {
-fleet.deploy("cart", Style.OWN, 9);
-bakeDirectWrites(Style.OWN);
-fleet.publish("cart.yml", Effect.GOOD);
-fleet.run(10_000);
-outage(List.of(fleet.pods.get(0)), 20_000);
-List.copyOf(fleet.pods.subList(0, 3)).forEach(fleet::stop);
-Pod broken = fleet.create("cart", Style.OWN);
-broken.isBadBuild = true;
-fleet.start(broken);
-assertStays();
-assertEquals(Set.of(), fleet.exposed);
-}
+  @Test
+  void anUnreadyPodAnAutoscalerAndABadBuildAreNoFailure() {
+    fleet.deploy("cart", Style.OWN, 9);
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("cart.yml", Effect.GOOD);
+    fleet.run(10_000);
+    outage(List.of(fleet.pods.get(0)), 20_000);
+    List.copyOf(fleet.pods.subList(0, 3)).forEach(fleet::stop);
+    Pod broken = fleet.create("cart", Style.OWN);
+    broken.isBadBuild = true;
+    fleet.start(broken);
+    assertStays();
+    assertEquals(Set.of(), fleet.exposed);
+  }
 
-@ParameterizedTest @ValueSource(longs = {18_000, 85_000})
-void anOutageAfterThreeWritesUndoesNone(long millis) {
-bakeDirectWrites(Style.OWN);
-for (String item : List.of("application.yml", "cart-prod.yml", "cart.yml")) { fleet.publish(item, Effect.GOOD); fleet.run(10_000); }
-outage(fleet.pods, millis);
-assertStays();
-assertEquals(1, fleet.exposed.size());
-}
+  @ParameterizedTest
+  @ValueSource(longs = {18_000, 85_000})
+  void anOutageAfterThreeWritesUndoesNone(long millis) {
+    bakeDirectWrites(Style.OWN);
+    for (String item : List.of("application.yml", "cart-prod.yml", "cart.yml")) {
+      fleet.publish(item, Effect.GOOD);
+      fleet.run(10_000);
+    }
+    outage(fleet.pods, millis);
+    assertStays();
+    assertEquals(1, fleet.exposed.size());
+  }
 
-@Test void aRotatedPasswordStaysIfTheDatabaseGetsItSoonAfter() {
-bakeDirectWrites(Style.OWN);
-fleet.publish("cart.yml", Effect.GOOD);
-for (int seconds = 0; seconds < 120; seconds++) {
-fleet.tick(1_000);
-for (Pod pod : fleet.pods) {
-boolean hasOldPassword = pod.hasCanary;
-fleet.setUnready(pod, hasOldPassword == (seconds >= 18));
-}
-}
-assertStays();
-}
+  @Test
+  void aRotatedPasswordStaysIfTheDatabaseGetsItSoonAfter() {
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("cart.yml", Effect.GOOD);
+    for (int seconds = 0; seconds < 120; seconds++) {
+      fleet.tick(1_000);
+      for (Pod pod : fleet.pods) {
+        boolean hasOldPassword = pod.hasCanary;
+        fleet.setUnready(pod, hasOldPassword == (seconds >= 18));
+      }
+    }
+    assertStays();
+  }
 
-@Test void aKillSwitchStaysAlthoughTheIncidentTakesAnotherPod() {
-bakeDirectWrites(Style.OWN);
-fleet.setUnready(fleet.pods.get(0), true);
-fleet.run(MINUTE);
-fleet.publish("cart.yml", Effect.GOOD);
-fleet.run(10_000);
-fleet.setUnready(fleet.pods.get(1), true);
-assertStays();
-}
+  @Test
+  void aKillSwitchStaysAlthoughTheIncidentTakesAnotherPod() {
+    bakeDirectWrites(Style.OWN);
+    fleet.setUnready(fleet.pods.get(0), true);
+    fleet.run(MINUTE);
+    fleet.publish("cart.yml", Effect.GOOD);
+    fleet.run(10_000);
+    fleet.setUnready(fleet.pods.get(1), true);
+    assertStays();
+  }
 
-@Test void aFirstFileStaysAlthoughAPodCannotStart() {
-fleet.configure(ChangeRule.Update.NONE, RolloutPlan.NONE.withChecks(BAKE));
-fleet.publish("cart.yml", Effect.GOOD);
-Pod broken = fleet.create("cart", Style.OWN);
-broken.isBadBuild = true;
-fleet.start(broken);
-fleet.run(20 * MINUTE);
-assertEquals(1, latest().number());
-}
+  @Test
+  void aFirstFileStaysAlthoughAPodCannotStart() {
+    fleet.configure(ChangeRule.Update.NONE, RolloutPlan.NONE.withChecks(BAKE));
+    fleet.publish("cart.yml", Effect.GOOD);
+    Pod broken = fleet.create("cart", Style.OWN);
+    broken.isBadBuild = true;
+    fleet.start(broken);
+    fleet.run(20 * MINUTE);
+    assertEquals(1, latest().number());
+  }
 
-@Test void aReaderCausesNoRollback() {
-bakeDirectWrites(Style.WATCHER);
-fleet.start(fleet.create("cart", Style.OWN).asReader());
-fleet.run(10_000);
-fleet.publish("cart.yml", Effect.WRONG_TYPE);
-assertStays();
-}
+  @Test
+  void aReaderCausesNoRollback() {
+    bakeDirectWrites(Style.WATCHER);
+    fleet.start(fleet.create("cart", Style.OWN).asReader());
+    fleet.run(10_000);
+    fleet.publish("cart.yml", Effect.WRONG_TYPE);
+    assertStays();
+  }
 
-@ParameterizedTest @ValueSource(booleans = {true, false})
-void aBakeTimeFromBeforeAnUpgradeStillRollsBack(boolean upgrades) {
-try (var old = new Fleet(5_000, Feature.RETESTS)) {
-old.deploy("cart", Style.OWN, 3);
-old.run(MINUTE);
-old.configure(ChangeRule.Update.NONE, RolloutPlan.NONE.withChecks(BAKE));
-old.publish("cart.yml", Effect.WRONG_PASSWORD);
-old.run(5_000);
-assertNull(old.bake("cart.yml").node());
-if (upgrades) { old.enable(Feature.RETESTS); old.electLeader(); }
-old.run(2 * MINUTE);
-assertEquals(1, old.rollbacks.completed());
-assertEquals(upgrades ? 1 : 0, old.exposed.size());
-}
-}
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aBakeTimeFromBeforeAnUpgradeStillRollsBack(boolean upgrades) {
+    try (var old = new Fleet(5_000, Feature.RETESTS)) {
+      old.deploy("cart", Style.OWN, 3);
+      old.run(MINUTE);
+      old.configure(ChangeRule.Update.NONE, RolloutPlan.NONE.withChecks(BAKE));
+      old.publish("cart.yml", Effect.WRONG_PASSWORD);
+      old.run(5_000);
+      assertNull(old.bake("cart.yml").node());
+      if (upgrades) {
+        old.enable(Feature.RETESTS);
+        old.electLeader();
+      }
+      old.run(2 * MINUTE);
+      assertEquals(1, old.rollbacks.completed());
+      assertEquals(upgrades ? 1 : 0, old.exposed.size());
+    }
+  }
 
   @Test
   void aQuickFixIsNotRolledBack() {
@@ -252,15 +283,15 @@ assertEquals(upgrades ? 1 : 0, old.exposed.size());
 
   @Test
   void aFailureThatThePreviousValueDoesNotCureIsReported() {
-bakeDirectWrites(Style.OWN);
-fleet.publish("cart.yml", Effect.GOOD);
-fleet.run(10_000);
-outage(fleet.pods, 11 * MINUTE);
+    bakeDirectWrites(Style.OWN);
+    fleet.publish("cart.yml", Effect.GOOD);
+    fleet.run(10_000);
+    outage(fleet.pods, 11 * MINUTE);
 
-assertOnlyEvent("rollout.rollback_failed");
-assertEquals(Bake.Outcome.FAILED, fleet.bake("cart.yml").outcome());
-assertEquals(List.of(), fleet.canaries());
-}
+    assertOnlyEvent("rollout.rollback_failed");
+    assertEquals(Bake.Outcome.FAILED, fleet.bake("cart.yml").outcome());
+    assertEquals(List.of(), fleet.canaries());
+  }
 
   @Test
   void withoutTheSettingNothingIsRolledBack() {
@@ -283,7 +314,10 @@ assertEquals(List.of(), fleet.canaries());
         new ChangeRule.Update(2, List.of(new ChangeRule.Freeze(0, Long.MAX_VALUE / 4, "sale"))),
         null);
     fleet.electLeader();
-    for (int i = 0; i < 20; i++) { fleet.pods.forEach(pod -> fleet.setUnready(pod, !pod.hasCanary)); fleet.run(5_000); }
+    for (int i = 0; i < 20; i++) {
+      fleet.pods.forEach(pod -> fleet.setUnready(pod, !pod.hasCanary));
+      fleet.run(5_000);
+    }
     assertTrue(latest().isRollback());
     assertTrue(latest().publication().message().contains("turned unhealthy"));
   }
@@ -302,7 +336,8 @@ assertEquals(List.of(), fleet.canaries());
   @Test
   void aMetricThatNeverHasDataIsReported() {
     bakeDirectWrites(Style.OWN);
-    fleet.prometheus = (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty());
+    fleet.prometheus =
+        (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty());
     fleet.publish("cart.yml", Effect.GOOD);
     fleet.run(11 * MINUTE);
     assertFalse(latest().isRollback());

@@ -1,6 +1,5 @@
 package dev.muster.config.controller;
 
-import java.util.Collections;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +20,7 @@ import dev.muster.store.core.Feature;
 import dev.muster.store.core.State;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -122,22 +122,26 @@ class CanaryEvidenceTest {
     fleet.commit(PLAN, effect, "cart.yml");
     fleet.run(effect == Effect.KILLS ? 11 * MINUTE : MINUTE); // Nothing restarts a dead process.
 
-assertHalted(cause);
+    assertHalted(cause);
     assertEquals(1, fleet.exposed.size());
   }
 
   @Test
   void aPausedRolloutAndAFixedPercentageHaltToo() {
     fleet.deploy("cart", Style.OWN, 3);
-    fleet.commit(PLAN, Effect.WRONG_PASSWORD, "cart.yml"); fleet.run(4 * SECOND); fleet.update(plan -> plan.withStatus(RolloutStatus.PAUSED, ""));
+    fleet.commit(PLAN, Effect.WRONG_PASSWORD, "cart.yml");
+    fleet.run(4 * SECOND);
+    fleet.update(plan -> plan.withStatus(RolloutStatus.PAUSED, ""));
     fleet.run(MINUTE);
     assertHalted("unhealthy");
 
-    fleet.abort(); fleet.run(10 * SECOND);
+    fleet.abort();
+    fleet.run(10 * SECOND);
     fleet.commit(
         RolloutPlan.NONE.withAudience(PLAN.audience().withPercent(100)),
         Effect.WRONG_PASSWORD,
-        "cart.yml"); fleet.run(MINUTE);
+        "cart.yml");
+    fleet.run(MINUTE);
     assertHalted("unhealthy");
   }
 
@@ -171,9 +175,12 @@ assertHalted(cause);
     fleet.publish("cart.yml", Effect.WRONG_PASSWORD);
     fleet.run(MINUTE);
     fleet.commit(PLAN, Effect.WRONG_PASSWORD, "cart.yml"); // The fix has no effect so far.
-    fleet.run(5 * MINUTE); assertOutcome("running: No canary of cart (prod) is known to be healthy");
+    fleet.run(5 * MINUTE);
+    assertOutcome("running: No canary of cart (prod) is known to be healthy");
 
-fleet.abort(); fleet.commit(PLAN, Effect.GOOD, "cart.yml"); fleet.run(5 * MINUTE);
+    fleet.abort();
+    fleet.commit(PLAN, Effect.GOOD, "cart.yml");
+    fleet.run(5 * MINUTE);
     assertOutcome("published");
   }
 
@@ -192,14 +199,14 @@ fleet.abort(); fleet.commit(PLAN, Effect.GOOD, "cart.yml"); fleet.run(5 * MINUTE
     List<Pod> started = fleet.deploy("cart", style, 10);
     fleet.run(3 * MINUTE);
     assertEquals(Set.of(started.get(0)), fleet.exposed);
-fleet.redeploy(started.get(0));
-fleet.run(MINUTE);
-assertOutcome("running: Restart one instance of cart (prod) to try the change again.");
+    fleet.redeploy(started.get(0));
+    fleet.run(MINUTE);
+    assertOutcome("running: Restart one instance of cart (prod) to try the change again.");
 
-Pod second = fleet.deploy("cart", style, 10).get(0);
-fleet.run(3 * MINUTE);
-assertHalted("could not start");
-assertEquals(Set.of(started.get(0), second), fleet.exposed);
+    Pod second = fleet.deploy("cart", style, 10).get(0);
+    fleet.run(3 * MINUTE);
+    assertHalted("could not start");
+    assertEquals(Set.of(started.get(0), second), fleet.exposed);
   }
 
   @ParameterizedTest
@@ -241,8 +248,10 @@ assertEquals(Set.of(started.get(0), second), fleet.exposed);
   void theMetricAlsoCoversCanariesThatUseOnlyAPartOfTheChange() {
     fleet.deploy("cart", Style.OWN, 3);
     fleet.commit(withMetric(), Effect.RESTART, "cart.yml");
-    fleet.prometheus = (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.of(1));
-    fleet.run(11 * MINUTE); assertHalted("The metric");
+    fleet.prometheus =
+        (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.of(1));
+    fleet.run(11 * MINUTE);
+    assertHalted("The metric");
   }
 
   @Test
@@ -344,7 +353,8 @@ assertEquals(Set.of(started.get(0), second), fleet.exposed);
     fleet.run(30 * SECOND); // Only now does the lease of a canary that has died expire.
     assertOutcome("running: 10%");
     fleet.kill(fleet.canaries().get(0));
-    fleet.run(11 * MINUTE); assertHalted("died");
+    fleet.run(11 * MINUTE);
+    assertHalted("died");
   }
 
   @Test
@@ -378,9 +388,12 @@ assertEquals(Set.of(started.get(0), second), fleet.exposed);
   void aMetricHaltsABadValueAndPassesItsCorrection() {
     fleet.deploy("cart", Style.OWN, 3);
     fleet.commit(withMetric(), Effect.ERRORS, "cart.yml");
-    fleet.run(2 * MINUTE); assertOutcome("halted: The metric of 'cart' is 1, above its limit of 0.01");
+    fleet.run(2 * MINUTE);
+    assertOutcome("halted: The metric of 'cart' is 1, above its limit of 0.01");
     String address = fleet.exposed.iterator().next().address.replace(".", "\\\\.");
-    assertEquals(Collections.nCopies(3, "rate(errors{instance=~\"(?:" + address + ":80)\"}[30s])"), fleet.queries);
+    assertEquals(
+        Collections.nCopies(3, "rate(errors{instance=~\"(?:" + address + ":80)\"}[30s])"),
+        fleet.queries);
     fleet.abort();
     fleet.commit(withMetric(), Effect.GOOD, "cart.yml");
     fleet.run(5 * MINUTE);
@@ -391,11 +404,17 @@ assertEquals(Set.of(started.get(0), second), fleet.exposed);
   void aMetricWithoutDataOrWithAnErrorNeverPasses() {
     MetricSource working = fleet.prometheus;
     fleet.deploy("cart", Style.OWN, 3);
-    fleet.commit(PLAN.withChecks(new RolloutChecks(false, withMetric().checks().metric(), 0)), Effect.GOOD, "cart.yml"); fleet.run(MINUTE); // An early result does not cover the step.
-    fleet.prometheus = (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty());
+    fleet.commit(
+        PLAN.withChecks(new RolloutChecks(false, withMetric().checks().metric(), 0)),
+        Effect.GOOD,
+        "cart.yml");
+    fleet.run(MINUTE); // An early result does not cover the step.
+    fleet.prometheus =
+        (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty());
     fleet.run(10 * MINUTE);
     assertOutcome("running: The metric query for cart (prod) returns no data.");
-    fleet.prometheus = (namespace, url, query) -> CompletableFuture.failedFuture(new IOException("refused"));
+    fleet.prometheus =
+        (namespace, url, query) -> CompletableFuture.failedFuture(new IOException("refused"));
     fleet.run(MINUTE);
     assertOutcome("running: The metric query for cart (prod) fails: refused.");
     fleet.prometheus = working;
@@ -405,7 +424,8 @@ assertEquals(Set.of(started.get(0), second), fleet.exposed);
 
   @Test
   void aCanaryKeepsItsClientsDuringAnUpgrade() {
-    try (var old = new Fleet(2 * SECOND, Feature.PROCESSES, Feature.CANARY_EVIDENCE, Feature.RETESTS)) {
+    try (var old =
+        new Fleet(2 * SECOND, Feature.PROCESSES, Feature.CANARY_EVIDENCE, Feature.RETESTS)) {
       old.deploy("cart", Style.OWN, 20);
       assertThrows(AssertionError.class, () -> old.commit(withMetric(), Effect.GOOD, "cart.yml"));
       old.commit(Fleet.plan("30:2m,60:10m,100"), Effect.GOOD, "cart.yml");

@@ -1,8 +1,5 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.rollout.Bake;
-import dev.muster.config.history.Releases;
-import dev.muster.store.namespace.NamespaceNodes;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.config.WriteResult;
@@ -18,6 +15,7 @@ import dev.muster.config.change.request.Proposal;
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
 import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -26,6 +24,7 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
@@ -50,8 +49,8 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
@@ -83,7 +82,8 @@ final class Fleet implements AutoCloseable {
   private long now = 1_000_000;
   private long termMillis;
   private int podNumber;
-  private int version; private long loadedRevision;
+  private int version;
+  private long loadedRevision;
 
   final LocalStore store = new LocalStore(() -> now, Runnable::run);
   final List<Pod> pods = new ArrayList<>();
@@ -119,7 +119,13 @@ final class Fleet implements AutoCloseable {
           DeliveryRecorder.FailureHandler.NONE);
   private final RolloutProgress rollouts =
       new RolloutProgress(
-          store, new RegisteredInstances(), () -> now, event -> {}, this::query, rollbacks, Runnable::run);
+          store,
+          new RegisteredInstances(),
+          () -> now,
+          event -> {},
+          this::query,
+          rollbacks,
+          Runnable::run);
 
   /** Creates a cluster that has all features but the given ones. */
   Fleet(long tickMillis, Feature... missing) {
@@ -146,20 +152,29 @@ final class Fleet implements AutoCloseable {
   }
 
   /** Returns the events since the last call, so that the webhook's queue never fills. */
-List<String> takeEvents() {
-List<String> events = events();
-Path webhook = Webhook.path(NS, "chat");
-store.local().tree().find(webhook).children().keySet().forEach(queue -> submit(new Change.DeleteSubtree(webhook.child(queue))));
-return events;
-}
+  List<String> takeEvents() {
+    List<String> events = events();
+    if (!events.isEmpty()) {
+      submit(
+          new Change.DeleteSubtree(
+              new Outbox(store.local(), Webhook.find(store.local(), NS, "chat")).path()));
+    }
+    return events;
+  }
 
-/** Returns the bake time of an item's latest change that is no rollback, or null. */
-@Nullable Bake bake(String item) {
-State state = store.local();
-return Bake.find(state, NS, Releases.newestFirst(state, NS, item).filter(release -> !release.isRollback()).findFirst().orElseThrow());
-}
+  /** Returns the bake time of an item's latest change that is no rollback, or null. */
+  @Nullable Bake bake(String item) {
+    State state = store.local();
+    return Bake.find(
+        state,
+        NS,
+        Releases.newestFirst(state, NS, item)
+            .filter(release -> !release.isRollback())
+            .findFirst()
+            .orElseThrow());
+  }
 
-void enable(Feature feature) {
+  void enable(Feature feature) {
     store.submitFromOtherNode(new Command.EnableFeature(feature));
   }
 
@@ -179,9 +194,11 @@ void enable(Feature feature) {
     return RolloutPlan.of(RolloutSteps.parse(steps), Selector.all(), 0);
   }
 
-  long now() { return now; }
+  long now() {
+    return now;
+  }
 
- Content content(Effect effect) {
+  Content content(Effect effect) {
     return new Content(
         "application/yaml", Bytes.utf8("effect: " + effect + "\nversion: " + ++version));
   }
@@ -271,8 +288,10 @@ void enable(Feature feature) {
     return start(new Pod(application, profile, style, podNumber++, labels));
   }
 
-/** Returns a process with a new name that has not started. */
-Pod create(String application, Style style) { return new Pod(application, "prod", style, podNumber++, Map.of()); }
+  /** Returns a process with a new name that has not started. */
+  Pod create(String application, Style style) {
+    return new Pod(application, "prod", style, podNumber++, Map.of());
+  }
 
   /** Starts a process, which may have run before under the same name. */
   Pod start(Pod pod) {
@@ -299,25 +318,30 @@ Pod create(String application, Style style) { return new Pod(application, "prod"
 
   /** Ends a process without a deregistration. Its lease expires at once. */
   void kill(Pod pod) {
-    pods.remove(pod); expireLease(pod);
+    pods.remove(pod);
+    expireLease(pod);
   }
 
   /** Starts or ends a failure that no configuration causes or cures. */
-void setUnready(Pod pod, boolean isUnready) {
-pod.isUnready = isUnready;
-boolean isCritical = isUnready || pod.effects.contains(Effect.WRONG_PASSWORD);
-setHealth(pod, isCritical ? Health.CRITICAL : Health.PASSING);
-}
+  void setUnready(Pod pod, boolean isUnready) {
+    pod.isUnready = isUnready;
+    boolean isCritical = isUnready || pod.effects.contains(Effect.WRONG_PASSWORD);
+    setHealth(pod, isCritical ? Health.CRITICAL : Health.PASSING);
+  }
 
-void expireLease(Pod pod) { register(pod, InstanceStatus.LEASE, Health.CRITICAL); }
+  void expireLease(Pod pod) {
+    register(pod, InstanceStatus.LEASE, Health.CRITICAL);
+  }
 
-void setHealth(Pod pod, Health health) {
+  void setHealth(Pod pod, Health health) {
     register(pod, InstanceStatus.HEARTBEAT, health);
   }
 
   private void register(Pod pod, String component, Health health) {
     Node before = store.local().tree().find(pod.instance().path());
-    if (pod.style != Style.JOB && pod.identity.isRegistrar() && (before == null || InstanceStatus.health(before) != health)) {
+    if (pod.style != Style.JOB
+        && pod.identity.isRegistrar()
+        && (before == null || InstanceStatus.health(before) != health)) {
       var status =
           InstanceStatus.none()
               .withComponentHealth(
@@ -326,7 +350,8 @@ void setHealth(Pod pod, Health health) {
                   component.equals(InstanceStatus.LEASE) ? StatusWording.LEASE_EXPIRED : "",
                   now);
       var registrant =
-          new Registrant("rest", pod.identity.address(), null, pod.style == Style.OWN ? pod.client() : null);
+          new Registrant(
+              "rest", pod.identity.address(), null, pod.style == Style.OWN ? pod.client() : null);
       put(
           pod.instance().path(),
           Registration.of(pod.address, 80).encode(),
@@ -340,24 +365,32 @@ void setHealth(Pod pod, Health health) {
 
   /** Lets time pass, in which processes watch and the leader works. */
   void run(long millis) {
-for (long left = millis; left > 0; left -= tickMillis) { tick(tickMillis); }
-}
+    for (long left = millis; left > 0; left -= tickMillis) {
+      tick(tickMillis);
+    }
+  }
 
-/** Lets time pass, and then runs one round of the leader. */
-void tick(long millis) {
-now += millis; termMillis += millis;
-processes.flush();
-List<Pod> watching = pods.stream().filter(pod -> pod.style != Style.READS_ONCE).toList();
-processes.reap(termMillis, watching.stream().map(Pod::client).toList());
-rollouts.tick(termMillis);
-awaitWorkers();
-State state = store.local();
-long revision = Math.max(Rollouts.lastChanged(state, NS), state.tree().subtreeRevision(NamespaceNodes.configs(NS)));
-watching.stream().filter(pod -> revision != loadedRevision || pod.revisions.isEmpty()).forEach(this::load);
-loadedRevision = revision;
-}
+  /** Lets time pass, and then runs one round of the leader. */
+  void tick(long millis) {
+    now += millis;
+    termMillis += millis;
+    processes.flush();
+    List<Pod> watching = pods.stream().filter(pod -> pod.style != Style.READS_ONCE).toList();
+    processes.reap(termMillis, watching.stream().map(Pod::client).toList());
+    rollouts.tick(termMillis);
+    awaitWorkers();
+    State state = store.local();
+    long revision =
+        Math.max(
+            Rollouts.lastChanged(state, NS),
+            state.tree().subtreeRevision(NamespaceNodes.configs(NS)));
+    watching.stream()
+        .filter(pod -> revision != loadedRevision || pod.revisions.isEmpty())
+        .forEach(this::load);
+    loadedRevision = revision;
+  }
 
-/** Lets time pass in which the leader's requests get no response. */
+  /** Lets time pass in which the leader's requests get no response. */
   void runWithoutQuorum(long millis) {
     store.stall();
     for (long left = millis; left > 0; left -= tickMillis) {
@@ -371,7 +404,6 @@ loadedRevision = revision;
   /** Promotions and rollbacks are planned on workers. Simulated time must not pass meanwhile. */
   private void awaitWorkers() {
     rollouts.round().join();
-    
   }
 
   /** Gives a process what it is served now, if that has changed, and lets it react. */
@@ -387,9 +419,19 @@ loadedRevision = revision;
       hasCanary |= served != published;
       if (served != null) {
         revisions.put(item, served.stat().modifiedRevision());
-        Effect effect = Effect.valueOf(served.data().utf8().lines().findFirst().orElseThrow().substring("effect: ".length()));
-boolean isNew = !revisions.get(item).equals(pod.revisions.get(item));
-if (isNew || (effect != Effect.RESTART && effect != Effect.CRASH_AT_START)) { effects.add(effect); }
+        Effect effect =
+            Effect.valueOf(
+                served
+                    .data()
+                    .utf8()
+                    .lines()
+                    .findFirst()
+                    .orElseThrow()
+                    .substring("effect: ".length()));
+        boolean isNew = !revisions.get(item).equals(pod.revisions.get(item));
+        if (isNew || (effect != Effect.RESTART && effect != Effect.CRASH_AT_START)) {
+          effects.add(effect);
+        }
       }
     }
     if (revisions.equals(pod.revisions)) {
@@ -399,7 +441,8 @@ if (isNew || (effect != Effect.RESTART && effect != Effect.CRASH_AT_START)) { ef
     news.entrySet().removeAll(pod.revisions.entrySet());
     pod.revisions = revisions;
     pod.hasCanary = hasCanary;
-    pod.affectedMillis = pod.isUp && effects.equals(pod.effects) ? pod.affectedMillis : now; pod.effects = effects;
+    pod.affectedMillis = pod.isUp && effects.equals(pod.effects) ? pod.affectedMillis : now;
+    pod.effects = effects;
     processes.record(NS, pod.identity, Reading.ofEffective(pod.spec(), revisions));
     news.forEach((item, revision) -> deliveries.recordSent(NS, item, pod.client(), 0, revision));
     react(pod, news);
@@ -414,7 +457,9 @@ if (isNew || (effect != Effect.RESTART && effect != Effect.CRASH_AT_START)) { ef
     if (pod.hasCanary && !isPutOff) {
       exposed.add(pod);
     }
-    if (!pod.isUp && (pod.isBadBuild || pod.effects.contains(Effect.CRASH_AT_START)
+    if (!pod.isUp
+        && (pod.isBadBuild
+            || pod.effects.contains(Effect.CRASH_AT_START)
             || (!reports && pod.effects.contains(Effect.WRONG_TYPE)))) {
       pods.remove(pod); // It leaves no report, like a Quarkus or Spring Cloud Config application.
       return;

@@ -58,14 +58,14 @@ final class Pod {
   boolean hasCanary;
   boolean isUp;
 
-/** Whether something other than its configuration makes it unready. */
-boolean isUnready;
+  /** Whether something other than its configuration makes it unready. */
+  boolean isUnready;
 
-/** Whether its code cannot start with any configuration. */
-boolean isBadBuild;
+  /** Whether its code cannot start with any configuration. */
+  boolean isBadBuild;
 
-/** When it last received a configuration with other effects. */
-long affectedMillis;
+  /** When it last received a configuration with other effects. */
+  long affectedMillis;
 
   Pod(String application, String profile, Style style, int number, Map<String, String> labels) {
     this.application = application;
@@ -73,15 +73,22 @@ long affectedMillis;
     this.style = style;
     this.address = "10.0." + number / 250 + "." + (number % 250 + 1);
     String client = style.kind == Kind.OWN ? "host-" + number + "-5f" : application + "@" + address;
-    this.identity = new Identity(client, application, address, "rest", style.kind, labels, true); }
+    this.identity = new Identity(client, application, address, "rest", style.kind, labels, true);
+  }
 
-/** Gives it a token that may not register, as on a laptop. */
-Pod asReader() { identity = new Identity(client(), application, address, "rest", style.kind, Map.of(), false); return this; }
+  /** Gives it a token that may not register, as on a laptop. */
+  Pod asReader() {
+    identity = new Identity(client(), application, address, "rest", style.kind, Map.of(), false);
+    return this;
+  }
 
   /** Makes it connect through a proxy, under a name that does not reveal its instance. */
-Pod behind(String proxy, String name) { identity = new Identity(name, application, proxy, "rest", style.kind, Map.of(), true); return this; }
+  Pod behind(String proxy, String name) {
+    identity = new Identity(name, application, proxy, "rest", style.kind, Map.of(), true);
+    return this;
+  }
 
-String client() {
+  String client() {
     return identity.client();
   }
 

@@ -1,74 +1,109 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.change.Blocker;
+import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdit;
 import dev.muster.config.change.ItemVersion;
-import java.util.List;
-import dev.muster.config.change.source.Reconciler;
-import dev.muster.config.item.Publication;
-import dev.muster.config.secret.Secrets;
-import dev.muster.config.change.source.PendingChange.Obstacle;
-import java.util.HashMap;
-import dev.muster.config.change.Blocker;
-import dev.muster.store.core.Path;
-import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.store.core.Change;
-import java.util.Map;
-import dev.muster.store.core.State;
-import dev.muster.config.item.Content;
-import dev.muster.config.change.source.PendingChange;
-import dev.muster.config.change.source.Backlog;
-import dev.muster.config.change.ItemEdits;
-import dev.muster.config.change.source.BacklogUpdate;
-import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.change.Plan;
+import dev.muster.config.change.source.Backlog;
+import dev.muster.config.change.source.BacklogUpdate;
 import dev.muster.config.change.source.ChangeSource;
-import dev.muster.config.change.ItemChange;
+import dev.muster.config.change.source.PendingChange;
+import dev.muster.config.change.source.PendingChange.Obstacle;
+import dev.muster.config.change.source.Reconciler;
 import dev.muster.config.history.Origin;
-import java.util.Set;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.DefaultRollout;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.MasterKeys;
-/** A repository in memory, whose commits the real {@link Reconciler} delivers to a {@link Fleet}. */
+import dev.muster.config.secret.Secrets;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A repository in memory, whose commits the real {@link Reconciler} delivers to a {@link Fleet}.
+ */
 final class SimulatedSource implements ChangeSource {
-private final Fleet fleet;
-private final Map<String, Content> files = new HashMap<>();
-private Backlog backlog;
-private int commits;
+  private final Fleet fleet;
+  private final Map<String, Content> files = new HashMap<>();
+  private Backlog backlog;
+  private int commits;
 
-SimulatedSource(Fleet fleet) {
-this.fleet = fleet;
-this.backlog = new Backlog(List.of(), List.of(), fleet.store.local().revision(), false);
-}
+  SimulatedSource(Fleet fleet) {
+    this.fleet = fleet;
+    this.backlog = new Backlog(List.of(), List.of(), fleet.store.local().revision(), false);
+  }
 
-/** Commits a file and syncs. */
-void commit(String item, Content content) {
-files.put(item, content);
-State state = fleet.store.local();
-var commit = new Origin.GitCommit("%040x".formatted(++commits), "ann", "Change " + item);
-var change = PendingChange.of(List.of(item), List.of(commit.id()));
-Backlog pending = update(state).applyTo(backlog).plus(List.of(change), List.of(commit), state.revision());
-backlog = new Reconciler(fleet.store, new Secrets(MasterKeys.NONE), this, pending).run().backlog();
-}
+  /** Commits a file and syncs. */
+  void commit(String item, Content content) {
+    files.put(item, content);
+    State state = fleet.store.local();
+    var commit = new Origin.GitCommit("%040x".formatted(++commits), "ann", "Change " + item);
+    var change = PendingChange.of(List.of(item), List.of(commit.id()));
+    Backlog pending =
+        update(state).applyTo(backlog).plus(List.of(change), List.of(commit), state.revision());
+    backlog =
+        new Reconciler(fleet.store, new Secrets(MasterKeys.NONE), this, pending).run().backlog();
+  }
 
-@Override public BacklogUpdate update(State state) { return new BacklogUpdate(state, Fleet.NS, Origin.Kind.GIT, files::containsKey); }
+  @Override
+  public BacklogUpdate update(State state) {
+    return new BacklogUpdate(state, Fleet.NS, Origin.Kind.GIT, files::containsKey);
+  }
 
-@Override public String editor() { return "git"; }
+  @Override
+  public String editor() {
+    return "git";
+  }
 
-@Override public List<ItemChange> changes(Set<String> items) {
-return items.stream().map(item -> new ItemChange(item, edit(files.get(item)))).toList();
-}
+  @Override
+  public List<ItemChange> changes(Set<String> items) {
+    return items.stream().map(item -> new ItemChange(item, edit(files.get(item)))).toList();
+  }
 
-private static ItemEdit edit(Content content) { return current -> new ItemVersion(content, current.metadata(), 0, ItemVersion.Validation.STRICT); }
+  private static ItemEdit edit(Content content) {
+    return current ->
+        new ItemVersion(content, current.metadata(), 0, ItemVersion.Validation.STRICT);
+  }
 
-@Override public Publication publication(List<Origin.GitCommit> all) { return new Publication("ann", "A commit"); }
+  @Override
+  public Publication publication(List<Origin.GitCommit> all) {
+    return new Publication("ann", "A commit");
+  }
 
-@Override public RolloutPlan canary(State state) { return DefaultRollout.of(state, Fleet.NS); }
+  @Override
+  public RolloutPlan canary(State state) {
+    return DefaultRollout.of(state, Fleet.NS);
+  }
 
-@Override public boolean usesDefaultRollout() { return true; }
+  @Override
+  public boolean usesDefaultRollout() {
+    return true;
+  }
 
-@Override public void check(Plan plan) { Blocker.throwFirstWithItem(plan.problems()); }
+  @Override
+  public void check(Plan plan) {
+    Blocker.throwFirstWithItem(plan.problems());
+  }
 
-@Override public Obstacle describe(RuntimeException failure) { return new Obstacle(Obstacle.Kind.BLOCKED, failure.toString()); }
+  @Override
+  public Obstacle describe(RuntimeException failure) {
+    return new Obstacle(Obstacle.Kind.BLOCKED, failure.toString());
+  }
 
-@Override public List<Change> store(Backlog next) { return List.of(next.put(Path.of("/muster"))); }
+  @Override
+  public List<Change> store(Backlog next) {
+    return List.of(next.put(Path.of("/muster")));
+  }
 
-@Override public List<Change> audit(Plan plan, long request) { return List.of(); }
+  @Override
+  public List<Change> audit(Plan plan, long request) {
+    return List.of();
+  }
 }

@@ -1,7 +1,5 @@
 package dev.muster.config.application.process;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.NodeCache;
@@ -18,10 +16,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the requests of a named client have shown about it. It is a node at {@code
@@ -42,9 +42,9 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
   private static final char SEPARATOR = ' ';
 
   /** Is stored like a label. No label has an empty name. */
-private static final String MAY_REGISTER = "";
+  private static final String MAY_REGISTER = "";
 
-private static final NodeCache<ProcessRecord> DECODED =
+  private static final NodeCache<ProcessRecord> DECODED =
       new NodeCache<>(Heap.scaled(ProcessLimits.PENDING_MAX), ProcessRecord::decode);
 
   /** How a client behaves, which decides what counts as evidence about it. */
@@ -63,7 +63,8 @@ private static final NodeCache<ProcessRecord> DECODED =
    * @param application empty if the request names none
    * @param address that of its first request; a client may reach the nodes through several proxies
    * @param labels what it reports about itself, for the selection of canaries
- * @param mayRegister whether its caller may register its application; null if that is not recorded
+   * @param mayRegister whether its caller may register its application; null if that is not
+   *     recorded
    */
   public record Identity(
       String client,
@@ -71,15 +72,21 @@ private static final NodeCache<ProcessRecord> DECODED =
       String address,
       String protocol,
       Kind kind,
-      Map<String, String> labels, @Nullable Boolean mayRegister) {
+      Map<String, String> labels,
+      @Nullable Boolean mayRegister) {
     public Identity(String client, String application, String address, String protocol, Kind kind) {
-      this(client, application, address, protocol, kind, Map.of(), null); }
+      this(client, application, address, protocol, kind, Map.of(), null);
+    }
 
-/** Returns whether it is known to lack the right to register, as on a developer's laptop. */
-public boolean isReader() { return Objects.equals(mayRegister, false); }
+    /** Returns whether it is known to lack the right to register, as on a developer's laptop. */
+    public boolean isReader() {
+      return Objects.equals(mayRegister, false);
+    }
 
-/** Returns whether it is known to have that right. */
-public boolean isRegistrar() { return Objects.equals(mayRegister, true); }
+    /** Returns whether it is known to have that right. */
+    public boolean isRegistrar() {
+      return Objects.equals(mayRegister, true);
+    }
 
     String nodeName() {
       return client + SEPARATOR + Segments.encode(application);
@@ -144,7 +151,9 @@ public boolean isRegistrar() { return Objects.equals(mayRegister, true); }
         : new ProcessRecord(identity, all, isPartial);
   }
 
-  /** Returns a copy with the labels and the rights that a client had as it restarted under its name. */
+  /**
+   * Returns a copy with the labels and the rights that a client had as it restarted under its name.
+   */
   ProcessRecord withLabelsOf(Identity other) {
     var relabelled =
         new Identity(
@@ -153,7 +162,8 @@ public boolean isRegistrar() { return Objects.equals(mayRegister, true); }
             identity.address,
             identity.protocol,
             identity.kind,
-            other.labels, other.mayRegister);
+            other.labels,
+            other.mayRegister);
     return new ProcessRecord(relabelled, readings, isPartial);
   }
 
@@ -183,7 +193,10 @@ public boolean isRegistrar() { return Objects.equals(mayRegister, true); }
                 identity.kind.name(),
                 Boolean.toString(isCut)));
     new TreeMap<>(identity.labels).forEach((name, value) -> head.addAll(List.of(name, value)));
-    if (identity.mayRegister != null) { head.addAll(List.of(MAY_REGISTER, identity.mayRegister.toString())); } return Bytes.utf8(line(head) + lines);
+    if (identity.mayRegister != null) {
+      head.addAll(List.of(MAY_REGISTER, identity.mayRegister.toString()));
+    }
+    return Bytes.utf8(line(head) + lines);
   }
 
   private static ProcessRecord decode(Node node) {
@@ -208,14 +221,16 @@ public boolean isRegistrar() { return Objects.equals(mayRegister, true); }
     for (int i = 6; i < head.size(); i += 2) {
       ownLabels.put(head.get(i), head.get(i + 1));
     }
-    String mayRegister = ownLabels.remove(MAY_REGISTER); return new ProcessRecord(
+    String mayRegister = ownLabels.remove(MAY_REGISTER);
+    return new ProcessRecord(
         new Identity(
             head.get(0),
             head.get(1),
             head.get(2),
             head.get(3),
             Kind.valueOf(head.get(4)),
-            ownLabels, mayRegister == null ? null : Boolean.valueOf(mayRegister)),
+            ownLabels,
+            mayRegister == null ? null : Boolean.valueOf(mayRegister)),
         readings,
         Boolean.parseBoolean(head.get(5)));
   }

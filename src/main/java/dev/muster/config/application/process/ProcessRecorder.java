@@ -1,6 +1,5 @@
 package dev.muster.config.application.process;
 
-import java.util.Objects;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.process.ProcessRecord.Identity;
@@ -26,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -119,12 +119,17 @@ public final class ProcessRecorder implements AutoCloseable {
     }
   }
 
-  private static boolean hasSameTraits(Identity known, Identity now) { return known.labels().equals(now.labels()) && Objects.equals(known.mayRegister(), now.mayRegister()); }
+  private static boolean hasSameTraits(Identity known, Identity now) {
+    return known.labels().equals(now.labels())
+        && Objects.equals(known.mayRegister(), now.mayRegister());
+  }
 
-/** Returns whether all members can read {@link Identity#mayRegister}. */
-public boolean recordsRights() { return store.local().settings().has(Feature.RETESTS); }
+  /** Returns whether all members can read {@link Identity#mayRegister}. */
+  public boolean recordsRights() {
+    return store.local().settings().has(Feature.RETESTS);
+  }
 
-private boolean isCovered(Sighting report) {
+  private boolean isCovered(Sighting report) {
     String item = report.reading.revisions().firstKey();
     State state = store.local();
     return !state.settings().has(Feature.PROCESSES)

@@ -40,8 +40,8 @@ public final class Processes {
   private final Map<String, List<ClientProcess>> byApplication = new HashMap<>();
   private final Set<RegisteredInstance> joined = new HashSet<>();
 
-/** The instances that are joined with more than one process. */
-private final Set<RegisteredInstance> contested = new HashSet<>();
+  /** The instances that are joined with more than one process. */
+  private final Set<RegisteredInstance> contested = new HashSet<>();
 
   private Processes(State state, String namespace, RegisteredInstance.Decoder decoder) {
     this.revision = revision(state, namespace);
@@ -56,7 +56,8 @@ private final Set<RegisteredInstance> contested = new HashSet<>();
           .computeIfAbsent(
               Objects.requireNonNullElse(process.application(), ""), first -> new ArrayList<>())
           .add(process);
-      process.instances().stream().filter(joined::contains).forEach(contested::add); joined.addAll(process.instances());
+      process.instances().stream().filter(joined::contains).forEach(contested::add);
+      joined.addAll(process.instances());
     }
   }
 
@@ -190,18 +191,21 @@ private final Set<RegisteredInstance> contested = new HashSet<>();
   }
 
   /**
- * Returns whether a process's instances may be those of other processes, because all that joins
- * them is an address that several clients share, such as a proxy's.
- */
-public boolean isAmbiguous(ClientProcess process) {
-List<RegisteredInstance> own = process.instances();
-if (own.isEmpty() || !contested.contains(own.get(0))) { return false; }
-// After a restart under a new name, the host's only instance is younger than the new record.
-boolean isSuccessor = own.size() == 1 && own.get(0).createdRevision() > process.createdRevision();
-return !isSuccessor && instances.named(process.client(), own.get(0).service()).isEmpty();
-}
+   * Returns whether a process's instances may be those of other processes, because all that joins
+   * them is an address that several clients share, such as a proxy's.
+   */
+  public boolean isAmbiguous(ClientProcess process) {
+    List<RegisteredInstance> own = process.instances();
+    if (own.isEmpty() || !contested.contains(own.get(0))) {
+      return false;
+    }
+    // After a restart under a new name, the host's only instance is younger than the new record.
+    boolean isSuccessor =
+        own.size() == 1 && own.get(0).createdRevision() > process.createdRevision();
+    return !isSuccessor && instances.named(process.client(), own.get(0).service()).isEmpty();
+  }
 
-/** Returns the applications that a client runs or, if it has no record, the one in its name. */
+  /** Returns the applications that a client runs or, if it has no record, the one in its name. */
   public Set<String> applicationsOf(String client) {
     Set<String> known =
         ofClient(client).stream()

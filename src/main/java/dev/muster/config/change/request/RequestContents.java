@@ -59,7 +59,11 @@ final class RequestContents {
           new ItemChange(item.name(), new RequestedEdit(item))
               .withCanary(plan == null ? null : plan.withApprovals(request.approvals().size())));
     }
-    var publication = new Publication(request.publication().author(), request.releaseMessage(), request.publication().skipsBake());
+    var publication =
+        new Publication(
+            request.publication().author(),
+            request.releaseMessage(),
+            request.publication().skipsBake());
     return new ChangeSet(namespace, changes, publication)
         .withOrigin(request.origin())
         .withReviewStatus(ReviewStatus.APPROVED)

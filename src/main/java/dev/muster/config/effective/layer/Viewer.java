@@ -1,7 +1,7 @@
 package dev.muster.config.effective.layer;
 
-import org.jspecify.annotations.Nullable;
 import dev.muster.config.rollout.Rollout;
+import org.jspecify.annotations.Nullable;
 
 /** The caller that a configuration is computed for: its permissions and its canaries. */
 @FunctionalInterface
@@ -25,6 +25,8 @@ public interface Viewer {
     return false;
   }
 
-/** Returns the name under which a retest may serve the caller earlier content, or null. */
-default @Nullable String client() { return null; }
+  /** Returns the name under which a retest may serve the caller earlier content, or null. */
+  default @Nullable String client() {
+    return null;
+  }
 }

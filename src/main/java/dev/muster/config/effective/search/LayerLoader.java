@@ -1,7 +1,5 @@
 package dev.muster.config.effective.search;
 
-import dev.muster.config.rollout.Withdrawals;
-import java.util.Objects;
 import static dev.muster.config.effective.layer.EffectiveException.checkLimit;
 
 import dev.muster.config.effective.layer.ConfigSize;
@@ -18,11 +16,13 @@ import dev.muster.config.effective.parse.Section;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.rollout.Withdrawals;
 import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,8 +68,12 @@ final class LayerLoader {
    */
   @Nullable LoadedItem load(String item, Node published, List<ItemLine> including) {
     Rollout rollout = Rollouts.find(state, namespace, item);
-    Node previous = Withdrawals.find(state.tree().find(Rollouts.path(namespace)), item, viewer.client());
-Node node = rollout != null && viewer.receives(rollout) ? rollout.content() : Objects.requireNonNullElse(previous, published);
+    Node previous =
+        Withdrawals.find(state.tree().find(Rollouts.path(namespace)), item, viewer.client());
+    Node node =
+        rollout != null && viewer.receives(rollout)
+            ? rollout.content()
+            : Objects.requireNonNullElse(previous, published);
     if (Content.of(node).isEncrypted() && !viewer.mayReveal(item)) {
       ignore(Ignored.secret(item));
       return null;

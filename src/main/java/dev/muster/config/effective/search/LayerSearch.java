@@ -69,7 +69,9 @@ public final class LayerSearch {
    */
   public static Layers find(
       State stored, ClientSpec client, Viewer viewer, ParsedItemCache.Reader reader) {
-    State state = CanaryView.withWithdrawals(LabelView.of(stored, client.namespace()), client.namespace(), viewer.client());
+    State state =
+        CanaryView.withWithdrawals(
+            LabelView.of(stored, client.namespace()), client.namespace(), viewer.client());
     State view = CanaryView.of(state, client.namespace(), viewer::receives);
     Layers layers = search(view, client, viewer, reader);
     return view == state ? layers : withRemovedCanaries(layers, state, client, viewer, reader);

@@ -1,6 +1,5 @@
 package dev.muster.protocol.rest.config;
 
-import dev.muster.protocol.rest.binding.PublicationParams;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
@@ -16,9 +15,9 @@ import dev.muster.protocol.http.MediaTypes;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
-import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.PublicationParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.RequestBinder;
 import dev.muster.protocol.rest.binding.StreamParams;

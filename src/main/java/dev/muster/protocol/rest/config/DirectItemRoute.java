@@ -1,6 +1,5 @@
 package dev.muster.protocol.rest.config;
 
-import dev.muster.protocol.rest.binding.PublicationParams;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.HttpResultWriter;
@@ -10,6 +9,7 @@ import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.Endpoint;
 import dev.muster.protocol.rest.binding.Endpoints;
 import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.PublicationParams;
 import dev.muster.protocol.rest.binding.RequestBinder;
 import dev.muster.protocol.rest.binding.StreamParams;
 import dev.muster.protocol.rest.config.ConfigItemResource.MetadataParams;
@@ -95,7 +95,8 @@ class DirectItemRoute {
 
   private Uni<HttpResult> publish(ItemPath item) {
     var metadata = new MetadataParams(null, null, null, null);
-    return Workers.resumeOnEventLoop(resource.put(item, metadata, new PublicationParams(new Attribution(null, null), null)))
+    return Workers.resumeOnEventLoop(
+            resource.put(item, metadata, new PublicationParams(new Attribution(null, null), null)))
         .flatMap(HttpResult::json);
   }
 

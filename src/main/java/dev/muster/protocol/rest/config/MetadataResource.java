@@ -1,6 +1,5 @@
 package dev.muster.protocol.rest.config;
 
-import dev.muster.protocol.rest.binding.PublicationParams;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
@@ -10,9 +9,9 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
-import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.PublicationParams;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ConfigService;

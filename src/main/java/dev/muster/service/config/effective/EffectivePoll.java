@@ -127,9 +127,12 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     return acceptsCanaries && rollout.evaluate(call.caller().recipient()).isTargeted();
   }
 
-  @Override public @Nullable String client() { return acceptsCanaries ? call.caller().clientId() : null; }
+  @Override
+  public @Nullable String client() {
+    return acceptsCanaries ? call.caller().clientId() : null;
+  }
 
-@Override
+  @Override
   public List<WatchPoint> dependencies() {
     WatchPoint settings = WatchPoint.node(NamespaceNodes.path(namespace));
     return acceptsCanaries

@@ -1,50 +1,72 @@
 package dev.muster.service.config.history;
 
-import io.smallrye.mutiny.Uni;
-import dev.muster.config.change.PlannedWrite;
-import dev.muster.store.core.State;
-import dev.muster.service.Deleted;
-import dev.muster.service.Action;
-import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ConfigWrites;
+import dev.muster.config.change.PlannedWrite;
+import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
-import dev.muster.config.rollout.RolloutChecks;
+import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.RolloutChecks;
+import dev.muster.error.ErrorCode;
+import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
-import jakarta.inject.Singleton;
-import dev.muster.access.permission.Verb;
-import dev.muster.config.history.Releases;
-import java.util.List;
-import java.util.Map;
+import dev.muster.service.Deleted;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.WriteResults;
-import dev.muster.config.WriteResult.Rejected;
-import dev.muster.error.ErrorCode;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+
 /** Lets an operator end a bake time. */
 @Singleton
 public class BakeService {
-private final ReplicatedStore store;
+  private final ReplicatedStore store;
 
-BakeService(ReplicatedStore store) { this.store = store; }
+  BakeService(ReplicatedStore store) {
+    this.store = store;
+  }
 
-/** Keeps a change for good. Like an abort, this needs no approval and ignores a freeze. */
-public Uni<Versioned<Deleted>> end(Call call, String namespace, long revision) {
-return call.perform(Action.BAKE_END).requiringWithin(Verb.PUBLISH, Addresses.configs(NamespaceChecks.requireName(namespace)))
-.submit(() -> ConfigWrites.runOnWorker(store, ConfigWrites.ATTEMPTS_MAX, state -> plan(call, state, namespace, revision)), result -> WriteResults.deleted(result, Long.toString(revision)));
-}
+  /** Keeps a change for good. Like an abort, this needs no approval and ignores a freeze. */
+  public Uni<Versioned<Deleted>> end(Call call, String namespace, long revision) {
+    return call.perform(Action.BAKE_END)
+        .requiringWithin(Verb.PUBLISH, Addresses.configs(NamespaceChecks.requireName(namespace)))
+        .submit(
+            () ->
+                ConfigWrites.runOnWorker(
+                    store,
+                    ConfigWrites.ATTEMPTS_MAX,
+                    state -> plan(call, state, namespace, revision)),
+            result -> WriteResults.deleted(result, Long.toString(revision)));
+  }
 
-private static PlannedWrite plan(Call call, State state, String namespace, long revision) {
-RolloutChecks.requireRetests(state, "Ending a bake time");
-Map<String, Release> releases = Releases.createdBy(state, namespace, revision);
-releases.keySet().forEach(call.publishAuthorizer(namespace));
-Bake bake = releases.values().stream().findFirst().map(release -> Bake.find(state, namespace, release)).orElse(null);
-if (bake == null || bake.outcome() != Bake.Outcome.BAKING) {
-throw new Rejected(ErrorCode.UNKNOWN_ROLLOUT, "Revision %d of namespace '%s' is not in a bake time.".formatted(revision, namespace)).toException();
-}
-String why = "Ended by %s. %s".formatted(call.author().isEmpty() ? "an operator" : call.author(), bake.roster().account());
-return PlannedWrite.deletion(List.of(bake.unchanged()), bake.end(state, Bake.Outcome.ENDED, why.strip())).withReviewStatus(ReviewStatus.FORCED);
-}
+  private static PlannedWrite plan(Call call, State state, String namespace, long revision) {
+    RolloutChecks.requireRetests(state, "Ending a bake time");
+    Map<String, Release> releases = Releases.createdBy(state, namespace, revision);
+    releases.keySet().forEach(call.publishAuthorizer(namespace));
+    Bake bake =
+        releases.values().stream()
+            .findFirst()
+            .map(release -> Bake.find(state, namespace, release))
+            .orElse(null);
+    if (bake == null || bake.outcome() != Bake.Outcome.BAKING) {
+      throw new Rejected(
+              ErrorCode.UNKNOWN_ROLLOUT,
+              "Revision %d of namespace '%s' is not in a bake time.".formatted(revision, namespace))
+          .toException();
+    }
+    String why =
+        "Ended by %s. %s"
+            .formatted(
+                call.author().isEmpty() ? "an operator" : call.author(), bake.roster().account());
+    return PlannedWrite.deletion(
+            List.of(bake.unchanged()), bake.end(state, Bake.Outcome.ENDED, why.strip()))
+        .withReviewStatus(ReviewStatus.FORCED);
+  }
 }

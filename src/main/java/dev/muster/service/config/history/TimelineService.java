@@ -1,6 +1,5 @@
 package dev.muster.service.config.history;
 
-import dev.muster.config.rollout.Bake;
 import dev.muster.config.ListPage;
 import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
@@ -16,6 +15,7 @@ import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
+import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
@@ -74,7 +74,8 @@ public class TimelineService {
       boolean rollback,
       String outcome,
       boolean untried,
-      @Nullable String why, @Nullable BakeStatus bake,
+      @Nullable String why,
+      @Nullable BakeStatus bake,
       List<String> authors,
       String message,
       List<Origin.GitCommit> commits,
@@ -106,7 +107,10 @@ public class TimelineService {
                     options,
                     namespace,
                     Releases::path,
-                    List.of(Rollouts.path(namespace), ChangeRecord.path(namespace), Bake.path(namespace)),
+                    List.of(
+                        Rollouts.path(namespace),
+                        ChangeRecord.path(namespace),
+                        Bake.path(namespace)),
                     (state, version, visibility) ->
                         new PageBuilder(state, namespace, visibility, diff).build(filter, cursor)));
   }
@@ -202,7 +206,11 @@ public class TimelineService {
           entry.releases().values().stream().anyMatch(Release::isRollback),
           entry.outcome().text(),
           canary != null && canary.end() == ChangeRecord.End.UNTRIED,
-          canary == null || canary.reason().isEmpty() || !seesAll ? null : canary.reason(), entry.releases().values().stream().findFirst().map(release -> BakeStatus.of(state, namespace, release, seesAll)).orElse(null),
+          canary == null || canary.reason().isEmpty() || !seesAll ? null : canary.reason(),
+          entry.releases().values().stream()
+              .findFirst()
+              .map(release -> BakeStatus.of(state, namespace, release, seesAll))
+              .orElse(null),
           Stream.concat(
                   origin.commits().stream().map(Origin.GitCommit::author),
                   Stream.of(record.publication().author()))

@@ -202,7 +202,9 @@ public class ChangeProgressQueries {
   /** Returns the end of the time in which a published request is rolled back if it fails. */
   private static @Nullable String bakeEnd(State state, String namespace, ChangeRequest request) {
     RolloutPlan plan = RolloutNotes.bakePlan(state, namespace, request.publishedRevision());
-    return plan == null || request.publication().skipsBake() || request.items().stream().anyMatch(item -> item.origin() != 0)
+    return plan == null
+            || request.publication().skipsBake()
+            || request.items().stream().anyMatch(item -> item.origin() != 0)
         ? null
         : Instant.ofEpochMilli(request.node().stat().modifiedMillis() + plan.checks().bakeMillis())
             .toString();

@@ -45,18 +45,24 @@ public record RolloutSpec(
       @Nullable Boolean publishesUntried,
       boolean setsMetric,
       @Nullable MetricCheck metric,
-      @Nullable Long bakeMillis, @Nullable Boolean retest) {
+      @Nullable Long bakeMillis,
+      @Nullable Boolean retest) {
     public boolean isEmpty() {
-      return equals(new ChecksUpdate(null, false, null, null, null)); }
+      return equals(new ChecksUpdate(null, false, null, null, null));
+    }
 
-/** Returns whether it has only {@code bake=0s}, which needs no canary. */
-public boolean onlySkipsBake() { return equals(new ChecksUpdate(null, false, null, 0L, null)); }
+    /** Returns whether it has only {@code bake=0s}, which needs no canary. */
+    public boolean onlySkipsBake() {
+      return equals(new ChecksUpdate(null, false, null, 0L, null));
+    }
 
     public RolloutChecks applyTo(RolloutChecks before) {
       return new RolloutChecks(
           requireNonNullElse(publishesUntried, before.publishesUntried()),
           setsMetric ? metric : before.metric(),
-          requireNonNullElse(bakeMillis, before.bakeMillis()), bakeMillis == null ? before.skipsBake() : bakeMillis == 0, retest == null ? before.skipsRetest() : !retest);
+          requireNonNullElse(bakeMillis, before.bakeMillis()),
+          bakeMillis == null ? before.skipsBake() : bakeMillis == 0,
+          retest == null ? before.skipsRetest() : !retest);
     }
   }
 

@@ -19,7 +19,8 @@ public record ChangeOptions(
     boolean diff,
     ReviewMode review,
     @Nullable RolloutPlan canary,
-    boolean allowsDefault, boolean skipsBake) {
+    boolean allowsDefault,
+    boolean skipsBake) {
   public ChangeOptions(
       boolean dryRun, boolean diff, ReviewMode review, @Nullable RolloutPlan canary) {
     this(dryRun, diff, review, canary, false, false);
@@ -34,7 +35,8 @@ public record ChangeOptions(
    */
   public ChangeOptions withDefaultRollout(State state, String namespace) {
     return allowsDefault && canary == null
-        ? new ChangeOptions(dryRun, diff, review, DefaultRollout.of(state, namespace), true, skipsBake)
+        ? new ChangeOptions(
+            dryRun, diff, review, DefaultRollout.of(state, namespace), true, skipsBake)
         : this;
   }
 

@@ -76,7 +76,8 @@ public class ChangeService {
       ChangeOptions options) {
     Publication publication =
         call.publication()
-            .withDefaultsFrom(new Publication("", origin.isEmpty() ? "" : "from " + origin, options.skipsBake()));
+            .withDefaultsFrom(
+                new Publication("", origin.isEmpty() ? "" : "from " + origin, options.skipsBake()));
     ChangeSet changeSet =
         new ChangeSet(namespace, changes, publication)
             .withOrigin(Origin.of(kind))

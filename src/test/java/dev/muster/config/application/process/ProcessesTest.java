@@ -19,7 +19,6 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.discovery.instance.Health;
@@ -225,7 +224,10 @@ class ProcessesTest extends ProcessFixture {
     deliveries.recordReport("other", "till.yml", "host-7-5f", canary, null).join();
     register(instance, AT_FIRST_HOST, Health.CRITICAL, "host-7-5f");
     RolloutPlan plan = planAfter(60_000);
-    assertTrue(plan.isWaiting()); assertEquals("1 canary instance(s) of 'till' turned unhealthy: t1. Muster took the change from the canaries.", plan.reason());
+    assertTrue(plan.isWaiting());
+    assertEquals(
+        "1 canary instance(s) of 'till' turned unhealthy: t1. Muster took the change from the canaries.",
+        plan.reason());
   }
 
   /** Neither the instance's id nor its address is in the extension's default client name. */

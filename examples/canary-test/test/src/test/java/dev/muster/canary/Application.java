@@ -1,5 +1,6 @@
 package dev.muster.canary;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,11 +8,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -22,8 +25,8 @@ final class Application {
   /** The query of docs/guides/rollouts.md. */
   private static final String ERROR_RATE =
       """
-      (sum(rate(http_server_requests_seconds_count{instance=~"{{instances}}",outcome="SERVER_ERROR"}[{{window}}])) or vector(0))
-      / sum(rate(http_server_requests_seconds_count{instance=~"{{instances}}"}[{{window}}]))
+      (sum(rate(http_server_requests_seconds_count{instance=~"{{instances}}",uri!~"/actuator.*|/q/.*",outcome="SERVER_ERROR"}[{{window}}])) or vector(0))
+      / sum(rate(http_server_requests_seconds_count{instance=~"{{instances}}",uri!~"/actuator.*|/q/.*"}[{{window}}]))
       """;
 
   enum Kind {
@@ -61,7 +64,7 @@ final class Application {
     this.servers = servers;
     this.kind = kind;
     this.namespace = kind.module();
-    this.api = servers.muster + "/api/v1/namespaces/" + namespace;
+    this.api = servers.nodes.get(0) + "/api/v1/namespaces/" + namespace;
     this.repository = servers.directory.resolve(namespace);
   }
 
@@ -124,18 +127,45 @@ final class Application {
     return Servers.get(api + "/change-requests/" + requests + "/progress").json();
   }
 
-  /** Waits until the last commit has halted or is published, and returns its progress. */
-  JsonNode awaitEnd() {
+  /** Waits until the last commit has ended or asks for something new, and returns its progress. */
+  JsonNode awaitNews(String knownReason) {
     Servers.until(
-        namespace + ": the end of the canary",
-        () -> !progress().path("state").asText().equals("running"));
+        namespace + ": news after '" + knownReason + "'",
+        () -> {
+          JsonNode progress = progress();
+          return !progress.path("state").asText().equals("running")
+              || !progress.at("/rollout/why").asText().equals(knownReason);
+        });
     return progress();
   }
 
-  void awaitRequestForRestart() {
-    Servers.until(
-        namespace + ": a request for a restart",
-        () -> progress().at("/rollout/why").asText().startsWith("Restart one instance of till"));
+  /** Sets a parameter of the running rollout. */
+  void updateRollout(String query) {
+    assertEquals(
+        200, Servers.send("POST", api + "/rollouts/till.properties?" + query, "").status());
+  }
+
+  /** Makes all instances unready for a time. */
+  void pauseDatabase(Duration duration) throws IOException {
+    Files.createFile(pauseFile());
+    await()
+        .during(duration)
+        .atMost(Duration.ofMinutes(2))
+        .until(
+            () ->
+                Servers.get(api + "/services/till/instances?health=passing")
+                    .json()
+                    .path("instances")
+                    .isEmpty());
+    Files.delete(pauseFile());
+  }
+
+  private Path pauseFile() {
+    return servers.directory.resolve(namespace + ".paused");
+  }
+
+  void kill(int port) {
+    Objects.requireNonNull(processes.get(port)).destroyForcibly().onExit().join();
   }
 
   /** Waits until all instances serve a version without errors, and are registered as healthy. */
@@ -192,7 +222,9 @@ final class Application {
   }
 
   private void start(int port) {
-    List<String> properties = properties(servers, kind, servers.muster, namespace, port);
+    List<String> properties =
+        properties(servers, kind, servers.nodes.get(ports.indexOf(port)), namespace, port);
+    properties.add("database.pause-file=" + pauseFile());
     processes.put(port, servers.java(namespace + "-" + port, kind.jar(), properties));
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.canary.Application.Kind;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Pushes four bad commits and their corrections to real applications: one with the starter, one
- * with the Quarkus extension, and an unmodified Spring Cloud Config client. The logs are in {@code
- * target}.
+ * Pushes four bad commits and their corrections through three nodes to real applications: one with
+ * the starter, one with the Quarkus extension, and an unmodified Spring Cloud Config client. The
+ * logs are in {@code target}.
  */
 class BadCommitsIT {
   private static final Map<String, String> GOOD =
@@ -52,7 +53,7 @@ class BadCommitsIT {
           new Mistake("fails", "true", "false", "The metric of 'till' is"));
 
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void aBadCommitReachesAtMostOneInstanceAndItsCorrectionReachesAll() throws IOException {
     var threads = Executors.newScheduledThreadPool(2 * Kind.values().length);
     try (var servers = new Servers()) {
@@ -93,8 +94,7 @@ class BadCommitsIT {
         values.put("version", bad);
       }
       application.commit(values);
-      tryCanary(application, mistake);
-      JsonNode halted = application.awaitEnd();
+      JsonNode halted = operate(application, mistake.key);
       String why = halted.at("/rollout/why").asText();
       System.out.println(application.kind + ", " + bad + ": " + why);
       assertEquals("halted", halted.path("state").asText(), halted::toString);
@@ -104,8 +104,7 @@ class BadCommitsIT {
       values.put(mistake.key, mistake.corrected);
       values.put("version", "corrected-" + mistake.key);
       application.commit(values);
-      tryCanary(application, mistake);
-      JsonNode published = application.awaitEnd();
+      JsonNode published = operate(application, mistake.key);
       assertEquals("published", published.path("state").asText(), published::toString);
       assertEquals(false, published.path("untried").asBoolean(), published::toString);
       if (application.kind == Kind.CONFIG_CLIENT) {
@@ -116,19 +115,51 @@ class BadCommitsIT {
           Stream.concat(crashed.stream(), application.reachedBy(bad).stream()).distinct().count();
       assertTrue(reached <= 1, application.kind + ": " + bad + " reached " + reached);
     }
+    publishDespiteFailures(application, values);
     return true;
   }
 
-  /** Does what an operator does when a rollout asks for a restart. */
-  private static void tryCanary(Application application, Mistake mistake) {
-    boolean readsOnce = application.kind == Kind.CONFIG_CLIENT;
-    int port = application.ports.get(0);
-    if (mistake.key.equals("zone") || (readsOnce && mistake.key.equals("lanes"))) {
-      application.awaitRequestForRestart();
-      application.restart(port);
-    } else if (readsOnce) {
-      application.awaitRequestForRestart();
-      application.refresh(port);
+  /** A good commit is published although its canary is killed and the database pauses. */
+  private static void publishDespiteFailures(Application application, Map<String, String> values)
+      throws IOException {
+    values.put("version", "last");
+    application.commit(values);
+    application.updateRollout("steps=10:45s,100");
+    if (application.kind == Kind.CONFIG_CLIENT) {
+      application.awaitNews("");
+      application.refresh(application.ports.get(0));
     }
+    Servers.until("a canary serves the commit", () -> !application.reachedBy("last").isEmpty());
+    int canary = application.reachedBy("last").iterator().next();
+    application.pauseDatabase(Duration.ofSeconds(18));
+    application.kill(canary);
+    assertEquals("running", application.progress().path("state").asText());
+    application.restart(canary);
+    Servers.until(
+        "the canary is back",
+        () -> Servers.get("http://127.0.0.1:" + canary + "/work").status() == 200);
+
+    JsonNode published = operate(application, "version");
+    assertEquals("published", published.path("state").asText(), published::toString);
+    assertEquals(false, published.path("untried").asBoolean(), published::toString);
+  }
+
+  /** Restarts what has crashed or what the rollout asks for, and returns how the rollout ends. */
+  private static JsonNode operate(Application application, String key) {
+    int port = application.ports.get(0);
+    boolean refreshes = application.kind == Kind.CONFIG_CLIENT && !key.matches("zone|lanes");
+    JsonNode progress = application.progress();
+    while (progress.path("state").asText().equals("running")) {
+      String why = progress.at("/rollout/why").asText();
+      System.out.println(application.kind + ", " + key + " waits: " + why);
+      if (why.startsWith("Restart") && refreshes) {
+        application.refresh(port);
+      } else if (why.startsWith("Restart")
+          || why.matches(".*could not start.*from the canaries\\.")) {
+        application.restart(port);
+      }
+      progress = application.awaitNews(why);
+    }
+    return progress;
   }
 }

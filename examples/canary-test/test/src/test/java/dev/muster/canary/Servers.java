@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Muster, Prometheus and a Git server on the loopback interface, and the test's other processes.
@@ -39,7 +40,8 @@ final class Servers implements AutoCloseable {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   final Path directory;
-  final String muster = "http://127.0.0.1:" + freePort();
+  final List<String> nodes =
+      Stream.generate(() -> "http://127.0.0.1:" + freePort()).limit(3).toList();
   final String prometheus = "http://127.0.0.1:" + freePort();
   final int gitPort = freePort();
 
@@ -64,15 +66,23 @@ final class Servers implements AutoCloseable {
    * Starts the servers. Prometheus scrapes the given ports, at Spring Boot's and Quarkus's paths.
    */
   void start(List<Integer> springPorts, List<Integer> quarkusPorts) throws IOException {
-    java(
-        "muster",
-        MUSTER_JAR,
-        List.of(
-            "quarkus.http.host=127.0.0.1",
-            "quarkus.http.port=" + URI.create(muster).getPort(),
-            "muster.data.dir=" + directory.resolve("data"),
-            "muster.zookeeper.enabled=false",
-            "muster.nacos.enabled=false"));
+    String members =
+        "n0@127.0.0.1:%d,n1@127.0.0.1:%d,n2@127.0.0.1:%d"
+            .formatted(freePort(), freePort(), freePort());
+    for (int i = 0; i < nodes.size(); i++) {
+      java(
+          "muster-" + i,
+          MUSTER_JAR,
+          List.of(
+              "quarkus.http.host=127.0.0.1",
+              "quarkus.http.port=" + URI.create(nodes.get(i)).getPort(),
+              "muster.node.name=n" + i,
+              "muster.cluster.members=" + members,
+              "muster.data.dir=" + directory.resolve("data-" + i),
+              "muster.outbound.allow=127.0.0.1/32",
+              "muster.zookeeper.enabled=false",
+              "muster.nacos.enabled=false"));
+    }
     startGit();
     Path config =
         Files.writeString(
@@ -91,7 +101,8 @@ final class Servers implements AutoCloseable {
             "--config.file=" + config,
             "--storage.tsdb.path=" + directory.resolve("series"),
             "--web.listen-address=" + URI.create(prometheus).getAuthority()));
-    until("Muster is ready", () -> get(muster + "/q/health/ready").status == 200);
+    nodes.forEach(
+        node -> until("Muster is ready", () -> get(node + "/q/health/ready").status == 200));
     until("Prometheus is ready", () -> get(prometheus + "/-/ready").status == 200);
   }
 

@@ -1,22 +1,22 @@
 package dev.muster.protocol.rest.config.history;
 
-import dev.muster.service.Deleted;
-import dev.muster.protocol.rest.binding.Attribution;
-import dev.muster.service.Action;
-import dev.muster.protocol.rest.binding.Performs;
-import jakarta.ws.rs.DELETE;
-import dev.muster.service.config.history.BakeService;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.config.history.Point;
+import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
+import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.service.Action;
+import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.history.BakeService;
 import dev.muster.service.config.history.TimelineService;
 import dev.muster.service.config.history.TimelineService.TimelineFilter;
 import dev.muster.service.config.history.TimelineService.TimelinePage;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -29,9 +29,11 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/namespaces/{namespace}/changes")
 @Tag(name = "Configuration")
 public class TimelineResource {
-  private final TimelineService timeline; private final BakeService bakes;
+  private final TimelineService timeline;
+  private final BakeService bakes;
 
-  TimelineResource(TimelineService timeline, BakeService bakes) { this.bakes = bakes;
+  TimelineResource(TimelineService timeline, BakeService bakes) {
+    this.bakes = bakes;
     this.timeline = timeline;
   }
 
@@ -63,10 +65,16 @@ public class TimelineResource {
     return timeline.list(call(), namespace, filter, diff, page.cursor(), poll.options());
   }
 
-@DELETE @Path("/{number}/bake")
-@Operation(operationId = "endBake", summary = "End a change's bake time, so that it is not rolled back automatically")
-@Performs(Action.BAKE_END)
-public Uni<Versioned<Deleted>> endBake(@RestPath String namespace, @Parameter(description = "The revision that published the change") @RestPath long number, @BeanParam Attribution attribution) {
-return bakes.end(attribution.call(), namespace, number);
-}
+  @DELETE
+  @Path("/{number}/bake")
+  @Operation(
+      operationId = "endBake",
+      summary = "End a change's bake time, so that it is not rolled back automatically")
+  @Performs(Action.BAKE_END)
+  public Uni<Versioned<Deleted>> endBake(
+      @RestPath String namespace,
+      @Parameter(description = "The revision that published the change") @RestPath long number,
+      @BeanParam Attribution attribution) {
+    return bakes.end(attribution.call(), namespace, number);
+  }
 }

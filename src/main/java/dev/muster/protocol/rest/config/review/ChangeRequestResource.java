@@ -1,6 +1,5 @@
 package dev.muster.protocol.rest.config.review;
 
-import dev.muster.protocol.rest.binding.PublicationParams;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.error.ErrorCode;
@@ -12,6 +11,7 @@ import dev.muster.protocol.rest.binding.MaxBytes;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.PublicationParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.config.NumberedPageParams;
 import dev.muster.protocol.rest.openapi.Statuses;

@@ -30,8 +30,14 @@ public record CheckParams(
         @Nullable String metricMax,
     @Parameter(
             description =
-                "How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time") @RestQuery @Nullable String bake,
-@Parameter(description = "`false` halts or rolls back at the first failure, without reproducing it") @RestQuery @Nullable Boolean retest) {
+                "How long after its publication the change is rolled back if it fails, such as `10m`. `0s` declines the namespace's bake time")
+        @RestQuery
+        @Nullable String bake,
+    @Parameter(
+            description =
+                "`false` halts or rolls back at the first failure, without reproducing it")
+        @RestQuery
+        @Nullable Boolean retest) {
 
   public RolloutSpec.ChecksUpdate toUpdate() {
     boolean setsMetric = metricUrl != null || metricQuery != null || metricMax != null;
@@ -43,6 +49,7 @@ public record CheckParams(
             ? null
             : RolloutParams.parse(
                 "metricQuery", "", unused -> MetricCheck.parse(metricUrl, metricQuery, max)),
-        RolloutParams.parse("bake", bake, RolloutSteps::parseDuration), retest);
+        RolloutParams.parse("bake", bake, RolloutSteps::parseDuration),
+        retest);
   }
 }

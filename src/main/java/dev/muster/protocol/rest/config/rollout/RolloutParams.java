@@ -45,7 +45,9 @@ public record RolloutParams(
     @Parameter(description = "Percentages with durations, such as `5:10m,25:1h,100`. 100 publishes")
         @RestQuery
         @Nullable String steps,
-    @Parameter(description = "How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure")
+    @Parameter(
+            description =
+                "How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure")
         @RestQuery
         @Min(0)
         @Max(ConfigLimits.ROLLOUT_FAILURES_MAX)

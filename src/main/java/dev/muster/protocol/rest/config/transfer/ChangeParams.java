@@ -44,7 +44,9 @@ public record ChangeParams(
     @Parameter(description = "Limits the canary to clients with these labels, such as `zone = a`")
         @RestQuery
         @Nullable String where,
-    @Parameter(description = "How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure")
+    @Parameter(
+            description =
+                "How many processes may fail. With 0 (default), one rejection or half of the canaries count as a failure")
         @RestQuery
         @Min(0)
         @Max(ConfigLimits.ROLLOUT_FAILURES_MAX)
@@ -59,7 +61,8 @@ public record ChangeParams(
         review == null ? ReviewMode.NEVER : ReviewMode.valueOf(review.toUpperCase(Locale.ROOT));
     RolloutPlan canary = canary();
     boolean allowsDefault = steps == null && !"never".equals(review);
-    return new ChangeOptions(dryRun, diff, mode, canary, allowsDefault, checks.toUpdate().onlySkipsBake());
+    return new ChangeOptions(
+        dryRun, diff, mode, canary, allowsDefault, checks.toUpdate().onlySkipsBake());
   }
 
   private @Nullable RolloutPlan canary() {

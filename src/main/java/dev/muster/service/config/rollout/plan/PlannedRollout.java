@@ -1,6 +1,5 @@
 package dev.muster.service.config.rollout.plan;
 
-import java.util.Objects;
 import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
@@ -9,6 +8,7 @@ import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.error.MusterException;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.LimitExceededException;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,8 @@ public record PlannedRollout(
     @Nullable String service,
     @Schema(enumeration = {"wait", "publish"}) @Nullable String untried,
     @Nullable PlannedMetric metric,
-    @Nullable String bake, @Nullable Boolean retest) {
+    @Nullable String bake,
+    @Nullable Boolean retest) {
   /** The value of {@code steps} that asks for no canary, whatever the namespace's default is. */
   public static final String NO_STEPS = "none";
 
@@ -51,7 +52,8 @@ public record PlannedRollout(
         plan.service().isEmpty() ? null : plan.service(),
         plan.checks().untried(),
         PlannedMetric.of(plan.checks().metric()),
-        plan.checks().bake(), plan.checks().retest());
+        plan.checks().bake(),
+        plan.checks().retest());
   }
 
   /**
@@ -100,12 +102,17 @@ public record PlannedRollout(
 
   /** Returns only the checks, or fails like {@link #toPlan(String)}. */
   public RolloutChecks toChecks(String field) {
-    long bakeMillis = bake == null ? 0 : parse(field + ".bake", () -> RolloutSteps.parseDuration(bake)); return new RolloutChecks(
+    long bakeMillis =
+        bake == null ? 0 : parse(field + ".bake", () -> RolloutSteps.parseDuration(bake));
+    return new RolloutChecks(
         untried != null && parse(field + ".untried", () -> RolloutChecks.parseUntried(untried)),
         metric == null
             ? null
             : parse(
-                field + ".metric", () -> MetricCheck.parse(metric.url, metric.query, metric.max)), bakeMillis, bake != null && bakeMillis == 0 && steps != null && !steps.equals(NO_STEPS), Objects.equals(retest, false));
+                field + ".metric", () -> MetricCheck.parse(metric.url, metric.query, metric.max)),
+        bakeMillis,
+        bake != null && bakeMillis == 0 && steps != null && !steps.equals(NO_STEPS),
+        Objects.equals(retest, false));
   }
 
   /** Validates the name of a plan's service, which may be empty. */
@@ -114,7 +121,7 @@ public record PlannedRollout(
   }
 
   /** Runs the parser of a field, and names the field in the error. */
-public static <T> T parse(String field, Supplier<T> parser) {
+  public static <T> T parse(String field, Supplier<T> parser) {
     try {
       return parser.get();
     } catch (LimitExceededException outOfBounds) {

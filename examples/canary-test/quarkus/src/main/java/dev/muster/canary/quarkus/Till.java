@@ -6,6 +6,7 @@ import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
+import java.io.File;
 import java.time.ZoneId;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -58,7 +59,10 @@ public class Till {
 
     @Override
     public HealthCheckResponse call() {
-      return HealthCheckResponse.named("database").status(password.get().equals("secret")).build();
+      boolean isPaused = new File(System.getProperty("database.pause-file", "")).isFile();
+      return HealthCheckResponse.named("database")
+          .status(!isPaused && password.get().equals("secret"))
+          .build();
     }
   }
 }

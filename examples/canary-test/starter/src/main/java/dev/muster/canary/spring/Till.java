@@ -1,5 +1,6 @@
 package dev.muster.canary.spring;
 
+import java.io.File;
 import java.time.ZoneId;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
@@ -30,6 +31,7 @@ public class Till {
   HealthIndicator database(Environment environment) {
     return () ->
         "secret".equals(environment.getProperty("till.password"))
+                && !new File(System.getProperty("database.pause-file", "")).isFile()
             ? Health.up().build()
             : Health.down().build();
   }
