@@ -314,7 +314,9 @@ test("the namespace's default rollout is preselected, and can be declined", asyn
   await page.getByRole("dialog").getByLabel("Roll out as a canary").uncheck();
   await page.getByRole("dialog").getByLabel("Skip the bake time").check();
   await confirmDialog(page, "Publish");
-  expect((await guarded("GET", "/changes")).changes[0]).not.toHaveProperty("bake");
+  const timeline = await guarded("GET", "/changes");
+  expect(timeline).not.toHaveProperty("changes.0.bake");
+  expect(timeline).toHaveProperty("changes.1.bake.state", "ended");
 
   await edit("pool: 3\n");
   await confirmDialog(page, START);

@@ -105,7 +105,7 @@ class PrometheusTest {
         assertThrows(RemoteException.class, () -> query(http))
             .getMessage()
             .contains("unexpected end"));
-    data += ",'errorType':'bad_data'";
+    data = "{},'error':'unexpected end','errorType':'bad_data'";
     assertTrue(
         assertThrows(RemoteException.class, () -> query(http))
             .getMessage()

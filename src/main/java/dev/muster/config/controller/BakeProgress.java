@@ -149,7 +149,7 @@ final class BakeProgress {
     boolean isOpen =
         isWithdrawn
             || roster.has(Phase.REPEATED)
-            || findings.cohorts().stream().anyMatch(CohortFindings::isInDoubt);
+            || findings.cohorts().stream().anyMatch(each -> each.isInDoubt() || each.hasExits());
     if (overMillis >= (isOpen ? Bake.OVERTIME_MILLIS : 0)) {
       return finish(state, trial, bake, findings, roster);
     }

@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.controller.Member.Use;
 import dev.muster.config.controller.Findings.CohortFindings;
 import dev.muster.config.controller.Findings.Observed;
 import dev.muster.config.controller.Findings.Standing;
@@ -129,7 +130,7 @@ record Verdict(
         !trial.isBake()
             && cohort.processes().isEmpty()
             && cohort.idleMillis() >= 2 * PROBATION_MILLIS;
-    long failed = cohort.failures().size() - (exits == 1 && !isDeserted ? 1 : 0);
+    int failed = cohort.failures().size() - (exits == 1 && !isDeserted ? 1 : 0);
     long others = cohort.count(each -> each.isWell() || each.standing() == Standing.SETTLING);
     if (failed == 0) {
       return false;
@@ -138,7 +139,9 @@ record Verdict(
     } else if (trial.isBake()) {
       return failed > others || starts >= 2 || exits >= 2;
     }
-    return starts > 0 || failed >= cohort.count(each -> each.standing() == Standing.TRYING);
+    // Canaries that await a restart use only a part of the change, so they compare only with each other.
+boolean isPartial = cohort.count(each -> each.standing() == Standing.FAILED && each.member().use() == Use.NEEDS_RESTART) > 0;
+return starts > 0 || failed >= cohort.count(each -> isPartial ? each.runsChange() : each.standing() == Standing.TRYING);
   }
 
   private long count(Cause cause) {
@@ -202,7 +205,8 @@ record Verdict(
                             ? each.isWell() || each.standing() == Standing.STARTING
                             : each.isNew() && each.isWell())
                 > 0;
-    return giveUpAfter(mayRecover ? PATIENCE_MILLIS : BAKE_PATIENCE_MILLIS, retest);
+    // The next start of a crash loop can be minutes away.
+return giveUpAfter(mayRecover || retest.cause() == Cause.EXITED ? PATIENCE_MILLIS : BAKE_PATIENCE_MILLIS, retest);
   }
 
   private Retest giveUpAfter(long millis, Retest retest) {

@@ -86,7 +86,7 @@ final class HostileWorld {
     long failing =
         Math.min(fleet.now(), deployment.errorsUntilMillis)
             - Math.max(fleet.now() - window, deployment.errorsFromMillis);
-    double background = Math.max(0.0, failing) / window + random.nextDouble(0.005);
+    double background = (double) Math.max(0, failing) / window + random.nextDouble(0.005);
     return deployment.pods.stream()
         .filter(pod -> fields[3].contains(pod.address + ":"))
         .mapToDouble(pod -> pod.effects.contains(Effect.ERRORS) ? 1 : background)
