@@ -12,7 +12,7 @@ import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Exclusions;
 import dev.muster.gitsource.git.GitUrl;
 import dev.muster.gitsource.git.SshKeys;
-import dev.muster.outbound.CaCertificates;
+import dev.muster.config.secret.CaCertificates;
 import java.util.Collections;
 import java.util.List;
 import org.eclipse.jgit.lib.Repository;

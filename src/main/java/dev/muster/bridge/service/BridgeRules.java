@@ -7,7 +7,7 @@ import dev.muster.bridge.engine.ConfigSettings;
 import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.config.DisplayText;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.outbound.CaCertificates;
+import dev.muster.config.secret.CaCertificates;
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.store.core.Limits;

@@ -1,5 +1,9 @@
 package dev.muster.config.change;
 
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.config.rollout.RolloutChecks;
+import dev.muster.config.rollout.Bake;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
@@ -295,7 +299,36 @@ public class RolloutWriter {
         (state, rollout) -> RolloutEnd.abort(state, rollout, End.ABORTED, publication));
   }
 
-  /** Runs a write to an existing rollout. */
+  /** Ends the bake time of the change that a revision has published. Fails if it is in none. */
+public CompletableFuture<WriteResult> endBake(String namespace, long revision, String author) {
+return ConfigWrites.runOnWorker(store, ConfigWrites.ATTEMPTS_MAX, state -> planBakeEnd(state, namespace, revision, author));
+}
+
+  private PlannedWrite planBakeEnd( State state, String namespace, long revision, String author) {
+    RolloutChecks.requireRetests(state, "Ending a bake time");
+    Map<String, Release> releases = Releases.createdBy(state, namespace, revision);
+    releases.keySet().forEach(authorizer);
+    Bake bake =
+        releases.values().stream()
+            .findFirst()
+            .map(release -> Bake.find(state, namespace, release))
+            .orElse(null);
+    if (bake == null || bake.outcome() != Bake.Outcome.BAKING) {
+      throw new Rejected(
+              ErrorCode.UNKNOWN_ROLLOUT,
+              "Revision %d of namespace '%s' is not in a bake time.".formatted(revision, namespace))
+          .toException();
+    }
+    String why =
+        "Ended by %s. %s"
+            .formatted(
+                author.isEmpty() ? "an operator" : author, bake.roster().account());
+    return PlannedWrite.deletion(
+            List.of(bake.unchanged()), bake.end(state, Bake.Outcome.ENDED, why.strip()))
+        .withReviewStatus(ReviewStatus.FORCED);
+  }
+
+/** Runs a write to an existing rollout. */
   private CompletableFuture<WriteResult> update(
       String namespace,
       String item,

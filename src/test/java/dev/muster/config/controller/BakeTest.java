@@ -339,7 +339,9 @@ class BakeTest {
     fleet.prometheus =
         (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty());
     fleet.publish("cart.yml", Effect.GOOD);
-    fleet.run(11 * MINUTE);
+    fleet.run(10 * MINUTE - 10_000);
+fleet.electLeader(); // It has no sample when the time is over.
+fleet.run(MINUTE);
     assertFalse(latest().isRollback());
     assertOnlyEvent("rollout.unverified");
   }

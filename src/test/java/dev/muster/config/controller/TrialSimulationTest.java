@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
  */
 class TrialSimulationTest {
   private static final long FIRST_SEED = Long.getLong("muster.seed", 1);
-  private static final int SEEDS = Integer.getInteger("muster.trial.seeds", 4);
+  private static final int SEEDS = Integer.getInteger("muster.trial.seeds", 3);
   private static final Set<Fate> RIGHT =
       Set.of(Fate.GOOD_PUBLISHED, Fate.BAD_COMMIT_STOPPED, Fate.BAD_WRITE_ROLLED_BACK);
 

@@ -1,5 +1,6 @@
 package dev.muster.service.config.history;
 
+import dev.muster.config.change.RolloutWriter;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ConfigWrites;
@@ -27,11 +28,9 @@ import java.util.Map;
 /** Lets an operator end a bake time. */
 @Singleton
 public class BakeService {
-  private final ReplicatedStore store;
+  private final RolloutWriter rollouts;
 
-  BakeService(ReplicatedStore store) {
-    this.store = store;
-  }
+BakeService(RolloutWriter rollouts) { this.rollouts = rollouts; }
 
   /** Keeps a change for good. Like an abort, this needs no approval and ignores a freeze. */
   public Uni<Versioned<Deleted>> end(Call call, String namespace, long revision) {
@@ -39,34 +38,8 @@ public class BakeService {
         .requiringWithin(Verb.PUBLISH, Addresses.configs(NamespaceChecks.requireName(namespace)))
         .submit(
             () ->
-                ConfigWrites.runOnWorker(
-                    store,
-                    ConfigWrites.ATTEMPTS_MAX,
-                    state -> plan(call, state, namespace, revision)),
+                rollouts.withAuthorizer(call.publishAuthorizer(namespace)).endBake(namespace, revision, call.author()),
             result -> WriteResults.deleted(result, Long.toString(revision)));
   }
 
-  private static PlannedWrite plan(Call call, State state, String namespace, long revision) {
-    RolloutChecks.requireRetests(state, "Ending a bake time");
-    Map<String, Release> releases = Releases.createdBy(state, namespace, revision);
-    releases.keySet().forEach(call.publishAuthorizer(namespace));
-    Bake bake =
-        releases.values().stream()
-            .findFirst()
-            .map(release -> Bake.find(state, namespace, release))
-            .orElse(null);
-    if (bake == null || bake.outcome() != Bake.Outcome.BAKING) {
-      throw new Rejected(
-              ErrorCode.UNKNOWN_ROLLOUT,
-              "Revision %d of namespace '%s' is not in a bake time.".formatted(revision, namespace))
-          .toException();
-    }
-    String why =
-        "Ended by %s. %s"
-            .formatted(
-                call.author().isEmpty() ? "an operator" : call.author(), bake.roster().account());
-    return PlannedWrite.deletion(
-            List.of(bake.unchanged()), bake.end(state, Bake.Outcome.ENDED, why.strip()))
-        .withReviewStatus(ReviewStatus.FORCED);
-  }
 }

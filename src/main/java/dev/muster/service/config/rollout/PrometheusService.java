@@ -1,5 +1,6 @@
 package dev.muster.service.config.rollout;
 
+import dev.muster.config.change.MetricServerWriter;
 import dev.muster.access.permission.Address;
 import dev.muster.config.JsonRecords;
 import dev.muster.config.WriteResult;
@@ -14,7 +15,7 @@ import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.secret.Credentials;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import dev.muster.outbound.CaCertificates;
+import dev.muster.config.secret.CaCertificates;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -46,15 +47,9 @@ import org.pcollections.TreePMap;
 public class PrometheusService {
   private static final int TIMEOUT_SECONDS_MAX = 60;
 
-  private final ReplicatedStore store;
-  private final BlockingQueries queries;
-  private final Credentials credentials;
+  private final MetricServerWriter writer; private final BlockingQueries queries;
 
-  PrometheusService(ReplicatedStore store, BlockingQueries queries, Credentials credentials) {
-    this.store = store;
-    this.queries = queries;
-    this.credentials = credentials;
-  }
+PrometheusService(MetricServerWriter writer, BlockingQueries queries) { this.writer = writer; this.queries = queries; }
 
   @Schema(requiredProperties = "url")
   public record PrometheusBody(
@@ -78,7 +73,7 @@ public class PrometheusService {
                     state -> {
                       MetricServer server = MetricServer.find(state, namespace);
                       if (server == null) {
-                        throw WriteResults.error(notSet(namespace));
+                        throw WriteResults.error(MetricServerWriter.notSet(namespace));
                       }
                       return new PrometheusConnection(
                           server.url(),
@@ -109,49 +104,17 @@ public class PrometheusService {
     return call.perform(Action.PROMETHEUS_PUT, address(namespace))
         .submit(
             () ->
-                ConfigWrites.runOnWorker(
-                    store,
-                    ConfigWrites.ATTEMPTS_MAX,
-                    state -> plan(state, namespace, shown, credential)),
+                writer.put(namespace, credential, encrypted -> new MetricServer(shown.url, encrypted, shown.tenant, pem, shown.timeoutSeconds)),
             result -> Versioned.at(WriteResults.written(result).revision(), shown));
   }
 
-  private PlannedWrite plan(
-      State state, String namespace, PrometheusConnection settings, String credential) {
-    Preconditions.requireNamespace(state, namespace);
-    RolloutChecks.requireRetests(state, "A connection to Prometheus");
-    Path path = MetricServer.path(namespace);
-    List<Guard> guards = new ArrayList<>(List.of(ChangeRule.unchanged(state, namespace)));
-    List<Change> changes = new ArrayList<>();
-    String encrypted =
-        credential.isEmpty()
-            ? ""
-            : credentials.encrypt(
-                state, namespace, MetricServer.CREDENTIAL, credential, guards, changes);
-    var server =
-        new MetricServer(
-            settings.url,
-            encrypted,
-            settings.tenant,
-            settings.caCertificate,
-            settings.timeoutSeconds);
-    changes.add(new Change.Ensure(path.parent(), NodeLifetime.persistent()));
-    changes.add(new Change.Put(path, JsonRecords.encode(server), TreePMap.empty()));
-    return PlannedWrite.put(guards, changes, WriteResult.Effect.REPLACED);
-  }
+  
 
   public Uni<Versioned<Deleted>> delete(Call call, String namespace) {
-    Function<State, PlannedWrite> planner =
-        state -> {
-          if (MetricServer.find(state, namespace) == null) {
-            throw notSet(namespace).toException();
-          }
-          return PlannedWrite.deletion(
-              List.of(), List.of(new Change.Delete(MetricServer.path(namespace))));
-        };
+    
     return call.perform(Action.PROMETHEUS_DELETE, address(namespace))
         .submit(
-            () -> ConfigWrites.run(store, planner),
+            () -> writer.delete(namespace),
             result -> WriteResults.deleted(result, namespace));
   }
 
@@ -174,8 +137,5 @@ public class PrometheusService {
     return Addresses.namespace(NamespaceChecks.requireName(namespace));
   }
 
-  private static Rejected notSet(String namespace) {
-    return new Rejected(
-        ErrorCode.NOT_FOUND, "Namespace '" + namespace + "' has no connection to Prometheus.");
-  }
+  
 }

@@ -1,5 +1,11 @@
 package dev.muster.cli;
 
+import dev.muster.cluster.MusterProcess;
+import io.restassured.RestAssured;
+import org.junit.jupiter.api.io.TempDir;
+import dev.muster.config.secret.TestMasterKeys;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterAll;
 import static io.restassured.RestAssured.given;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.Matchers.containsString;
@@ -22,17 +28,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
+import java.nio.file.Path;
 
 /** Bake times, as the command line and the clients of a running server see them. */
-@QuarkusTest
-class BakeCommandsTest extends CliFixture {
+@Tag("extended") class BakeCommandsIT extends CliFixture {
   private static final String ITEM = "web.yaml";
 
-  private String changed;
+  @TempDir private static Path home;
+private static MusterProcess node;
+
+private String changed;
+
+@BeforeAll static void start() {
+node = new MusterProcess("n1", home.resolve("data"), home);
+node.set("muster.outbound.allow", "127.0.0.1/32").set("muster.secrets.keys", TestMasterKeys.text("test")).start().awaitReady();
+RestAssured.port = node.httpPort();
+}
+
+@AfterAll static void stop() { RestAssured.port = RestAssured.UNDEFINED_PORT; node.close(); }
 
   @BeforeEach
   void publish() throws IOException {
-    Http.put(namespace, ITEM, "pool: small\n");
+    ok("config", "put", ITEM, file("first.yaml", "pool: small\n"));
     file("files/web.yaml", "pool: large\n");
     changed = directory.resolve("files/web.yaml").toString();
     put("", Map.of("rollout", Map.of("bake", "10m")));
@@ -105,7 +123,7 @@ class BakeCommandsTest extends CliFixture {
 
   @Test
   void theWaitEndsWhenTheBakeTimeHasPassed() {
-    put("", Map.of("rollout", Map.of("bake", "1s")));
+    put("", Map.of("rollout", Map.of("bake", "4s")));
     assertContains("passed", ok("config", "put", ITEM, changed, "--wait-bake").err());
   }
 

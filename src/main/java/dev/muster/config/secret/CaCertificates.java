@@ -1,4 +1,4 @@
-package dev.muster.outbound;
+package dev.muster.config.secret;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
