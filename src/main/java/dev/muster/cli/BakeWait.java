@@ -11,7 +11,8 @@ record BakeWait(ConnectionOptions connection, Terminal terminal, ChangeWait wait
 
   /** Waits for the change that a revision has published, and returns the exit code. */
   int forRevision(long revision) {
-    String state = "none"; while (true) {
+    String state = "none";
+    while (true) {
       JsonNode page =
           ApiClient.json(
               waiter.read(
@@ -26,7 +27,7 @@ record BakeWait(ConnectionOptions connection, Terminal terminal, ChangeWait wait
             "Revision " + revision + " is not in the timeline that you may read.");
       }
       // A bake time that ends without a record has not been seen to pass.
-state = change.at("/bake/state").asText(state.equals("baking") ? "unverified" : "none");
+      state = change.at("/bake/state").asText(state.equals("baking") ? "unverified" : "none");
       String outcome = change.path("outcome").asText();
       waiter.note(
           "Revision %d is %s. Bake time: %s. %s"

@@ -7,12 +7,12 @@ import static dev.muster.gitsource.SourceSettings.require;
 import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
 
 import dev.muster.config.effective.layer.RepositoryLayout;
+import dev.muster.config.secret.CaCertificates;
 import dev.muster.config.secret.CredentialScope;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Exclusions;
 import dev.muster.gitsource.git.GitUrl;
 import dev.muster.gitsource.git.SshKeys;
-import dev.muster.config.secret.CaCertificates;
 import java.util.Collections;
 import java.util.List;
 import org.eclipse.jgit.lib.Repository;

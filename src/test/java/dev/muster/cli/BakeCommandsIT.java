@@ -1,11 +1,5 @@
 package dev.muster.cli;
 
-import dev.muster.cluster.MusterProcess;
-import io.restassured.RestAssured;
-import org.junit.jupiter.api.io.TempDir;
-import dev.muster.config.secret.TestMasterKeys;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
 import static io.restassured.RestAssured.given;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.Matchers.containsString;
@@ -16,37 +10,50 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.muster.cluster.Await;
-import dev.muster.protocol.rest.Http;
-import io.quarkus.test.junit.QuarkusTest;
+import dev.muster.cluster.MusterProcess;
+import dev.muster.config.secret.TestMasterKeys;
+import io.restassured.RestAssured;
 import io.restassured.response.ValidatableResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Tag;
-import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Bake times, as the command line and the clients of a running server see them. */
-@Tag("extended") class BakeCommandsIT extends CliFixture {
+@Tag("extended")
+class BakeCommandsIT extends CliFixture {
   private static final String ITEM = "web.yaml";
 
   @TempDir private static Path home;
-private static MusterProcess node;
+  private static MusterProcess node;
 
-private String changed;
+  private String changed;
 
-@BeforeAll static void start() {
-node = new MusterProcess("n1", home.resolve("data"), home);
-node.set("muster.outbound.allow", "127.0.0.1/32").set("muster.secrets.keys", TestMasterKeys.text("test")).start().awaitReady();
-RestAssured.port = node.httpPort();
-}
+  @BeforeAll
+  static void start() {
+    node = new MusterProcess("n1", home.resolve("data"), home);
+    node.set("muster.outbound.allow", "127.0.0.1/32")
+        .set("muster.secrets.keys", TestMasterKeys.text("test"))
+        .start()
+        .awaitReady();
+    RestAssured.port = node.httpPort();
+  }
 
-@AfterAll static void stop() { RestAssured.port = RestAssured.UNDEFINED_PORT; node.close(); }
+  @AfterAll
+  static void stop() {
+    RestAssured.port = RestAssured.UNDEFINED_PORT;
+    node.close();
+  }
 
   @BeforeEach
   void publish() throws IOException {

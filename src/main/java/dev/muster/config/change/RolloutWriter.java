@@ -1,21 +1,21 @@
 package dev.muster.config.change;
 
-import dev.muster.config.history.Releases.Release;
-import dev.muster.config.review.ChangeRule.ReviewStatus;
-import dev.muster.config.rollout.RolloutChecks;
-import dev.muster.config.rollout.Bake;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.ItemVersion.Validation;
 import dev.muster.config.history.ChangeRecord.End;
 import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.config.review.ChangeRule.ReviewStatus;
+import dev.muster.config.rollout.Bake;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
@@ -300,11 +300,12 @@ public class RolloutWriter {
   }
 
   /** Ends the bake time of the change that a revision has published. Fails if it is in none. */
-public CompletableFuture<WriteResult> endBake(String namespace, long revision, String author) {
-return ConfigWrites.runOnWorker(store, ConfigWrites.ATTEMPTS_MAX, state -> planBakeEnd(state, namespace, revision, author));
-}
+  public CompletableFuture<WriteResult> endBake(String namespace, long revision, String author) {
+    return ConfigWrites.runOnWorker(
+        store, ConfigWrites.ATTEMPTS_MAX, state -> planBakeEnd(state, namespace, revision, author));
+  }
 
-  private PlannedWrite planBakeEnd( State state, String namespace, long revision, String author) {
+  private PlannedWrite planBakeEnd(State state, String namespace, long revision, String author) {
     RolloutChecks.requireRetests(state, "Ending a bake time");
     Map<String, Release> releases = Releases.createdBy(state, namespace, revision);
     releases.keySet().forEach(authorizer);
@@ -321,14 +322,13 @@ return ConfigWrites.runOnWorker(store, ConfigWrites.ATTEMPTS_MAX, state -> planB
     }
     String why =
         "Ended by %s. %s"
-            .formatted(
-                author.isEmpty() ? "an operator" : author, bake.roster().account());
+            .formatted(author.isEmpty() ? "an operator" : author, bake.roster().account());
     return PlannedWrite.deletion(
             List.of(bake.unchanged()), bake.end(state, Bake.Outcome.ENDED, why.strip()))
         .withReviewStatus(ReviewStatus.FORCED);
   }
 
-/** Runs a write to an existing rollout. */
+  /** Runs a write to an existing rollout. */
   private CompletableFuture<WriteResult> update(
       String namespace,
       String item,

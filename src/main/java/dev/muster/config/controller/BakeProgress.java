@@ -149,7 +149,10 @@ final class BakeProgress {
     boolean isOpen =
         isWithdrawn
             || roster.has(Phase.REPEATED)
-            || findings.cohorts().stream().anyMatch(each -> each.isInDoubt() || each.hasExits() || awaitsMetric(trial, findings, each));
+            || findings.cohorts().stream()
+                .anyMatch(
+                    each ->
+                        each.isInDoubt() || each.hasExits() || awaitsMetric(trial, findings, each));
     if (overMillis >= (isOpen ? Bake.OVERTIME_MILLIS : 0)) {
       return finish(state, trial, bake, findings, roster);
     }
@@ -164,11 +167,13 @@ final class BakeProgress {
   }
 
   /** Returns whether the metric check applies and has no result yet, as under a new leader. */
-private static boolean awaitsMetric(Trial trial, Findings findings, CohortFindings cohort) {
-return trial.plan().checks().metric() != null && !findings.metrics().containsKey(cohort.cohort()) && cohort.count(each -> each.runsChange() && !each.member().hasNewerChange()) > 0;
-}
+  private static boolean awaitsMetric(Trial trial, Findings findings, CohortFindings cohort) {
+    return trial.plan().checks().metric() != null
+        && !findings.metrics().containsKey(cohort.cohort())
+        && cohort.count(each -> each.runsChange() && !each.member().hasNewerChange()) > 0;
+  }
 
-private CompletableFuture<Boolean> finish(
+  private CompletableFuture<Boolean> finish(
       State state, Trial trial, Bake bake, Findings findings, Roster roster) {
     String account = roster.account();
     if (roster.retests().values().stream().anyMatch(each -> each.phase() != Phase.CLEARED)) {
@@ -180,7 +185,9 @@ private CompletableFuture<Boolean> finish(
     for (CohortFindings cohort : findings.cohorts()) {
       MetricWatch.Sample metric = findings.metrics().get(cohort.cohort());
       boolean isUnwell = cohort.has(Standing.UNWELL) && cohort.count(Observed::isWell) == 0;
-      if (isUnwell || awaitsMetric(trial, findings, cohort) || (metric != null && !metric.passes())) {
+      if (isUnwell
+          || awaitsMetric(trial, findings, cohort)
+          || (metric != null && !metric.passes())) {
         String why =
             metric == null
                 ? "No process of " + cohort.cohort().describe() + " has stayed well."

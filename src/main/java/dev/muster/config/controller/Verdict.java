@@ -1,9 +1,9 @@
 package dev.muster.config.controller;
 
-import dev.muster.config.controller.Member.Use;
 import dev.muster.config.controller.Findings.CohortFindings;
 import dev.muster.config.controller.Findings.Observed;
 import dev.muster.config.controller.Findings.Standing;
+import dev.muster.config.controller.Member.Use;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Retest.Cause;
 import dev.muster.config.rollout.Retest.Phase;
@@ -139,9 +139,17 @@ record Verdict(
     } else if (trial.isBake()) {
       return failed > others || starts >= 2 || exits >= 2;
     }
-    // Canaries that await a restart use only a part of the change, so they compare only with each other.
-boolean isPartial = cohort.count(each -> each.standing() == Standing.FAILED && each.member().use() == Use.NEEDS_RESTART) > 0;
-return starts > 0 || failed >= cohort.count(each -> isPartial ? each.runsChange() : each.standing() == Standing.TRYING);
+    // Canaries that await a restart use only a part of the change, so they compare only with each
+    // other.
+    boolean isPartial =
+        cohort.count(
+                each ->
+                    each.standing() == Standing.FAILED && each.member().use() == Use.NEEDS_RESTART)
+            > 0;
+    return starts > 0
+        || failed
+            >= cohort.count(
+                each -> isPartial ? each.runsChange() : each.standing() == Standing.TRYING);
   }
 
   private long count(Cause cause) {
@@ -206,7 +214,9 @@ return starts > 0 || failed >= cohort.count(each -> isPartial ? each.runsChange(
                             : each.isNew() && each.isWell())
                 > 0;
     // The next start of a crash loop can be minutes away.
-return giveUpAfter(mayRecover || retest.cause() == Cause.EXITED ? PATIENCE_MILLIS : BAKE_PATIENCE_MILLIS, retest);
+    return giveUpAfter(
+        mayRecover || retest.cause() == Cause.EXITED ? PATIENCE_MILLIS : BAKE_PATIENCE_MILLIS,
+        retest);
   }
 
   private Retest giveUpAfter(long millis, Retest retest) {

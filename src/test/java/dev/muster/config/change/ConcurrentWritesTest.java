@@ -197,7 +197,9 @@ class ConcurrentWritesTest {
           .join();
     }
     assertNull(Rollouts.find(store.local(), "n", "x"));
-    assertEquals(promotes ? "2" : "1", item("x").data().utf8()); assertEquals(49, concurrentWrites.size(), "the first attempt succeeds"); concurrentWrites.clear();
+    assertEquals(promotes ? "2" : "1", item("x").data().utf8());
+    assertEquals(49, concurrentWrites.size(), "the first attempt succeeds");
+    concurrentWrites.clear();
   }
 
   @Test

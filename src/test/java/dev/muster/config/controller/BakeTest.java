@@ -340,8 +340,8 @@ class BakeTest {
         (namespace, url, query) -> CompletableFuture.completedFuture(OptionalDouble.empty());
     fleet.publish("cart.yml", Effect.GOOD);
     fleet.run(10 * MINUTE - 10_000);
-fleet.electLeader(); // It has no sample when the time is over.
-fleet.run(MINUTE);
+    fleet.electLeader(); // It has no sample when the time is over.
+    fleet.run(MINUTE);
     assertFalse(latest().isRollback());
     assertOnlyEvent("rollout.unverified");
   }

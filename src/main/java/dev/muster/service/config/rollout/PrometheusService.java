@@ -1,21 +1,11 @@
 package dev.muster.service.config.rollout;
 
-import dev.muster.config.change.MetricServerWriter;
 import dev.muster.access.permission.Address;
-import dev.muster.config.JsonRecords;
-import dev.muster.config.WriteResult;
-import dev.muster.config.WriteResult.Rejected;
-import dev.muster.config.change.ConfigWrites;
-import dev.muster.config.change.PlannedWrite;
-import dev.muster.config.change.Preconditions;
-import dev.muster.config.review.ChangeRule;
+import dev.muster.config.change.MetricServerWriter;
 import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.MetricServer;
-import dev.muster.config.rollout.RolloutChecks;
-import dev.muster.config.secret.Credentials;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.config.secret.CaCertificates;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -26,30 +16,24 @@ import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.core.Change;
-import dev.muster.store.core.Guard;
-import dev.muster.store.core.NodeLifetime;
-import dev.muster.store.core.Path;
-import dev.muster.store.core.State;
-import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
 
 /** Stores a namespace's connection to Prometheus. */
 @Singleton
 public class PrometheusService {
   private static final int TIMEOUT_SECONDS_MAX = 60;
 
-  private final MetricServerWriter writer; private final BlockingQueries queries;
+  private final MetricServerWriter writer;
+  private final BlockingQueries queries;
 
-PrometheusService(MetricServerWriter writer, BlockingQueries queries) { this.writer = writer; this.queries = queries; }
+  PrometheusService(MetricServerWriter writer, BlockingQueries queries) {
+    this.writer = writer;
+    this.queries = queries;
+  }
 
   @Schema(requiredProperties = "url")
   public record PrometheusBody(
@@ -104,18 +88,19 @@ PrometheusService(MetricServerWriter writer, BlockingQueries queries) { this.wri
     return call.perform(Action.PROMETHEUS_PUT, address(namespace))
         .submit(
             () ->
-                writer.put(namespace, credential, encrypted -> new MetricServer(shown.url, encrypted, shown.tenant, pem, shown.timeoutSeconds)),
+                writer.put(
+                    namespace,
+                    credential,
+                    encrypted ->
+                        new MetricServer(
+                            shown.url, encrypted, shown.tenant, pem, shown.timeoutSeconds)),
             result -> Versioned.at(WriteResults.written(result).revision(), shown));
   }
 
-  
-
   public Uni<Versioned<Deleted>> delete(Call call, String namespace) {
-    
+
     return call.perform(Action.PROMETHEUS_DELETE, address(namespace))
-        .submit(
-            () -> writer.delete(namespace),
-            result -> WriteResults.deleted(result, namespace));
+        .submit(() -> writer.delete(namespace), result -> WriteResults.deleted(result, namespace));
   }
 
   private static String header(String field, @Nullable String value) {
@@ -136,6 +121,4 @@ PrometheusService(MetricServerWriter writer, BlockingQueries queries) { this.wri
   private static Address address(String namespace) {
     return Addresses.namespace(NamespaceChecks.requireName(namespace));
   }
-
-  
 }
