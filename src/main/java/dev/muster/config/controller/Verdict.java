@@ -72,10 +72,12 @@ record Verdict(
     List<Failure> failures = cohort.failures();
     if (hasFailed()) {
       Cause cause = Collections.min(failures.stream().map(Failure::cause).toList());
+      boolean isCritical =
+          cohort.count(each -> each.member().isCanary() && each.member().isCritical()) > 0;
       String verb =
           switch (cause) {
             case DIED -> "died";
-            case NOT_STARTED -> "could not start";
+            case NOT_STARTED -> isCritical ? "turned unhealthy at the start" : "could not start";
             case EXITED -> "exited";
             default -> "turned unhealthy";
           };

@@ -205,7 +205,7 @@ class CanaryEvidenceTest {
 
     Pod second = fleet.deploy("cart", style, 10).get(0);
     fleet.run(3 * MINUTE);
-    assertHalted("could not start");
+    assertHalted(effect == Effect.WRONG_PASSWORD ? "turned unhealthy" : "could not start");
     assertEquals(Set.of(started.get(0), second), fleet.exposed);
   }
 
