@@ -305,3 +305,7 @@ Exported:
   version: The revision that last changed the namespace's services, including this export
   copies: How many of the originals have an up-to-date copy now
   problems: The originals that cannot be copied
+
+Unsubscribed:
+  client: The client's name, as in its `Muster-Client` header
+  silentNodes: The nodes that did not respond, and may wait for the client for another 65 seconds

@@ -52,7 +52,7 @@ public final class DiscoveryLimits {
   public static final long TTL_MILLIS_DEFAULT = 15_000;
   public static final long GRACE_MILLIS_MAX = 24L * 60 * 60 * 1_000;
 
-  /** A service with fewer serving instances is never protected: one failure is a large fraction. */
+  /** Fewer silent instances are taken for crashes, and not for a network fault. */
   public static final int PROTECTED_INSTANCES_MIN = 3;
 
   /** A zone is protected when more than this fraction of its serving instances expire together. */

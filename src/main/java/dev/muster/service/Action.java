@@ -86,6 +86,7 @@ public enum Action {
   DRAIN_PUT("drain.put", Verb.REGISTER, Audit.ALWAYS),
   DRAIN_DELETE("drain.delete", Verb.REGISTER, Audit.ALWAYS),
   SUBSCRIBER_PUT("subscriber.put", Verb.READ, Audit.DENIALS),
+  SUBSCRIBER_DELETE("subscriber.delete", Verb.READ, Audit.DENIALS),
 
   // Sessions. The session secret authorizes these.
   SESSION_CREATE("session.create", null, Audit.DENIALS),

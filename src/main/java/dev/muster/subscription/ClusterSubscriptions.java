@@ -205,6 +205,12 @@ public final class ClusterSubscriptions {
             });
   }
 
+  /** Ends a client's subscriptions to a service, and returns the nodes that did not respond. */
+  public CompletableFuture<SortedSet<String>> unsubscribe(Path service, String client) {
+    return send(allNodes(), SubscriptionCodec.unsubscribe(service, client), TIMEOUT_MILLIS)
+        .thenApply(Responses::silent);
+  }
+
   /**
    * Waits until every subscriber has confirmed the check's revision, or until the timeout.
    *

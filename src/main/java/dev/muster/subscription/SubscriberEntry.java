@@ -13,6 +13,9 @@ final class SubscriberEntry {
   int openRequests;
   long lastSeenMillis;
 
+  /** Whether the client has said that it no longer uses the service. */
+  boolean hasLeft;
+
   SubscriberEntry(ClientIdentity identity, WatchKind kind, String query) {
     this.identity = identity;
     this.kind = kind;
@@ -24,6 +27,9 @@ final class SubscriberEntry {
    * confirmed cannot have data older than the first response that it was sent.
    */
   boolean mayHoldOlderThan(long revision) {
+    if (hasLeft) {
+      return false;
+    }
     if (confirmed != NONE) {
       return confirmed < revision;
     }
@@ -31,7 +37,7 @@ final class SubscriberEntry {
   }
 
   boolean isExpired(long nowMillis) {
-    boolean hasNoData = confirmed == NONE && sent == NONE;
+    boolean hasNoData = hasLeft || (confirmed == NONE && sent == NONE);
     return openRequests == 0
         && (hasNoData || nowMillis - lastSeenMillis >= SubscriberLimits.RETENTION_MILLIS);
   }

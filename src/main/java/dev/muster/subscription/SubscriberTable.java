@@ -68,6 +68,7 @@ final class SubscriberTable {
       }
     }
     entry.openRequests++;
+    entry.hasLeft = false;
     entry.lastSeenMillis = clockMillis.getAsLong();
     // A request without a revision confirms nothing: the previous response may have been lost.
     if (clientRevision != SubscriberStatus.NONE) {
@@ -145,6 +146,15 @@ final class SubscriberTable {
   private synchronized void confirm(SubscriberEntry entry, long revision) {
     entry.confirmed = Math.max(entry.confirmed, revision);
     updateWaiters(entry);
+  }
+
+  /** Stops waiting for a client until its next request. Returns false if it is unknown. */
+  synchronized boolean unsubscribe(String client) {
+    for (SubscriberEntry entry : byClient.getOrDefault(client, Map.of()).values()) {
+      entry.hasLeft = true;
+      updateWaiters(entry);
+    }
+    return byClient.containsKey(client);
   }
 
   /** Removes expired entries, and returns whether the table is now unused. */

@@ -46,6 +46,7 @@ final class SubscriptionCodec {
   private static final int UNCONFIRMED = 2;
   private static final int LOOK_UP = 3;
   private static final int CONFIRM = 4;
+  private static final int UNSUBSCRIBE = 5;
 
   // Request types on the LISTENERS topic.
   private static final int ITEM = 1;
@@ -108,6 +109,11 @@ final class SubscriptionCodec {
     return request(CONFIRM, service, body, (in, node) -> in.readBoolean());
   }
 
+  static Request<Boolean> unsubscribe(Path service, String client) {
+    return request(
+        UNSUBSCRIBE, service, out -> out.writeUTF(client), (in, node) -> in.readBoolean());
+  }
+
   static CompletableFuture<byte[]> serveSubscribers(byte[] request, SubscriptionRegistry registry) {
     return PeerCodec.read(VERSION, request, in -> serveSubscribers(in, registry));
   }
@@ -131,6 +137,11 @@ final class SubscriptionCodec {
             readList(
                 in, data -> new SubscriberStatus.Key(in.readUTF(), readKind(in), in.readUTF()));
         yield CompletableFuture.completedFuture(encodeSubscribers(registry.lookUp(service, keys)));
+      }
+      case UNSUBSCRIBE -> {
+        boolean found = registry.unsubscribe(service, in.readUTF());
+        yield CompletableFuture.completedFuture(
+            PeerCodec.write(VERSION, out -> out.writeBoolean(found)));
       }
       case CONFIRM -> {
         String client = in.readUTF();

@@ -254,6 +254,10 @@ public final class SubscriptionRegistry implements AutoCloseable {
     return table(service).confirm(client, revision);
   }
 
+  boolean unsubscribe(Path service, String client) {
+    return table(service).unsubscribe(client);
+  }
+
   /** Checks whether a revision is committed, even if this node has not applied it yet. */
   CompletableFuture<Boolean> isCommitted(long revision) {
     return revision <= store.local().revision()

@@ -25,6 +25,7 @@ final class LateRenewals implements AutoCloseable {
   private static final int POLL_MILLIS = 400;
   private static final int CLIENTS = 12;
   private static final String NAMESPACE = "/api/v1/namespaces/renewals";
+  private static final String SERVICE = NAMESPACE + "/services/late";
 
   final RenewalChecker checker = new RenewalChecker(Duration.ofMillis(TTL_MILLIS));
   private final MusterClient http = new MusterClient(Duration.ofSeconds(5));
@@ -40,6 +41,8 @@ final class LateRenewals implements AutoCloseable {
   LateRenewals(List<URI> nodes, long seed) throws IOException {
     this.nodes = nodes;
     http.put(nodes.get(0), NAMESPACE, null).expect(200, 201);
+    // Mass-failure protection would delay the removals.
+    http.putJson(nodes.get(0), SERVICE, Map.of("protectionThreshold", 1)).expect(200, 201);
     for (int client = 0; client < CLIENTS; client++) {
       RenewalType type = RenewalType.values()[client % RenewalType.values().length];
       Random random = new Random(seed * CLIENTS + client);
@@ -61,8 +64,7 @@ final class LateRenewals implements AutoCloseable {
   }
 
   private void renewLate(RenewalType type, Random random) throws IOException, InterruptedException {
-    // Use a new service for each lease, so that mass-failure protection does not delay its removal.
-    String instance = NAMESPACE + "/services/s" + random.nextLong(Long.MAX_VALUE) + "/instances/i";
+    String instance = SERVICE + "/instances/i" + random.nextLong(Long.MAX_VALUE);
     Map<String, ?> registration =
         Map.of("address", "10.0.0.1", "port", 80, "ttlSeconds", 2, "graceSeconds", 0);
     Response opened =

@@ -125,6 +125,12 @@ class DrainCheckClusterTest {
     }
     assertTrue(check.get(60, TimeUnit.SECONDS).isComplete());
 
+    members.get("n2").startPoll("leaving", createdRevision);
+    assertEquals(
+        1, awaitIncomplete(coordinator, createdRevision, revision, Set.of()).unconfirmedTotal());
+    coordinator.cluster.unsubscribe(SERVICE, "leaving").get(60, TimeUnit.SECONDS);
+    assertTrue(coordinator.checkDrain(createdRevision, revision, 50_000).get().isComplete());
+
     members.remove("n3").close();
     assertEquals(
         0,

@@ -1,6 +1,12 @@
 package dev.muster.discovery.health;
 
+import dev.muster.discovery.catalog.ServiceSettings;
+import dev.muster.discovery.catalog.StoredInstance;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.instance.InstanceStatus.HealthChange;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.List;
 
 /**
@@ -8,8 +14,8 @@ import java.util.List;
  * of the service, and requests to such an instance often fail.
  *
  * <p>A failure always takes effect immediately. A recovery takes effect after a hold time that
- * doubles with each further change, as in RFC 2439, section 4. The only input is the stored
- * history, so all nodes decide alike as far as their clocks agree.
+ * doubles with each further change, as in RFC 2439, section 4. The only input is the stored state,
+ * so all nodes decide alike as far as their clocks agree.
  */
 public final class FlapDamping {
   /** An instance is flapping after this many health changes within the window. */
@@ -23,6 +29,24 @@ public final class FlapDamping {
   static final long CLOCK_SKEW_MILLIS_MAX = 60_000;
 
   private FlapDamping() {}
+
+  /**
+   * Returns whether a service has another instance that takes its traffic. Otherwise no recovery is
+   * delayed, because a flapping instance is better than none.
+   */
+  public static boolean hasSubstitute(InstanceKey key, State state) {
+    Node service = state.tree().find(key.servicePath());
+    ServiceSettings settings = ServiceSettings.of(service);
+    return service != null
+        && InstanceKey.instances(service).entrySet().stream()
+            .filter(
+                other ->
+                    !other.getKey().equals(key.id()) && InstanceStatus.isLive(other.getValue()))
+            .anyMatch(
+                other ->
+                    settings.weight(other.getKey(), StoredInstance.of(other.getValue()).instance())
+                        > 0);
+  }
 
   public static boolean isFlapping(List<HealthChange> history, long nowMillis) {
     return countChanges(history, nowMillis) >= CHANGES_MIN;

@@ -101,13 +101,14 @@ public final class HealthReports {
         : statusWriter.update(
             key,
             node.stat().createdRevision(),
-            status -> applyReport(status, report, Safeguards.of(node), heldBackMillis));
+            status -> applyReport(key, status, report, Safeguards.of(node), heldBackMillis));
   }
 
   /**
    * Returns the status after a report, which also restores the lease. Flap damping may ignore it.
    */
   private InstanceStatus applyReport(
+      InstanceKey key,
       InstanceStatus status,
       HealthReport report,
       Safeguards safeguards,
@@ -123,7 +124,11 @@ public final class HealthReports {
     }
     boolean isBetter = updated.health().compareTo(status.health()) < 0;
     long hold =
-        isBetter && status.protectedBy() == null && safeguards.flapDamping()
+        isBetter
+                && status.protectedBy() == null
+                && safeguards.flapDamping()
+                && FlapDamping.isFlapping(status.history(), now)
+                && FlapDamping.hasSubstitute(key, store.local())
             ? FlapDamping.remainingMillis(status.history(), now)
             : 0;
     heldBackMillis.set(hold);

@@ -213,6 +213,11 @@ public record InstanceStatus(
     return !isDrained(node) && (health(node).compareTo(worst) <= 0 || isProtected(node));
   }
 
+  /** Returns whether an instance gets traffic on its own merits, and is neither kept nor a copy. */
+  public static boolean isLive(Node node) {
+    return health(node) == Health.PASSING && !isDrained(node) && !Copies.isCopy(node);
+  }
+
   /** Returns the worst health of all components. */
   public Health health() {
     Health worst = Health.PASSING;

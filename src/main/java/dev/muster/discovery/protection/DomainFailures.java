@@ -53,7 +53,7 @@ final class DomainFailures {
     recent.put(instance, lease);
   }
 
-  /** Forgets an instance whose heartbeats resumed. */
+  /** Forgets an instance whose heartbeats resumed, or that was replaced. */
   void remove(Path instance, ExpiredLease lease) {
     recent.remove(instance, lease);
     protectedLeases.remove(lease);

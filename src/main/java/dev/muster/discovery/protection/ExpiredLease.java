@@ -13,8 +13,10 @@ import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +66,9 @@ final class ExpiredLease {
    * exist.
    */
   final Map<Path, FailureDomain> protectedBy = new HashMap<>();
+
+  /** The instances that have a replacement, so that no protection covers them again. */
+  final Set<Path> replaced = new HashSet<>();
 
   boolean closed;
 
@@ -142,6 +147,11 @@ final class ExpiredLease {
   InstanceStatus.@Nullable ProtectionScope protectionScope(OwnedInstance instance) {
     FailureDomain domain = protectedBy.get(instance.path());
     return domain == null ? null : domain.scope();
+  }
+
+  /** Returns when the first missed heartbeat was due, a third of the TTL after the last one. */
+  long silentSinceMillis() {
+    return expiredAtMillis - ttlMillis * 2 / 3;
   }
 
   boolean isProtected() {

@@ -12,6 +12,7 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A group of instances that can fail together, and that mass-failure protection covers as a unit.
@@ -19,7 +20,8 @@ import java.util.List;
 sealed interface FailureDomain {
   Path protectionPath();
 
-  ProtectionPolicy policy(State state);
+  /** Returns the policy, given the services that a {@link HeartbeatOutage} has cut off. */
+  ProtectionPolicy policy(State state, Set<Path> cutOff);
 
   InstanceCounts count(State state, ZoneCounter zoneCounter);
 
@@ -33,14 +35,16 @@ sealed interface FailureDomain {
    * The conditions under which a domain is protected.
    *
    * @param instancesMin the minimum number of serving instances before the failure
+   * @param expiredMin the minimum number of expired instances
    * @param servicesMin the minimum number of services with expired instances
    * @param threshold the fraction of the serving instances that the expired ones must exceed
    * @param durationMillisMax the maximum duration of the protection
    */
   record ProtectionPolicy(
-      int instancesMin, int servicesMin, double threshold, long durationMillisMax) {
+      int instancesMin, int expiredMin, int servicesMin, double threshold, long durationMillisMax) {
     boolean isMassFailure(int expiredInstances, int affectedServices, int servingBefore) {
       return servingBefore >= instancesMin
+          && expiredInstances >= expiredMin
           && affectedServices >= servicesMin
           && expiredInstances > threshold * servingBefore;
     }
@@ -68,10 +72,15 @@ sealed interface FailureDomain {
     }
 
     @Override
-    public ProtectionPolicy policy(State state) {
+    public ProtectionPolicy policy(State state, Set<Path> cutOff) {
       ServiceSettings settings = ServiceSettings.of(state.tree().find(path));
+      int instancesMin = cutOff.contains(path) ? 1 : DiscoveryLimits.PROTECTED_INSTANCES_MIN;
+      // An operator's own threshold applies to any number of failures.
+      boolean isDefault =
+          settings.protectionThreshold() == DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT;
       return new ProtectionPolicy(
-          DiscoveryLimits.PROTECTED_INSTANCES_MIN,
+          instancesMin,
+          isDefault ? instancesMin : 1,
           1,
           settings.protectionThreshold(),
           settings.protectionMaxMillis());
@@ -116,6 +125,7 @@ sealed interface FailureDomain {
     private static final ProtectionPolicy POLICY =
         new ProtectionPolicy(
             DiscoveryLimits.ZONE_INSTANCES_MIN,
+            1,
             DiscoveryLimits.ZONE_SERVICES_MIN,
             DiscoveryLimits.ZONE_THRESHOLD,
             DiscoveryLimits.ZONE_PROTECTION_MILLIS);
@@ -126,7 +136,7 @@ sealed interface FailureDomain {
     }
 
     @Override
-    public ProtectionPolicy policy(State state) {
+    public ProtectionPolicy policy(State state, Set<Path> cutOff) {
       return POLICY;
     }
 

@@ -1,10 +1,12 @@
 package dev.muster.discovery.protection;
 
 import dev.muster.discovery.health.InstanceStatusWriter;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTask;
 import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.SessionExpiry;
 import dev.muster.store.leader.SessionExpiryPolicy;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -42,6 +44,8 @@ public final class LeaseMonitor implements LeaderTask, SessionExpiryPolicy {
   private final Set<ExpiredLease> pending = new LinkedHashSet<>();
   private long nowMillis;
   private long reviewedMillis;
+  private LeaderTerm term = new LeaderTerm(0);
+  private @Nullable SessionExpiry expiry;
 
   public LeaseMonitor(
       ReplicatedStore store, InstanceStatusWriter statusWriter, ClusterClock clock) {
@@ -60,6 +64,7 @@ public final class LeaseMonitor implements LeaderTask, SessionExpiryPolicy {
     clear();
     nowMillis = 0;
     reviewedMillis = 0;
+    term = leaderTerm;
     protector.begin(leaderTerm);
     statusWriter.begin(leaderTerm);
   }
@@ -124,24 +129,38 @@ public final class LeaseMonitor implements LeaderTask, SessionExpiryPolicy {
   }
 
   @Override
-  public synchronized void tick(long termMillis) {
+  public synchronized void attach(SessionExpiry sessionExpiry) {
+    expiry = sessionExpiry;
+  }
+
+  @Override
+  public void tick(long termMillis) {
+    HeartbeatOutage outage;
+    synchronized (this) {
+      outage = pending.isEmpty() || expiry == null ? null : new HeartbeatOutage(expiry, term);
+    }
+    // Outside the lock, because SessionExpiry calls this class while it holds its own.
+    tick(termMillis, outage == null ? Set.of() : outage.cutOffServices(store.local()));
+  }
+
+  private synchronized void tick(long termMillis, Set<Path> cutOff) {
     nowMillis = termMillis;
     State state = store.local();
     if (nowMillis - reviewedMillis >= REVIEW_INTERVAL_MILLIS) {
       reviewedMillis = nowMillis;
       protector
-          .review(state, statusWriter.pendingDomains(), nowMillis)
+          .review(expired.values(), state, statusWriter.pendingDomains(), nowMillis)
           .forEach(statusWriter::enqueue);
       statusWriter.requeueRecoveries(expired::containsKey);
     }
-    evaluatePending(state);
+    evaluatePending(state, cutOff);
     statusWriter.write(nowMillis);
   }
 
   /** Evaluates a batch of expired leases for protection, and queues their status updates. */
-  private void evaluatePending(State state) {
+  private void evaluatePending(State state, Set<Path> cutOff) {
     List<ExpiredLease> batch = pending.stream().limit(EVALUATED_PER_TICK_MAX).toList();
-    protector.onExpired(batch, state, nowMillis).forEach(statusWriter::enqueue);
+    protector.onExpired(batch, cutOff, state, nowMillis).forEach(statusWriter::enqueue);
     for (ExpiredLease lease : batch) {
       pending.remove(lease);
       lease.evaluated = true;

@@ -264,7 +264,7 @@ final class LeaseStatusWriter {
           if (node == null || InstanceStatus.health(node) == Health.PASSING) {
             continue;
           }
-          isDamped |= isDamped(id, node);
+          isDamped |= isDamped(id, node) && FlapDamping.hasSubstitute(InstanceKey.of(path), state);
           if (!isDamped
               && (InstanceStatus.of(node).isLeaseExpired() || InstanceStatus.isProtected(node))) {
             results.add(

@@ -39,6 +39,7 @@ final class MassFailureProtector {
   private final ClusterClock clock;
   private final ZoneCounter zoneCounter = new ZoneCounter();
   private final Map<FailureDomain, DomainFailures> domains = new HashMap<>();
+  private final Replacements replacements = new Replacements();
   private LeaderTerm leaderTerm = new LeaderTerm(0);
 
   MassFailureProtector(ReplicatedStore store, ClusterClock clock) {
@@ -89,7 +90,8 @@ final class MassFailureProtector {
    *
    * @return the leases that are now protected, including some that expired earlier
    */
-  Set<ExpiredLease> onExpired(List<ExpiredLease> leases, State state, long nowMillis) {
+  Set<ExpiredLease> onExpired(
+      List<ExpiredLease> leases, Set<Path> cutOff, State state, long nowMillis) {
     Set<FailureDomain> touched = new LinkedHashSet<>();
     for (ExpiredLease lease : leases) {
       for (ExpiredLease.OwnedInstance instance : lease.instances) {
@@ -107,7 +109,7 @@ final class MassFailureProtector {
       failures.prune(nowMillis);
       Protection triggered =
           failures.protection() == null
-              ? detectMassFailure(domain, failures, state, nowMillis)
+              ? detectMassFailure(domain, domain.policy(state, cutOff), failures, state, nowMillis)
               : null;
       if (triggered != null) {
         protectedLeases.addAll(failures.protect(triggered, nowMillis));
@@ -160,7 +162,7 @@ final class MassFailureProtector {
   private boolean applyProtections(ExpiredLease lease) {
     lease.protectedBy.clear();
     for (ExpiredLease.OwnedInstance instance : lease.instances) {
-      if (!instance.wasServing()) {
+      if (!instance.wasServing() || lease.replaced.contains(instance.path())) {
         continue;
       }
       for (FailureDomain domain : instance.domains()) {
@@ -174,8 +176,11 @@ final class MassFailureProtector {
   }
 
   private @Nullable Protection detectMassFailure(
-      FailureDomain domain, DomainFailures failures, State state, long nowMillis) {
-    FailureDomain.ProtectionPolicy policy = domain.policy(state);
+      FailureDomain domain,
+      FailureDomain.ProtectionPolicy policy,
+      DomainFailures failures,
+      State state,
+      long nowMillis) {
     int services = failures.countServices(policy.servicesMin());
     if (!policy.couldBeMassFailure(failures.recent().size(), services)
         || !failures.needsCount(policy, nowMillis)) {
@@ -211,10 +216,15 @@ final class MassFailureProtector {
    * Ends the protections that are over, and retries the writes that did not commit.
    *
    * @param pending the domains that have status updates still to be written
-   * @return the leases that the ended protections covered
+   * @return the leases that the ended protections covered, and those with a replaced instance
    */
-  Set<ExpiredLease> review(State state, Set<FailureDomain> pending, long nowMillis) {
-    Set<ExpiredLease> released = new LinkedHashSet<>();
+  Set<ExpiredLease> review(
+      Collection<ExpiredLease> expired, State state, Set<FailureDomain> pending, long nowMillis) {
+    Set<ExpiredLease> released =
+        new LinkedHashSet<>(replacements.mark(expired, state, clock, nowMillis));
+    for (ExpiredLease lease : released) {
+      forEachDomain(lease, (instance, failures) -> failures.remove(instance, lease));
+    }
     Iterator<Map.Entry<FailureDomain, DomainFailures>> all = domains.entrySet().iterator();
     while (all.hasNext()) {
       Map.Entry<FailureDomain, DomainFailures> entry = all.next();

@@ -65,6 +65,8 @@ public class SubscriberService {
 
   public record Confirmed(String client, long confirmed) {}
 
+  public record Unsubscribed(String client, List<String> silentNodes) {}
+
   public Uni<Versioned<SubscriberList>> list(Call call, ServiceKey key, int limit) {
     return call.perform(Action.READ, key.address())
         .submit(
@@ -83,11 +85,7 @@ public class SubscriberService {
   /** Records that a client has applied a revision to all its views of the service. */
   public Uni<Versioned<Confirmed>> confirm(
       Call call, ServiceKey key, String client, long revision) {
-    if (!ClientIdentity.isName(client)) {
-      throw new MusterException(
-              ErrorCode.INVALID_NAME, "A client name must be " + ClientIdentity.NAME_RULE + ".")
-          .with("field", "client");
-    }
+    checkName(client);
     if (revision < 0) {
       throw MusterException.invalidField("revision", "must be a non-negative integer");
     }
@@ -95,6 +93,25 @@ public class SubscriberService {
         .submit(
             () -> cluster.confirm(path(key), client, revision),
             outcome -> confirmed(client, revision, outcome));
+  }
+
+  /** Records that a client no longer calls the service, so that no drain waits for it. */
+  public Uni<Versioned<Unsubscribed>> unsubscribe(Call call, ServiceKey key, String client) {
+    checkName(client);
+    return call.perform(Action.SUBSCRIBER_DELETE, key.address())
+        .submit(
+            () -> cluster.unsubscribe(path(key), client),
+            silent ->
+                Versioned.at(
+                    store.local().revision(), new Unsubscribed(client, List.copyOf(silent))));
+  }
+
+  private static void checkName(String client) {
+    if (!ClientIdentity.isName(client)) {
+      throw new MusterException(
+              ErrorCode.INVALID_NAME, "A client name must be " + ClientIdentity.NAME_RULE + ".")
+          .with("field", "client");
+    }
   }
 
   private Versioned<Confirmed> confirmed(

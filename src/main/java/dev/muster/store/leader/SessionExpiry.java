@@ -95,6 +95,7 @@ public final class SessionExpiry implements LeaderTask {
     final long granularityMillis;
 
     long lastHeartbeatMillis;
+    boolean hasHeartbeat;
 
     /** The end of the policy's extension, or 0 if there was none since the last heartbeat. */
     long extendedUntilMillis;
@@ -162,6 +163,7 @@ public final class SessionExpiry implements LeaderTask {
     clear();
     leaderTerm = newTerm;
     leading = true;
+    policy.attach(this);
     nowMillis = 0;
     quorumConfirmedMillis = 0;
     checkingQuorum = false;
@@ -218,6 +220,7 @@ public final class SessionExpiry implements LeaderTask {
       entry = track(session, nowUpperBoundMillis());
     }
     entry.lastHeartbeatMillis = nowUpperBoundMillis();
+    entry.hasHeartbeat = true;
     if (entry.notifyPolicy) {
       entry.notifyPolicy = false;
       policy.onHeartbeat(id);
@@ -238,6 +241,18 @@ public final class SessionExpiry implements LeaderTask {
     }
     long elapsed = Math.max(0, nowMillis - entry.lastHeartbeatMillis);
     return OptionalLong.of(Math.max(0, session.ttlMillis() - elapsed));
+  }
+
+  /**
+   * Returns how long the leader has missed a session's heartbeats, or empty if it knows of none.
+   *
+   * @param isInherited whether an earlier leader may have received some
+   */
+  public synchronized OptionalLong silentMillis(long id, boolean isInherited) {
+    TrackedSession entry = tracked.get(id);
+    return entry != null && (entry.hasHeartbeat || isInherited)
+        ? OptionalLong.of(nowMillis - entry.lastHeartbeatMillis)
+        : OptionalLong.empty();
   }
 
   synchronized int trackedCount() {

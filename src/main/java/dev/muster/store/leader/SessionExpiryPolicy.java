@@ -18,6 +18,9 @@ public interface SessionExpiryPolicy {
    */
   long extensionMillis(Session session, long sinceHeartbeatMillis);
 
+  /** Provides the source of heartbeat times, before any other call in a term. */
+  default void attach(SessionExpiry expiry) {}
+
   /** Reports a session's first heartbeat in this term, or its first since an extension. */
   default void onHeartbeat(long session) {}
 

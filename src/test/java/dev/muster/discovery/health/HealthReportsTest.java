@@ -38,7 +38,7 @@ class HealthReportsTest extends LeaseFixture {
 
   @Test
   void delaysRecoveryOfFlappingInstance() {
-    register(1, 1, "");
+    register(1, 2, "");
     for (int i = 0; i < 3; i++) {
       assertEquals(new HealthReports.ReportResult(true, 0), report(currentNode, "fail", "full"));
       wallClockMillis += 1_000;
@@ -84,7 +84,7 @@ class HealthReportsTest extends LeaseFixture {
 
   @Test
   void clockSetBackDoesNotExtendHold() {
-    register(1, 1, "");
+    register(1, 2, "");
     for (int i = 0; i < 7; i++) {
       report(currentNode, i % 2 == 0 ? "fail" : "pass", "");
       wallClockMillis += 1_000;
@@ -117,5 +117,22 @@ class HealthReportsTest extends LeaseFixture {
     register(1, 1, "");
     assertTrue(report(laggingNode, "fail", "full").changed());
     assertEquals(Health.CRITICAL, health(1));
+  }
+
+  @Test
+  void dampingNeverEmptiesAService() {
+    register(1, 2, "");
+    register(PATH.child("standby"), 3, "lease", "own", ",\"weight\":0");
+    for (int i = 0; i < 8; i++) {
+      report(currentNode, i % 2 == 0 ? "fail" : "pass", "");
+    }
+    assertEquals(Health.CRITICAL, health(1));
+
+    currentNode
+        .record(
+            new InstanceKey("default", SERVICE, "i2"), HealthReports.HealthReport.of("fail", ""))
+        .join();
+    assertEquals(new HealthReports.ReportResult(true, 0), report(currentNode, "pass", ""));
+    assertEquals(Health.PASSING, health(1));
   }
 }

@@ -13,25 +13,25 @@ import org.junit.jupiter.api.Test;
 class SafeguardsTest extends LeaseFixture {
   @Test
   void expiredInstancesFailImmediatelyWithoutProtection() {
-    register(new Safeguards(false, false), 3);
+    register(new Safeguards(false, false), 4);
     electLeader();
-    heartbeatingSessions.removeAll(List.of(1L, 2L));
+    heartbeatingSessions.removeAll(List.of(1L, 2L, 3L));
     advance(TTL + 2_000);
-    assertEquals(List.of(false, false, true), receivesTraffic(3));
+    assertEquals(List.of(false, false, false, true), receivesTraffic(4));
   }
 
   @Test
   void protectionCanBeTurnedOnAlone() {
-    register(new Safeguards(false, true), 3);
+    register(new Safeguards(false, true), 4);
     electLeader();
-    heartbeatingSessions.removeAll(List.of(1L, 2L));
+    heartbeatingSessions.removeAll(List.of(1L, 2L, 3L));
     advance(TTL + 2_000);
-    assertEquals(List.of(true, true, true), receivesTraffic(3));
+    assertEquals(List.of(true, true, true, true), receivesTraffic(4));
   }
 
   @Test
   void recoversImmediatelyWithoutDamping() {
-    register(new Safeguards(false, false), 1);
+    register(new Safeguards(false, false), 2);
     electLeader();
     for (int i = 0; i < 5; i++) {
       heartbeatingSessions.remove(1L);

@@ -137,6 +137,20 @@ class LeaseMonitorTest extends LeaseFixture {
     assertEquals(Health.PASSING, health(1), "passing for a minute");
   }
 
+  @Test
+  void doesNotDelayRecoveryOfTheOnlyInstance() {
+    register(1, 1, "600");
+    electLeader();
+    for (int i = 0; i < 5; i++) {
+      stopHeartbeats(1, 1);
+      advance(TTL + 10_000);
+      assertEquals(Health.CRITICAL, health(1));
+      heartbeatingSessions.add(1L);
+      advance(10_000);
+      assertEquals(Health.PASSING, health(1), "round " + i);
+    }
+  }
+
   // Mass failures
 
   @Test
@@ -437,12 +451,12 @@ class LeaseMonitorTest extends LeaseFixture {
 
   @Test
   void policyTriggersOnlyAboveThreshold() {
-    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 0.5, 1).isMassFailure(2, 1, 2));
-    assertTrue(new FailureDomain.ProtectionPolicy(3, 1, 0.5, 1).isMassFailure(2, 1, 3));
-    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 0.5, 1).isMassFailure(5, 1, 10));
-    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 1, 1).isMassFailure(10, 1, 10));
-    assertFalse(new FailureDomain.ProtectionPolicy(5, 2, 0.8, 1).isMassFailure(9, 1, 10));
-    assertFalse(new FailureDomain.ProtectionPolicy(5, 2, 0.8, 1).isMassFailure(8, 2, 10));
-    assertTrue(new FailureDomain.ProtectionPolicy(5, 2, 0.8, 1).isMassFailure(9, 2, 10));
+    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 1, 0.5, 1).isMassFailure(2, 1, 2));
+    assertTrue(new FailureDomain.ProtectionPolicy(3, 1, 1, 0.5, 1).isMassFailure(2, 1, 3));
+    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 1, 0.5, 1).isMassFailure(5, 1, 10));
+    assertFalse(new FailureDomain.ProtectionPolicy(3, 1, 1, 1, 1).isMassFailure(10, 1, 10));
+    assertFalse(new FailureDomain.ProtectionPolicy(5, 1, 2, 0.8, 1).isMassFailure(9, 1, 10));
+    assertFalse(new FailureDomain.ProtectionPolicy(5, 1, 2, 0.8, 1).isMassFailure(8, 2, 10));
+    assertTrue(new FailureDomain.ProtectionPolicy(5, 1, 2, 0.8, 1).isMassFailure(9, 2, 10));
   }
 }

@@ -144,7 +144,8 @@ final class CheckStatusWriter {
       check.betterSinceMillis = nowMillis;
     }
     long hold = FlapDamping.holdMillis(InstanceStatus.of(node).history(), clockMillis.getAsLong());
-    return nowMillis - check.betterSinceMillis < hold;
+    return nowMillis - check.betterSinceMillis < hold
+        && FlapDamping.hasSubstitute(check.instance.key(), store.local());
   }
 
   /** Asks another node to probe, because the fault may be in this node's route to the instance. */

@@ -1,6 +1,8 @@
 package dev.muster.protocol.rest.discovery;
 
+import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Instance;
+import dev.muster.discovery.instance.Port;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceView;
 import java.util.List;
@@ -16,14 +18,11 @@ public record PrometheusTarget(List<String> targets, Map<String, String> labels)
   /** Prometheus drops the whole list if a label name has one of these characters. */
   private static final Pattern INVALID_LABEL_CHARACTER = Pattern.compile("[^A-Za-z0-9_]");
 
-  /**
-   * Uses the requested port, else the one named {@code metrics}, else the main port. Returns null
-   * if that is 0.
-   */
+  /** Describes the instance for Prometheus. Returns null if it has no port. */
   static @Nullable PrometheusTarget of(
       ServiceView service, InstanceView view, @Nullable String portName) {
     Instance instance = view.instance();
-    Integer port = instance.port(portName == null ? "metrics" : portName);
+    Port port = scrapedPort(instance, portName);
     if (port == null && instance.port() == 0) {
       return null;
     }
@@ -31,7 +30,11 @@ public record PrometheusTarget(List<String> targets, Map<String, String> labels)
         instance.address().contains(":") ? "[" + instance.address() + "]" : instance.address();
     var target =
         new PrometheusTarget(
-            List.of(host + ":" + (port == null ? instance.port() : port)), new TreeMap<>());
+            List.of(host + ":" + (port == null ? instance.port() : port.number())),
+            new TreeMap<>());
+    if (port == null ? isSecure(instance) : "https".equals(port.protocol())) {
+      target.labels.put("__scheme__", "https");
+    }
     target.label("namespace", service.namespace());
     target.label("service", service.name());
     target.label("id", view.id());
@@ -51,6 +54,26 @@ public record PrometheusTarget(List<String> targets, Map<String, String> labels)
     instance.tags().forEach(tag -> target.label("tag_" + tag, true));
     instance.metadata().forEach((key, value) -> target.label("metadata_" + key, value));
     return target;
+  }
+
+  /** Returns the requested port, else that for metrics or management, or null for the main one. */
+  private static @Nullable Port scrapedPort(Instance instance, @Nullable String requested) {
+    for (String name : requested == null ? List.of("metrics", "management") : List.of(requested)) {
+      for (Port port : instance.ports()) {
+        if (port.name().equals(name)) {
+          return port;
+        }
+      }
+    }
+    // Spring Cloud's Eureka and Nacos clients register the management port as metadata.
+    String text = instance.metadata().getOrDefault("management.port", "");
+    return text.matches("[1-9]\\d{0,4}") && Integer.parseInt(text) <= DiscoveryLimits.PORT_MAX
+        ? new Port("management", Integer.parseInt(text), isSecure(instance) ? "https" : null)
+        : null;
+  }
+
+  private static boolean isSecure(Instance instance) {
+    return Boolean.parseBoolean(instance.metadata().get("secure"));
   }
 
   private void label(String name, @Nullable Object value) {

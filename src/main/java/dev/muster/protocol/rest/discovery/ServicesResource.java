@@ -36,6 +36,7 @@ import dev.muster.service.discovery.SettingsService.ServiceReset;
 import dev.muster.service.discovery.SubscriberService;
 import dev.muster.service.discovery.SubscriberService.Confirmed;
 import dev.muster.service.discovery.SubscriberService.SubscriberList;
+import dev.muster.service.discovery.SubscriberService.Unsubscribed;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
@@ -226,6 +227,17 @@ public class ServicesResource {
   public Uni<Versioned<Confirmed>> confirm(
       @BeanParam ServicePath path, @RestPath String subscriber, ConfirmationBody body) {
     return subscribers.confirm(call(), path.key(), subscriber, body.revision());
+  }
+
+  @DELETE
+  @Path("/{service}/subscribers/{subscriber}")
+  @Operation(
+      operationId = "endSubscription",
+      summary = "Declare that a client no longer calls a service, so that no drain waits for it")
+  @Performs(Action.SUBSCRIBER_DELETE)
+  public Uni<Versioned<Unsubscribed>> unsubscribe(
+      @BeanParam ServicePath path, @RestPath String subscriber) {
+    return subscribers.unsubscribe(call(), path.key(), subscriber);
   }
 
   private static @Nullable Long expectedVersion() {

@@ -57,8 +57,23 @@ class CheckRunnerTest extends CheckRunnerFixture {
   }
 
   @Test
+  void doesNotDelayRecoveryOfTheOnlyInstance() {
+    new NodeUnderTest("n1");
+    register("a", "10.0.0.1", tcp("port"));
+    for (int i = 0; i < 5; i++) {
+      results.put("10.0.0.1", ProbeResult.critical("refused"));
+      advance(4 * INTERVAL);
+      assertEquals(Health.CRITICAL, health("a", "port"));
+      results.clear();
+      advance(2 * INTERVAL);
+      assertEquals(Health.PASSING, health("a", "port"), "round " + i);
+    }
+  }
+
+  @Test
   void delaysRecoveryOfFlappingCheck() {
     new NodeUnderTest("n1");
+    register("b", "10.0.0.2");
     register("a", "10.0.0.1", tcp("port"));
     advance(INTERVAL);
     for (int i = 0; i < 3; i++) {

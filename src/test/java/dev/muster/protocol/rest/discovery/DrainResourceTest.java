@@ -381,4 +381,23 @@ class DrainResourceTest extends LongPollTestBase {
         .statusCode(404)
         .body("code", equalTo("unknown-namespace"));
   }
+
+  @Test
+  void waitsForNoClientThatHasLeftUntilItReturns() {
+    register("a");
+    register("b");
+    given().header("Muster-Client", "leaves").get(instances).then().statusCode(200);
+    given().header("Muster-Client", "stays").get(instances).then().statusCode(200);
+    for (int i = 0; i < 2; i++) {
+      given()
+          .delete(services + "/cart/subscribers/leaves")
+          .then()
+          .statusCode(200)
+          .body("silentNodes", empty());
+    }
+    drain("a", 0).body("unconfirmed.client", contains("stays"));
+
+    given().header("Muster-Client", "leaves").get(instances).then().statusCode(200);
+    drain("b", 0).body("unconfirmedTotal", equalTo(2));
+  }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @QuarkusTest
 class PrometheusResourceTest extends LongPollTestBase {
   private static final String SD = "/api/v1/prometheus/sd";
-  private static final Pattern LABEL = Pattern.compile("__meta_muster_[a-zA-Z0-9_]*");
+  private static final Pattern LABEL = Pattern.compile("__scheme__|__meta_muster_[a-zA-Z0-9_]*");
   private static final Pattern TARGET =
       Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9.-]+):[0-9]{1,5}");
 
@@ -205,5 +205,25 @@ class PrometheusResourceTest extends LongPollTestBase {
         .body("code", equalTo(code))
         .body("detail", containsString(detail))
         .body("detail", not(containsString("null")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'metadata':{'secure':'true'} | 80 | https
+          'metadata':{'secure':'true'},'ports':[{'name':'management','port':90}] | 90 |
+          'ports':[{'name':'management','port':90,'protocol':'https'}] | 90 | https
+          'ports':[{'name':'management','port':90},{'name':'metrics','port':91}] | 91 |
+          'metadata':{'management.port':'92'} | 92 |
+          'metadata':{'management.port':'99999'} | 80 |
+          """)
+  void usesTheManagementPortAndItsScheme(String fields, int port, String scheme) {
+    put("cart", "a", ("{'address':'10.0.0.1','port':80," + fields + "}").replace('\'', '"'));
+    targets("")
+        .body("[0].targets[0]", equalTo("10.0.0.1:" + port))
+        .body("[0].labels.__scheme__", equalTo(scheme));
   }
 }
