@@ -23,6 +23,7 @@
     <module>quarkus</module>
     <module>quarkus-deployment</module>
     <module>quarkus-tests</module>
+    <module>quarkus-call-tests</module>
     <module>spring-boot</module>
   </modules>
 

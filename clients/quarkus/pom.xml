@@ -52,6 +52,12 @@
       <scope>provided</scope>
     </dependency>
 
+    <dependency>
+      <groupId>io.quarkus.resteasy.reactive</groupId>
+      <artifactId>resteasy-reactive-client</artifactId>
+      <scope>provided</scope>
+    </dependency>
+
     <!-- SmallRye Config generates mappings with it. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>

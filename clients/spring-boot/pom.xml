@@ -25,6 +25,7 @@
   <properties>
     <spring-boot4.version>4.2.0</spring-boot4.version>
     <jasypt.version>3.0.5</jasypt.version>
+    <spring-grpc.version>1.1.2</spring-grpc.version>
 
     <!-- The packaged server that the integration tests start. -->
     <muster.jar>${project.basedir}/../../../target/quarkus-app/quarkus-run.jar</muster.jar>

@@ -40,6 +40,11 @@
       </exclusions>
     </dependency>
 
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-web</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Actuator is optional. Its health API is in one artifact in Boot 3, and in another in Boot 4. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

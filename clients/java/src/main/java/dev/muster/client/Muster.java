@@ -359,7 +359,7 @@ public final class Muster implements AutoCloseable {
   public ServiceInstances instances(String service, Selection selection) {
     requireOpen();
     return ServiceInstances.of(
-        service, watches.read(Resource.instances(namespace(), service, selection, context.calls)));
+        service, watches.read(watches.services.instances(service, selection)));
   }
 
   /**
@@ -490,6 +490,7 @@ public final class Muster implements AutoCloseable {
     reports.flush();
     sessions.close();
     registrations.close();
+    watches.services.unsubscribe();
     context.calls.close(); // Before the timer, whose timeouts in-flight calls rely on.
     if (context.ownTimer != null) {
       context.ownTimer.close();

@@ -21,20 +21,32 @@ public record ServiceInstances(
 
   /**
    * Picks a random instance in proportion to its weight, or returns empty if none has a positive
-   * weight. Ignores proximity; use {@link Selection#spillBelow} for that.
+   * weight. Prefers live instances to kept ones. Ignores proximity; use {@link
+   * Selection#spillBelow} for that.
    */
   public Optional<Instance> pick(RandomGenerator random) {
+    return pick(random, InstanceSelector.create());
+  }
+
+  /**
+   * Like {@link #pick(RandomGenerator)}, but avoids instances whose calls have failed. Pass the
+   * outcome of the call to {@link InstanceSelector#ended}.
+   */
+  public Optional<Instance> pick(RandomGenerator random, InstanceSelector<Instance> selector) {
+    List<Instance> usable =
+        selector.usable(instances.stream().filter(instance -> instance.weight() > 0).toList());
     long total = 0;
-    for (Instance instance : instances) {
+    for (Instance instance : usable) {
       total += instance.weight();
     }
     if (total == 0) {
       return Optional.empty();
     }
     long point = random.nextLong(total);
-    for (Instance instance : instances) {
+    for (Instance instance : usable) {
       point -= instance.weight();
       if (point < 0) {
+        selector.started(instance);
         return Optional.of(instance);
       }
     }

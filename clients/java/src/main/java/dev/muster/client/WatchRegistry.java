@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class WatchRegistry {
+  final UsedServices services;
   private final Muster.ClientContext context;
   private final Map<String, WatchedResource> byPath = new HashMap<>();
   private final Map<WatchedResource, SinglePoll> singlePolls = new HashMap<>();
@@ -32,6 +33,7 @@ final class WatchRegistry {
 
   WatchRegistry(Muster.ClientContext context) {
     this.context = context;
+    this.services = new UsedServices(context);
     this.emptyCluster =
         new EmptyCluster(context.calls(), context.namespace(), context.operationTimeoutMillis());
     this.batchPolls =
@@ -274,8 +276,7 @@ final class WatchRegistry {
   }
 
   ServiceWatch watch(String service, Selection selection, ServiceListener listener) {
-    Resource resource =
-        Resource.instances(context.namespace(), service, selection, context.calls());
+    Resource resource = services.instances(service, selection);
     Handle handle =
         subscribeShared(
             resource,

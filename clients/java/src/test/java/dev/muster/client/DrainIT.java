@@ -1,6 +1,7 @@
 package dev.muster.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -69,6 +71,32 @@ class DrainIT {
     for (int i = toClose.size() - 1; i >= 0; i--) {
       toClose.get(i).close();
     }
+  }
+
+  @Test
+  void drainWaitsForNoCallerThatHasClosed() throws Exception {
+    Muster provider = client(node.uri());
+    provider.createNamespace();
+    provider.register("web", Instance.of("a", "127.0.0.1", 1));
+    Muster reader = client(node.uri());
+    reader.instances("web");
+    Muster watcher = client(node.uri());
+    watcher.watch("web");
+    Operator operator = new Operator(node.uri(), provider.namespace());
+    Await.until(
+        "the watcher polls",
+        () ->
+            ((List<?>) operator.get("/services/web/subscribers").get("subscribers"))
+                .stream()
+                    .map(each -> (Map<?, ?>) each)
+                    .anyMatch(
+                        each ->
+                            each.containsKey("confirmed") && each.get("connected").equals(true)));
+
+    watcher.close();
+    assertFalse(provider.drain("web", "a", Duration.ZERO), "the reader may still call");
+    reader.close();
+    assertTrue(provider.drain("web", "a", Duration.ZERO));
   }
 
   @Test

@@ -49,7 +49,7 @@ public final class MusterNode {
     this.port = freePort();
   }
 
-  static int freePort() {
+  public static int freePort() {
     Random random = new Random();
     for (int i = 0; i < PORT_TRIES_MAX; i++) {
       int port = PORT_FIRST + 2 * random.nextInt((PORT_LAST - PORT_FIRST) / 2) + JVM;

@@ -4,6 +4,8 @@ package dev.muster.quarkus;
 public final class Classpath {
   public static final boolean HAS_HEALTH = has("io.smallrye.health.SmallRyeHealthReporter");
   public static final boolean HAS_STORK = has("io.smallrye.stork.Stork");
+  public static final boolean HAS_REST_CLIENT =
+      has("org.jboss.resteasy.reactive.client.impl.RestClientRequestContext");
 
   private Classpath() {}
 

@@ -6,6 +6,7 @@ import dev.muster.quarkus.internal.ApplicationStart;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
+import io.quarkus.value.registry.ValueRegistry;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -20,7 +21,7 @@ final class AutoRegistration {
 
   private volatile Runnable stop = () -> {};
 
-  void onStartup(@Observes StartupEvent event) {
+  void onStartup(@Observes StartupEvent event, ValueRegistry bound) {
     Config config = ConfigProvider.getConfig();
     RegistrationSettings settings = new RegistrationSettings(config);
     if (!settings.isEnabled()) {
@@ -41,7 +42,7 @@ final class AutoRegistration {
             settings.service(),
             () ->
                 settings
-                    .localInstance(connection.servers())
+                    .localInstance(connection.servers(), BoundPorts.of(bound, config))
                     .withMetadata("muster.client", connection.client().clientName()));
 
     Thread monitor =

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class ManagedInstance {
   private static final Logger LOG = Logger.getLogger(ManagedInstance.class);
 
+  /** The time for calls to arrive whose caller chose this instance just before the drain. */
+  private static final long IN_FLIGHT_MILLIS = 500;
+
   private final Muster client;
   private final String service;
   private final Supplier<Instance> instance;
@@ -69,11 +72,14 @@ final class ManagedInstance {
       }
       if (client.drain(service, leaving.instance().id(), drainTimeout)) {
         LOG.infof("Drained %s", leaving);
+        Thread.sleep(Math.min(IN_FLIGHT_MILLIS, drainTimeout.toMillis()));
       } else {
         LOG.warnf("Not all subscribers confirmed the drain of %s in time", leaving);
       }
     } catch (MusterException e) {
       LOG.warnf("Could not drain %s: %s", service, e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     } finally {
       registration = null;
     }

@@ -2,6 +2,7 @@ package dev.muster.quarkus.registration;
 
 import dev.muster.client.Instance;
 import dev.muster.client.Limits;
+import dev.muster.client.Port;
 import dev.muster.quarkus.internal.DevServicesSettings;
 import java.net.URI;
 import java.time.Duration;
@@ -52,20 +53,44 @@ final class RegistrationSettings extends InstanceSettings {
   }
 
   /** Describes this process. Call it after startup, when Quarkus reports the port it has bound. */
-  Instance localInstance(List<URI> servers) {
+  Instance localInstance(List<URI> servers, List<Port> boundPorts) {
     String address =
         get("address")
             .orElseGet(() -> LocalAddress.find(quarkus("http.host").orElse("0.0.0.0"), servers));
-    return instance(address, port())
-        .withVersion(get("version").or(() -> quarkus("application.version")).orElse(""));
+    Instance instance =
+        instance(address, port())
+            .withVersion(get("version").or(() -> quarkus("application.version")).orElse(""));
+    for (Port bound : boundPorts) {
+      if (instance.port(bound.name()).isEmpty()) {
+        instance = instance.withPort(bound.name(), bound.number(), bound.protocol());
+      }
+    }
+    boolean isSecure =
+        !servesPlainHttp()
+            || quarkus("http.ssl-port").equals(Optional.of(Integer.toString(port())));
+    return isSecure && !instance.metadata().containsKey("secure")
+        ? instance.withMetadata("secure", "true")
+        : instance;
+  }
+
+  private boolean servesPlainHttp() {
+    return quarkus("http.insecure-requests")
+        .orElse(requiresClientCertificate() ? "disabled" : "enabled")
+        .equalsIgnoreCase("enabled");
+  }
+
+  private boolean requiresClientCertificate() {
+    return quarkus("http.ssl.client-auth").orElse("").equalsIgnoreCase("required");
   }
 
   private int port() {
-    boolean plain = quarkus("http.insecure-requests").orElse("enabled").equalsIgnoreCase("enabled");
+
     int port =
         number(
             "port",
-            quarkus(plain ? "http.port" : "http.ssl-port").map(Integer::parseInt).orElse(-1));
+            quarkus(servesPlainHttp() ? "http.port" : "http.ssl-port")
+                .map(Integer::parseInt)
+                .orElse(-1));
     if (port < 0) {
       throw invalid("port", "is required when the application has no HTTP server");
     }

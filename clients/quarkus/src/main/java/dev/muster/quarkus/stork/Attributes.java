@@ -16,6 +16,9 @@ final class Attributes extends InstanceSettings {
   static final String SECURE = "secure";
   static final String PORT = "port";
 
+  /** Like {@link #PORT}, but an instance without this port is called on its main one. */
+  static final String PREFERRED_PORT = "preferred-port";
+
   Attributes(String owner, ConfigWithType config) {
     super(owner, name -> Optional.ofNullable(config.parameters().get(name)));
   }

@@ -1,6 +1,7 @@
 package dev.muster.quarkus.stork;
 
 import dev.muster.client.Instance;
+import dev.muster.client.InstanceSelector;
 import dev.muster.client.Limits;
 import dev.muster.client.Muster;
 import dev.muster.client.Selection;
@@ -8,20 +9,20 @@ import dev.muster.client.ServiceInstances;
 import dev.muster.client.ServiceWatch;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
-import io.smallrye.stork.api.Metadata;
 import io.smallrye.stork.api.ServiceDiscovery;
 import io.smallrye.stork.api.ServiceInstance;
-import io.smallrye.stork.impl.DefaultServiceInstance;
-import io.smallrye.stork.utils.ServiceInstanceIds;
 import java.lang.ref.Cleaner;
 import java.lang.ref.WeakReference;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Watches a service and serves Stork from memory. During an outage it serves the last list, or the
@@ -37,17 +38,26 @@ final class MusterDiscovery implements ServiceDiscovery {
 
   private static final Cleaner CLEANER = Cleaner.create();
 
+  final InstanceSelector<ServiceInstance> selector =
+      new InstanceSelector<>(
+          instance -> instance.getHost() + ":" + instance.getPort(),
+          instance -> instance instanceof ObservedInstance observed && observed.isKept);
+
   private final String service;
   private final String port;
-  private final boolean isSecure;
+  private final @Nullable Boolean isSecure;
   private final ServiceWatch watch;
   private final CompletableFuture<Boolean> loaded = new CompletableFuture<>();
-  private volatile Map<Instance, ServiceInstance> byInstance = Map.of();
+  private volatile Map<Instance, ObservedInstance> byInstance = Map.of();
   private volatile List<ServiceInstance> instances = List.of();
+  private volatile boolean balancerSelects;
 
-  /** Starts the watch. An empty {@code port} selects the default port instead of a named one. */
+  /**
+   * Starts the watch. An empty {@code port} selects the default port instead of a named one. If
+   * {@code isSecure} is null, each instance's registration decides.
+   */
   MusterDiscovery(
-      Muster client, String service, Selection selection, String port, boolean isSecure) {
+      Muster client, String service, Selection selection, String port, @Nullable Boolean isSecure) {
     this.service = service;
     this.port = port;
     this.isSecure = isSecure;
@@ -68,14 +78,15 @@ final class MusterDiscovery implements ServiceDiscovery {
   }
 
   private void changed(ServiceInstances latest) {
-    Map<Instance, ServiceInstance> next = new HashMap<>();
+    Map<Instance, ObservedInstance> next = new HashMap<>();
     List<ServiceInstance> list = new ArrayList<>();
     for (Instance each : latest.instances()) {
       // A health change must not create a new Stork instance.
       Instance instance = each.withoutStanding();
       if (instance.weight() > 0) {
-        ServiceInstance before = byInstance.get(instance);
-        ServiceInstance after = before == null ? toStorkInstance(instance) : before;
+        ObservedInstance before = byInstance.get(instance);
+        ObservedInstance after = before == null ? toStorkInstance(instance) : before;
+        after.isKept = each.standing().isKept();
         next.put(instance, after);
         list.add(after);
       }
@@ -85,7 +96,7 @@ final class MusterDiscovery implements ServiceDiscovery {
     loaded.complete(true);
   }
 
-  private ServiceInstance toStorkInstance(Instance instance) {
+  private ObservedInstance toStorkInstance(Instance instance) {
     Map<String, String> labels = new HashMap<>(instance.metadata());
     labels.put("muster-id", instance.id());
     labels.put(WEIGHT, Integer.toString(instance.weight()));
@@ -97,13 +108,47 @@ final class MusterDiscovery implements ServiceDiscovery {
         labels,
         "muster-ports",
         instance.ports().stream().map(Attributes::text).collect(Collectors.joining(",")));
-    return new DefaultServiceInstance(
-        ServiceInstanceIds.next(),
+    int number = instance.port(port).orElse(instance.port());
+    return new ObservedInstance(
         instance.address(),
-        instance.port(port).orElse(instance.port()),
-        isSecure,
+        number,
+        isSecure == null ? servesHttps(instance, number) : isSecure,
         labels,
-        Metadata.empty());
+        selector);
+  }
+
+  private static boolean servesHttps(Instance instance, int number) {
+    return (number == instance.port()
+            && Boolean.parseBoolean(instance.metadata().get(Attributes.SECURE)))
+        || instance.ports().stream()
+            .anyMatch(named -> named.number() == number && named.protocol().equals("https"));
+  }
+
+  /**
+   * Leaves the selector to the load balancer, which also serves clients that keep a list, as gRPC's
+   * do. Stork's own load balancers get only the usable instances instead.
+   */
+  InstanceSelector<ServiceInstance> handOverSelector() {
+    balancerSelects = true;
+    return selector;
+  }
+
+  /** Returns the instances for the load balancer. */
+  List<ServiceInstance> candidates() {
+    return balancerSelects ? instances : selector.usable(instances);
+  }
+
+  /** Returns the listed instance that a URI addresses. */
+  Optional<ServiceInstance> instanceAt(URI uri) {
+    return instances.stream()
+        .filter(
+            instance ->
+                instance.getPort() == uri.getPort() && uriHost(instance).equals(uri.getHost()))
+        .findFirst();
+  }
+
+  static String uriHost(ServiceInstance instance) {
+    return instance.getHost().contains(":") ? "[" + instance.getHost() + "]" : instance.getHost();
   }
 
   private static void putIfNotEmpty(Map<String, String> labels, String name, String value) {
@@ -115,11 +160,11 @@ final class MusterDiscovery implements ServiceDiscovery {
   @Override
   public Uni<List<ServiceInstance>> getServiceInstances() {
     if (loaded.isDone()) {
-      return Uni.createFrom().item(() -> instances);
+      return Uni.createFrom().item(this::candidates);
     }
     // Each subscriber gets its own future, so that cancelling one does not affect the others.
     return Uni.createFrom()
-        .completionStage(() -> loaded.thenApply(ignored -> instances))
+        .completionStage(() -> loaded.thenApply(ignored -> candidates()))
         .emitOn(
             Infrastructure.getDefaultWorkerPool()) // Subscribers may block the client's threads.
         .ifNoItem()

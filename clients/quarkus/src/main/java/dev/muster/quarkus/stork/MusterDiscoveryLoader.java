@@ -23,8 +23,11 @@ public final class MusterDiscoveryLoader implements ServiceDiscoveryLoader {
         attributes.connection().client(),
         attributes.get(Attributes.SERVICE).orElse(serviceName),
         attributes.selection(),
-        attributes.get(Attributes.PORT).orElse(""),
-        attributes.get(Attributes.SECURE).map(Boolean::parseBoolean).orElse(false));
+        attributes
+            .get(Attributes.PORT)
+            .or(() -> attributes.get(Attributes.PREFERRED_PORT))
+            .orElse(""),
+        attributes.get(Attributes.SECURE).map(Boolean::parseBoolean).orElse(null));
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.smallrye.stork.spi.internal.LoadBalancerLoader;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Creates Stork load balancers of type {@code muster}, which follow the instances' weights. */
 public final class WeightedBalancerLoader implements LoadBalancerLoader {
@@ -17,7 +18,10 @@ public final class WeightedBalancerLoader implements LoadBalancerLoader {
 
   @Override
   public LoadBalancer createLoadBalancer(ConfigWithType config, ServiceDiscovery discovery) {
-    return new Balancer();
+    if (discovery instanceof MusterDiscovery muster) {
+      return new Balancer(muster.handOverSelector()::usable);
+    }
+    return new Balancer(UnaryOperator.identity());
   }
 
   @Override
@@ -30,7 +34,12 @@ public final class WeightedBalancerLoader implements LoadBalancerLoader {
    * the sum of all weights, which spreads its turns evenly. Equal weights give round-robin.
    */
   private static final class Balancer implements LoadBalancer {
+    private final UnaryOperator<Collection<ServiceInstance>> usable;
     private Map<Long, Long> credits = Map.of();
+
+    Balancer(UnaryOperator<Collection<ServiceInstance>> usable) {
+      this.usable = usable;
+    }
 
     @Override
     public synchronized ServiceInstance selectServiceInstance(
@@ -39,7 +48,7 @@ public final class WeightedBalancerLoader implements LoadBalancerLoader {
       ServiceInstance chosen = null;
       long most = Long.MIN_VALUE;
       long total = 0;
-      for (ServiceInstance instance : instances) {
+      for (ServiceInstance instance : usable.apply(instances)) {
         long weight =
             Long.parseLong(instance.getLabels().getOrDefault(MusterDiscovery.WEIGHT, "1"));
         long credit = credits.getOrDefault(instance.getId(), 0L) + weight;

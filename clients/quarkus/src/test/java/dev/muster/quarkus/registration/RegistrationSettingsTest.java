@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.Instance;
+import dev.muster.client.Port;
 import dev.muster.quarkus.DeclaredSettings;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -48,7 +49,7 @@ class RegistrationSettingsTest {
     assertEquals("cart", settings.service());
     assertEquals(
         Instance.of("127.0.0.1-8081", "127.0.0.1", 8081).withVersion("1.10"),
-        settings.localInstance(List.of()));
+        settings.localInstance(List.of(), List.of()));
   }
 
   @Test
@@ -78,7 +79,7 @@ class RegistrationSettingsTest {
         settings.usesReadiness(),
         settings.readinessInterval(),
         settings.drainTimeout(),
-        settings.localInstance(List.of()));
+        settings.localInstance(List.of(), List.of()));
   }
 
   @Test
@@ -99,7 +100,7 @@ class RegistrationSettingsTest {
     assertEquals("basket", settings.service());
     assertEquals(
         Instance.of("0--1-80", "::1", 80).withVersion("2").withMetadata("team", "shop"),
-        settings.localInstance(List.of()));
+        settings.localInstance(List.of(), List.of()));
   }
 
   @Test
@@ -107,7 +108,7 @@ class RegistrationSettingsTest {
     assertEquals(
         8443,
         settings(Map.of("quarkus.http.insecure-requests", "disabled"))
-            .localInstance(List.of())
+            .localInstance(List.of(), List.of())
             .port());
   }
 
@@ -116,7 +117,7 @@ class RegistrationSettingsTest {
     assertEquals(
         InetAddress.getLocalHost().getHostAddress(),
         settings(Map.of("quarkus.http.host", "0.0.0.0"))
-            .localInstance(List.of(URI.create("http://127.0.0.1")))
+            .localInstance(List.of(URI.create("http://127.0.0.1")), List.of())
             .address());
   }
 
@@ -133,5 +134,27 @@ class RegistrationSettingsTest {
                 })
             .getMessage();
     assertTrue(message.startsWith("'" + name + "' of muster.registration"), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "quarkus.http.insecure-requests, redirect",
+    "quarkus.http.ssl.client-auth, REQUIRED",
+    "muster.registration.port, 8443"
+  })
+  void marksTheTlsPortAsSecure(String key, String value) {
+    Instance instance = settings(Map.of(key, value)).localInstance(List.of(), List.of());
+    assertEquals(8443, instance.port());
+    assertEquals(Map.of("secure", "true"), instance.metadata());
+  }
+
+  @Test
+  void configuredPortsReplaceBoundOnes() {
+    Port management = new Port("management", 9000, "http");
+    assertEquals(
+        List.of(new Port("grpc", 1, ""), management),
+        settings(Map.of("muster.registration.ports", "grpc:1"))
+            .localInstance(List.of(), List.of(management, new Port("grpc", 9001, "grpc")))
+            .ports());
   }
 }

@@ -2,6 +2,8 @@ package dev.muster.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.muster.client.FakeProvider;
+import dev.muster.client.Muster;
 import dev.muster.shop.Fixture;
 import dev.muster.system.gateway.Gateway;
 import dev.muster.system.orders.Orders;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
@@ -111,6 +114,28 @@ class SystemIT extends Fixture {
           "muster.url=http://127.0.0.1:" + silent.getLocalPort(),
           "muster.registration.enabled=false");
       awaitRoute();
+    }
+  }
+
+  @Test
+  void gatewayMovesACallPastDeadInstances() throws Exception {
+    operator.put(
+        "gateway.properties", "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true");
+    try (FakeProvider live = new FakeProvider(FakeProvider.Behavior.ECHO);
+        Muster providers =
+            Muster.builder().server(NODE.uri()).namespace(operator.namespace()).build()) {
+      FakeProvider.DEAD.forEach(dead -> providers.register("echo", dead));
+      providers.register("echo", live.instance("live"));
+      RouteLocator routes = startGateway().getBean(RouteLocator.class);
+      eventually(
+          () ->
+              assertThat(routes.getRoutes().toIterable())
+                  .anyMatch(route -> route.getId().endsWith("echo")));
+      for (int i = 0; i < 10; i++) {
+        assertThat(gateway.post().uri("/echo/").body("tea").retrieve().body(String.class))
+            .isEqualTo("tea");
+      }
+      assertThat(live.requests()).isEqualTo(10);
     }
   }
 

@@ -2,9 +2,11 @@ package dev.muster.shop;
 
 import static dev.muster.shop.Fixture.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 import dev.muster.client.Instance;
 import dev.muster.client.Muster;
+import io.grpc.Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,11 +16,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
+import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 import org.springframework.web.client.RestClient;
 
 /** Tests an application's registration, and its view of other instances. */
@@ -135,5 +142,39 @@ class DiscoveryIT extends Fixture {
             "spring.cloud.service-registry.auto-registration.enabled")) {
       assertThat(start(setting + "=false").containsBean("musterRegistration")).isFalse();
     }
+  }
+
+  @Test
+  void registersItsManagementAndGrpcPorts() {
+    var application =
+        new SpringApplicationBuilder(Shop.class)
+            .initializers(
+                (GenericApplicationContext starting) ->
+                    starting.addApplicationListener(
+                        event -> {
+                          if (event instanceof ApplicationStartedEvent) {
+                            starting.publishEvent(
+                                new GrpcServerStartedEvent(
+                                    mock(GrpcServerLifecycle.class),
+                                    mock(Server.class),
+                                    "127.0.0.1",
+                                    9090));
+                          }
+                        }));
+    var context =
+        start(application, "management.server.port=0", "management.server.address=127.0.0.1");
+    String management = context.getEnvironment().getRequiredProperty("local.management.port");
+    DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
+    eventually(() -> assertThat(discovery.getInstances("shop")).hasSize(1));
+    assertThat(discovery.getInstances("shop").get(0).getMetadata())
+        .containsEntry("management.port", management)
+        .containsEntry("gRPC_port", "9090");
+    assertThat(
+            RestClient.create()
+                .get()
+                .uri(NODE.uri() + "/api/v1/prometheus/sd?namespace=" + operator.namespace())
+                .retrieve()
+                .body(String.class))
+        .contains("[\"127.0.0.1:" + management + "\"]");
   }
 }

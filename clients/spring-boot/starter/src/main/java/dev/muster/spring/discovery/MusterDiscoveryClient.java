@@ -35,6 +35,9 @@ final class MusterDiscoveryClient implements DiscoveryClient {
   /** The metadata key whose value {@code true} marks an instance that serves HTTPS. */
   static final String SECURE = "secure";
 
+  /** The metadata key of an instance that only mass-failure protection keeps listed. */
+  static final String KEPT = "muster.kept";
+
   private static final Log LOG = LogFactory.getLog(MusterDiscoveryClient.class);
 
   private final Muster client;
@@ -163,6 +166,16 @@ final class MusterDiscoveryClient implements DiscoveryClient {
                 metadata.putIfAbsent(key, value);
               }
             });
+    if (instance.standing().isKept()) {
+      metadata.put(KEPT, "true");
+    }
+    // Spring Boot Admin and the gRPC starter's discovery resolver read these keys.
+    instance
+        .port("management")
+        .ifPresent(port -> metadata.putIfAbsent("management.port", Integer.toString(port)));
+    instance
+        .port("grpc")
+        .ifPresent(port -> metadata.putIfAbsent("gRPC_port", Integer.toString(port)));
     String address = instance.address();
     String host = address.contains(":") && !address.startsWith("[") ? "[" + address + "]" : address;
     return new DefaultServiceInstance(

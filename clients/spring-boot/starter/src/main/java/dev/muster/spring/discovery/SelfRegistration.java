@@ -9,6 +9,7 @@ import dev.muster.spring.MusterProperties;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -18,10 +19,12 @@ import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
@@ -41,6 +44,11 @@ public final class SelfRegistration {
    */
   private static final long IN_FLIGHT_MILLIS = 500;
 
+  private static final Set<String> GRPC_STARTED_EVENTS =
+      Set.of(
+          "org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent",
+          "net.devh.boot.grpc.server.event.GrpcServerStartedEvent");
+
   private final Muster client;
   private final MusterProperties.Registration settings;
   private final ApplicationContext context;
@@ -51,6 +59,7 @@ public final class SelfRegistration {
       Executors.newSingleThreadScheduledExecutor(threads("muster-registration-"));
   private final AtomicBoolean isStarted = new AtomicBoolean();
   private volatile @Nullable Registration registration;
+  private volatile int grpcPort;
   private boolean isAnnounced;
   private boolean isStopped;
   private String lastWarning = "";
@@ -70,6 +79,16 @@ public final class SelfRegistration {
     CustomizableThreadFactory factory = new CustomizableThreadFactory(prefix);
     factory.setDaemon(true);
     return factory;
+  }
+
+  /** Notes the port of a gRPC server. An in-process server has none. */
+  @EventListener
+  void onGrpcStarted(ApplicationEvent event) {
+    if (GRPC_STARTED_EVENTS.contains(event.getClass().getName())
+        && new BeanWrapperImpl(event).getPropertyValue("port") instanceof Integer port
+        && port > 0) {
+      grpcPort = port;
+    }
   }
 
   @EventListener
@@ -117,16 +136,30 @@ public final class SelfRegistration {
             .withWeight(settings.weight())
             .withTags(settings.tags().toArray(String[]::new))
             .withTtl(settings.ttl());
-    boolean hasKey =
-        Stream.of("bundle", "key-store", "certificate")
-            .anyMatch(name -> environment.containsProperty("server.ssl." + name));
-    if (environment.getProperty("server.ssl.enabled", Boolean.class, hasKey)) {
+    boolean isSecure = usesTls(environment, "server.ssl.", false);
+    Integer management = environment.getProperty("local.management.port", Integer.class);
+    if (management != null
+        && !management.equals(environment.getProperty("local.server.port", Integer.class))) {
+      boolean isHttps = usesTls(environment, "management.server.ssl.", isSecure);
+      instance = instance.withPort("management", management, isHttps ? "https" : "http");
+    }
+    if (grpcPort > 0) {
+      instance = instance.withPort("grpc", grpcPort, "grpc");
+    }
+    if (isSecure) {
       instance = instance.withMetadata(MusterDiscoveryClient.SECURE, "true");
     }
     for (Map.Entry<String, String> entry : settings.metadata().entrySet()) {
       instance = instance.withMetadata(entry.getKey(), entry.getValue());
     }
     return instance;
+  }
+
+  private static boolean usesTls(Environment environment, String prefix, boolean inherited) {
+    boolean hasKey =
+        Stream.of("bundle", "key-store", "certificate")
+            .anyMatch(name -> environment.containsProperty(prefix + name));
+    return environment.getProperty(prefix + "enabled", Boolean.class, hasKey || inherited);
   }
 
   private String address(Environment environment) {

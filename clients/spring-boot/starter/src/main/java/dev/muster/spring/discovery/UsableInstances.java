@@ -1,0 +1,72 @@
+package dev.muster.spring.discovery;
+
+import java.util.List;
+import java.util.Objects;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import reactor.core.publisher.Flux;
+
+/**
+ * Gives the context of each service's load balancer discovery clients that list only usable
+ * instances. Every list supplier builds on these, while the application's own clients list all.
+ */
+final class UsableInstances {
+  @Bean
+  @ConditionalOnBean(DiscoveryClient.class)
+  @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  DiscoveryClient musterUsableInstances(ApplicationContext context, CallOutcomes outcomes) {
+    return new Blocking(
+        Objects.requireNonNull(context.getParent()).getBean(DiscoveryClient.class), outcomes);
+  }
+
+  @Bean
+  @ConditionalOnBean(ReactiveDiscoveryClient.class)
+  @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  ReactiveDiscoveryClient musterReactiveUsableInstances(
+      ApplicationContext context, CallOutcomes outcomes) {
+    return new Reactive(
+        Objects.requireNonNull(context.getParent()).getBean(ReactiveDiscoveryClient.class),
+        outcomes);
+  }
+
+  private record Blocking(DiscoveryClient all, CallOutcomes outcomes) implements DiscoveryClient {
+    @Override
+    public String description() {
+      return all.description();
+    }
+
+    @Override
+    public List<ServiceInstance> getInstances(String service) {
+      return outcomes.usable(all.getInstances(service));
+    }
+
+    @Override
+    public List<String> getServices() {
+      return all.getServices();
+    }
+  }
+
+  private record Reactive(ReactiveDiscoveryClient all, CallOutcomes outcomes)
+      implements ReactiveDiscoveryClient {
+    @Override
+    public String description() {
+      return all.description();
+    }
+
+    @Override
+    public Flux<ServiceInstance> getInstances(String service) {
+      return all.getInstances(service).collectList().flatMapIterable(outcomes::usable);
+    }
+
+    @Override
+    public Flux<String> getServices() {
+      return all.getServices();
+    }
+  }
+}
