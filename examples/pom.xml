@@ -108,5 +108,14 @@
         <module>canary-test/test</module>
       </modules>
     </profile>
+    <profile>
+      <!-- For "./bench CallerBench". -->
+      <id>caller-bench</id>
+      <modules>
+        <module>caller-bench/quarkus</module>
+        <module>caller-bench/spring</module>
+        <module>caller-bench/driver</module>
+      </modules>
+    </profile>
   </profiles>
 </project>
