@@ -2059,7 +2059,8 @@ export interface paths {
         /** Confirm the revision that a client has applied to all its views of a service */
         put: operations["confirmSubscription"];
         post?: never;
-        delete?: never;
+        /** Declare that a client no longer calls a service, so that no drain waits for it */
+        delete: operations["endSubscription"];
         options?: never;
         head?: never;
         patch?: never;
@@ -8259,6 +8260,12 @@ export interface components {
             line: number;
             /** @description The reference that could not be resolved */
             reference: string;
+        };
+        Unsubscribed: {
+            /** @description The client's name, as in its `Muster-Client` header */
+            client: string;
+            /** @description The nodes that did not respond, and may wait for the client for another 65 seconds */
+            silentNodes: string[];
         };
         User: {
             /** @description The item that defines the property */
@@ -17109,6 +17116,41 @@ export interface operations {
             409: components["responses"]["Status409"];
             413: components["responses"]["Status413"];
             415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    endSubscription: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                namespace: string;
+                service: string;
+                subscriber: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Unsubscribed"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
