@@ -136,6 +136,7 @@ class SlowClusterTest {
     cluster.propose("gives m4 the best log");
     cluster.run(100);
     cut("m0", "m4");
+    cluster.host(1).pause(2_500); // By then m4 has noticed that it reaches no majority.
     cluster.await("a new leader", 6_000, () -> hasCommittedAfter(term));
     assertEquals(term + 1, term());
   }
