@@ -49,6 +49,7 @@ test.each(["", "-1", "1.5"])("does not save '%s' as the failover limit", async (
 test("sends a failover limit of 0, and keeps it if the server refuses", async () => {
   const sent = await save("0");
   await screen.findByText(/Too many/, {}, WAIT);
-  expect(sent).toMatchObject([{ failoverBelow: 0, protectionThreshold: 0.5 }]);
+  expect(sent).toMatchObject([{ failoverBelow: 0 }]);
+  expect(sent[0]).not.toHaveProperty("protectionThreshold");
   expect(screen.getByLabelText(/Fail over below/)).toHaveProperty("value", "0");
 });

@@ -55,7 +55,8 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           owner: fields.owner,
           description: fields.description,
           metadata: readMetadata(fields.metadata),
-          protectionThreshold: Number(fields.percent) / 100,
+          // A threshold that is sent also applies to one or two failures, unlike the default.
+          ...(Number(fields.percent) !== 50 && { protectionThreshold: Number(fields.percent) / 100 }),
           protectionMaxSeconds: Math.round(60 * Number(fields.minutes)),
           failoverBelow: Number(fields.failoverBelow),
           // The PUT replaces all settings, so omitting the weights would reset them.

@@ -35,6 +35,7 @@ BridgeConfigBody, ConfigSettings:
   rollout: The canary that delivers each change of another region; without it, all clients get a change at once
   labels: Whether to follow another region's Spring labels, which needs `admin` on `/namespaces`; by default if the caller has that
   access: Whether to follow its roles, token hashes and credentials. Storing, changing or cutting over such a bridge needs `admin` on `/access`
+  overtaking: Whether another region's change may be published before an earlier one, once their common applications have tried it; true for a new standby, and kept if omitted
 
 BridgeProgress:
   state: "The state of the instances: `starting`, `synced`, `incomplete` (there are problems), `failing`, `paused` or `deleting`"

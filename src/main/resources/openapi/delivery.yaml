@@ -154,6 +154,7 @@ ChangeProgress:
   number: The change request's number in its namespace
   state: The request's state or, once it has started a rollout, one of `running`, `paused`, `halted`, `aborted` and `published`
   untried: Whether the change has or had a canary that no process, or no process of an application that it affects, has used
+  overtakes: Items of the earlier changes of its source that it is published before, if its applications try it
   untriedApplications: Those applications, during the rollout and for a week after its automatic publication
   bakeEnds: Until when the published change is rolled back if it fails (RFC 3339); absent without a bake time
   rollout: The rollout, as one of its items shows it; absent before it starts and after it ends

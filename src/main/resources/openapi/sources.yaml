@@ -16,6 +16,7 @@ SourceBody, GitSource:
   repositories: Further repositories, highest precedence first
   labels: The branches and tags to serve as Spring labels, as patterns with `*`; a leading `!` leaves them out
   labelsMax: How many labels get a namespace; 100 by default
+  overtaking: Whether a commit may be published before an earlier one, once their common applications have tried it; true for a new source, and kept if omitted
   rollout: The canary for the items that a commit changes; without it, all clients get a commit at once
 
 RepositoryBody, FurtherRepository:
@@ -51,12 +52,13 @@ SourcePreview:
   warnings: The files that would be skipped or do not parse, and what the sync would wait for
 
 UnpublishedChange:
-  state: One of `syncing`, `in-review`, `rolling-out`, `blocked`, `failed`, `halted`, `aborted`, `rejected`, `overridden` and `rolled-back`
+  state: One of `syncing`, `queued`, `in-review`, `rolling-out`, `blocked`, `failed`, `halted`, `aborted`, `rejected`, `overridden` and `rolled-back`
   commits: Its commits, oldest first
-  items: The first 20 of its items; empty without `read` permission on all items
+  items: The first 20 of its items that the caller may read
   itemCount: The number of its items
   request: The number of its change request
-  reason: Why it does not go on by itself
+  reason: Why it does not go on by itself, or what its canary waits for
+  overtakes: Items of the earlier changes that it is published before, if its applications try it
 
 GitSource:
   followed: The full id of the commit that the parameter `commit` names, once a sync has found it

@@ -10,7 +10,8 @@
        bundler_type="no-bundler" message_processing_policy="direct"
        thread_pool.min_threads="2" thread_pool.max_threads="64" thread_pool.keep_alive_time="30000"
        diag.enabled="false"/>
-  <TCPPING initial_hosts="${muster.raft.hosts}" port_range="0"/>
+  <!-- The request is repeated within the join timeout. If it were lost, a member would know only some others until MERGE3 runs. -->
+  <TCPPING initial_hosts="${muster.raft.hosts}" port_range="0" num_discovery_runs="3"/>
   <MERGE3 min_interval="1000" max_interval="5000"/>
   <FD_ALL3 timeout="4000" interval="1000"/>
   <VERIFY_SUSPECT2 timeout="300"/>

@@ -20,6 +20,9 @@ final class RollbackCommand implements Callable<Integer> {
   @Option(names = "--app", description = "Only this application's items, including shared ones.")
   @Nullable String app;
 
+  @Option(names = "--no-shared", description = "With --app, leave the shared files as they are.")
+  boolean keepsShared;
+
   @Mixin PlanOptions plan = new PlanOptions();
   @Mixin AttributionOptions attribution = new AttributionOptions();
 
@@ -37,7 +40,8 @@ final class RollbackCommand implements Callable<Integer> {
         connection
             .request("POST", "rollback")
             .param("to", ChangesCommand.point(to))
-            .param("app", app);
+            .param("app", app)
+            .param("shared", keepsShared ? "false" : null);
     return plan.run(connection, terminal, attribution.applyTo(request));
   }
 }

@@ -171,7 +171,8 @@ record SourceCommands(ConnectionOptions connection, Terminal terminal) {
                 "driftCount")
             + (changes.isEmpty()
                 ? ""
-                : "\n\n" + Terminal.table(changes, "state", "request", "items", "reason"))
+                : "\n\n"
+                    + Terminal.table(changes, "state", "request", "items", "overtakes", "reason"))
             + (labels.isEmpty()
                 ? ""
                 : "\n\n" + Terminal.table(labels, "label", "state", "namespace")));

@@ -224,7 +224,7 @@ final class CommitPlan {
           analysis.regressions().stream()
               .map(regression -> CommitProblem.of(regression, edited, readSecrets))
               .toList());
-      if (!analysis.isComplete()) {
+      if (!analysis.hasCheckedCandidates()) {
         throw new SyncException(
             "Nothing was published. "
                 + ChangeAnalysis.INCOMPLETE
@@ -239,6 +239,9 @@ final class CommitPlan {
           .filter(Objects::nonNull)
           .forEach(layerWarnings::add);
       layerWarnings.addAll(analysis.encodingWarnings());
+      if (!analysis.isComplete()) {
+        layerWarnings.add(ChangeAnalysis.INCOMPLETE);
+      }
     }
   }
 

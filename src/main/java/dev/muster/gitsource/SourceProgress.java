@@ -126,7 +126,7 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
     Failure all = status.failure();
     for (PendingChange change : own.changes()) {
       Obstacle obstacle = change.obstacle();
-      if (obstacle != null && obstacle.kind() != Obstacle.Kind.HALTED) {
+      if (obstacle != null && obstacle.failsSync()) {
         return all != null && all.message().equals(obstacle.reason())
             ? all
             : failure(obstacle.reason(), obstacle.kind() == Obstacle.Kind.BLOCKED);
@@ -187,7 +187,11 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
               : Phase.IN_REVIEW;
       case ROLLING_OUT -> Phase.ROLLING_OUT;
       case ABORTED, REJECTED -> status.proposal() == null ? Phase.HALTED : Phase.REJECTED;
-      case NEW, HALTED, OVERRIDDEN, ROLLED_BACK -> Phase.HALTED;
+      case NEW ->
+          leading.obstacle() != null && leading.obstacle().kind() == Obstacle.Kind.QUEUED
+              ? Phase.SYNCING
+              : Phase.HALTED;
+      case HALTED, OVERRIDDEN, ROLLED_BACK -> Phase.HALTED;
     };
   }
 
@@ -195,15 +199,16 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
    * Throws {@code sync-failed} or {@code sync-blocked} unless the newest commit is published, or
    * waits for its sync, review or rollout.
    *
-   * @param withItems whether the caller may read the names and errors of the namespace's items
+   * @param disclosure what the caller may learn about the failure
    */
-  public void requireNoFailure(boolean withItems) {
+  public void requireNoFailure(Disclosure disclosure) {
     Phase phase = phase();
     Failure failure = status.failure();
     if (failure != null && phase != Phase.SYNCING) {
       ErrorCode code = failure.blocked() ? ErrorCode.SYNC_BLOCKED : ErrorCode.SYNC_FAILED;
-      throw withItems
-          ? new MusterException(code, failure.message()).with("problems", problems(failure))
+      Failure shown = disclosure.failure(this);
+      throw shown != null
+          ? new MusterException(code, shown.message()).with("problems", problems(shown))
           : new MusterException(
               code, "The sync did not succeed. Seeing why needs the permission to read all items.");
     }
@@ -213,7 +218,8 @@ public record SourceProgress(State state, Source source, SourceStatus status, Ba
           leading.request() == 0 ? "" : " See change request " + leading.request() + ".";
       throw new MusterException(
           ErrorCode.SYNC_FAILED,
-          (withItems ? leading.reason() : "A change has halted, and stays unpublished.")
+          Objects.requireNonNullElse(
+                  disclosure.reason(leading), "A change has halted, and stays unpublished.")
               + REMEDY
               + request);
     }

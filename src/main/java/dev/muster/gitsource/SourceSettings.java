@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param canary null to publish a commit to all clients at once
  * @param repositories the further repositories, highest precedence first
  * @param labels the patterns of the branches and tags that get {@link LabelNamespaces}
+ * @param overtaking null in a request that omits it, and in a source from before the setting
  */
 public record SourceSettings(
     String url,
@@ -48,7 +49,8 @@ public record SourceSettings(
     List<String> exclude,
     List<SourceRepository> repositories,
     List<String> labels,
-    int labelsMax) {
+    int labelsMax,
+    @Nullable Boolean overtaking) {
   public static final String REF_DEFAULT = "HEAD";
   public static final int INTERVAL_SECONDS_DEFAULT = 30;
   public static final int INTERVAL_SECONDS_MAX = 86_400;
@@ -111,7 +113,7 @@ public record SourceSettings(
   /** Compares the settings that apply to the credentials of all repositories with new ones. */
   CredentialScope credentialScope(SourceSettings next) {
     return CredentialScope.compare(this, next)
-        .allow("into", "intervalSeconds", "canary", "labelsMax")
+        .allow("into", "intervalSeconds", "canary", "labelsMax", "overtaking")
         .allowIf("labels", next.labels.isEmpty())
         // Each repository compares these for its own credential.
         .allow("repositories", "url", "ref", "pin", "folder", "exclude")
@@ -150,10 +152,26 @@ public record SourceSettings(
         exclude,
         repositories.stream().map(repository -> repository.at(label)).toList(),
         List.of(),
-        LABELS_DEFAULT);
+        LABELS_DEFAULT,
+        null);
+  }
+
+  public boolean allowsOvertaking() {
+    return Boolean.TRUE.equals(overtaking);
+  }
+
+  /** Fills in an omitted {@link #overtaking}, which a new source allows and a stored one keeps. */
+  SourceSettings replacing(@Nullable Source stored) {
+    return overtaking != null
+        ? this
+        : with(labels, stored == null || stored.settings().allowsOvertaking());
   }
 
   SourceSettings withoutLabels() {
+    return with(List.of(), overtaking);
+  }
+
+  private SourceSettings with(List<String> newLabels, @Nullable Boolean newOvertaking) {
     return new SourceSettings(
         url,
         ref,
@@ -167,8 +185,9 @@ public record SourceSettings(
         pin,
         exclude,
         repositories,
-        List.of(),
-        labelsMax);
+        newLabels,
+        labelsMax,
+        newOvertaking);
   }
 
   /**

@@ -23,6 +23,7 @@ import dev.muster.gitsource.git.GitClient;
 import dev.muster.outbox.Outbox;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.leader.GuardedStore.ObsoleteSyncException;
@@ -266,6 +267,16 @@ final class SourceSync {
     @Override
     public boolean usesDefaultRollout() {
       return atStart.settings().canary() == null;
+    }
+
+    @Override
+    public boolean allowsOvertaking() {
+      return atStart.settings().allowsOvertaking();
+    }
+
+    @Override
+    public Path path() {
+      return atStart.path();
     }
 
     @Override

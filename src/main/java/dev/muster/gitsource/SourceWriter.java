@@ -176,7 +176,9 @@ public class SourceWriter {
 
     changes.add(
         Source.putDefinition(
-            namespace, new Source.Definition(settings, first, webhookSecret, encrypted, "")));
+            namespace,
+            new Source.Definition(
+                settings.replacing(before), first, webhookSecret, encrypted, "")));
     if (before != null && !before.settings().into().equals(settings.into())) {
       guards.add(before.unchanged());
       changes.addAll(before.putStatus(before.status().withoutFiles()));

@@ -322,6 +322,13 @@ public final class Call {
     return visibility;
   }
 
+  /** Returns whether the caller may not read some entries of a collection. */
+  public boolean hides(Address collection) {
+    return !isAllowed(Verb.READ, collection)
+        && Visibility.of(policy.effectivePermissions(caller.identity()), Verb.READ, collection)
+            .isFiltered();
+  }
+
   /** Returns whether the result leaves out what the caller may not see. */
   public boolean isFiltered() {
     return filtered;

@@ -431,7 +431,7 @@ final class ChangeSimulation implements AutoCloseable {
     Map<String, String> before = published();
     Set<Set<String>> canaries = canaryFiles();
     List<ItemChange> changes =
-        new Rollback(store.local(), NS, any -> {}).to(Point.ofRevision(revision), app);
+        new Rollback(store.local(), NS).to(Point.ofRevision(revision), app, true);
     log.add("roll back " + app + " to " + view(past.get(revision), app));
     boolean isDone =
         operate(

@@ -52,7 +52,7 @@ class IndependentChangesTest extends CanaryFixture {
 
   private void rollBackTo(long revision, String app) {
     List<ItemChange> changes =
-        new Rollback(store.local(), NS, any -> {}).to(Point.ofRevision(revision), app);
+        new Rollback(store.local(), NS).to(Point.ofRevision(revision), app, true);
     var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.NEVER, null, "ann", 0);
     new ChangePipeline(new ChangeRequests(store, secrets))
         .prepare(store.local(), new ChangeSet(NS, changes, Publication.ANONYMOUS), route)

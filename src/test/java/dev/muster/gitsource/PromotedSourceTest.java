@@ -53,9 +53,7 @@ class PromotedSourceTest extends CanaryFixture {
         long revision = ChangeRequest.find(store.local(), NS, 1).publishedRevision();
         var undo =
             new ChangeSet(
-                NS,
-                new Rollback(store.local(), NS, any -> {}).undo(revision),
-                Publication.ANONYMOUS);
+                NS, new Rollback(store.local(), NS).undo(revision), Publication.ANONYMOUS);
         var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.NEVER, null, "ann", 0);
         new ChangePipeline(new ChangeRequests(store, secrets))
             .prepare(store.local(), undo, route)

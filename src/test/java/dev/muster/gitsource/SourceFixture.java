@@ -126,8 +126,8 @@ abstract class SourceFixture {
   static SourceSettings settings(
       String url, String folder, String into, SourceSettings.Canary canary) {
     return new SourceSettings(
-        url, "main", folder, into, 30, "", "", "", canary, "", List.of(), List.of(), List.of(),
-        100);
+        url, "main", folder, into, 30, "", "", "", canary, "", List.of(), List.of(), List.of(), 100,
+        null);
   }
 
   void follow(String folder, String into, SourceSettings.Canary canary) {
@@ -257,6 +257,8 @@ abstract class SourceFixture {
 
   /** Returns the error that a request to sync would get. */
   MusterException syncError() {
-    return assertThrows(MusterException.class, () -> progress().requireNoFailure(true));
+    return assertThrows(
+        MusterException.class,
+        () -> progress().requireNoFailure(new Disclosure(true, item -> true, text -> text)));
   }
 }

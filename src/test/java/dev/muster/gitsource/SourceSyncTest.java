@@ -82,7 +82,10 @@ class SourceSyncTest extends SourceFixture {
     assertEquals("a.yaml", progress().status().failure().problems().get(0).item());
     assertEquals(ErrorCode.SYNC_FAILED, syncError().code());
     assertTrue(syncError().member("problems").toString().contains("a.yaml"));
-    var hidden = assertThrows(MusterException.class, () -> progress().requireNoFailure(false));
+    var hidden =
+        assertThrows(
+            MusterException.class,
+            () -> progress().requireNoFailure(new Disclosure(false, item -> false, text -> text)));
     assertFalse((hidden.detail() + hidden.members()).contains("a.yaml"));
     assertIdle();
     leader = elect(Runnable::run);

@@ -97,7 +97,8 @@ class SourceWriterTest extends SourceFixture {
             List.of(),
             List.of(),
             List.of(),
-            100);
+            100,
+            null);
     MusterException error =
         failure(sources.put(NS, settings, new CredentialUpdate(token, key, null)));
     assertEquals(field, error.member("field"), error::getMessage);
@@ -159,7 +160,8 @@ class SourceWriterTest extends SourceFixture {
             List.of(),
             List.of(),
             List.of(),
-            100);
+            100,
+            null);
     String message = assertThrows(RuntimeException.class, settings::validate).getMessage();
     assertTrue(message.contains("intervalSeconds"), message);
   }

@@ -29,11 +29,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Stopped commits in a source that keeps their order. */
 class StoppedFilesTest extends CanaryFixture {
   @BeforeEach
   void pushBadCommit() {
     followWithCanary(
         "", "application.yml", "timeout: 5", "cart.yml", "pool: 1", "pay.yml", "fee: 1");
+    followWith(Map.of("overtaking", false, "canary", canary("")));
     push("cart.yml", "pool: 0", "cart-prod.yml", "new: 1");
   }
 
@@ -51,8 +53,7 @@ class StoppedFilesTest extends CanaryFixture {
 
   private void rollBack(long revision) {
     var undo =
-        new ChangeSet(
-            NS, new Rollback(store.local(), NS, any -> {}).undo(revision), Publication.ANONYMOUS);
+        new ChangeSet(NS, new Rollback(store.local(), NS).undo(revision), Publication.ANONYMOUS);
     var route = new ChangePipeline.Route(ChangePipeline.ReviewMode.NEVER, null, "ann", 0);
     new ChangePipeline(new ChangeRequests(store, secrets))
         .prepare(store.local(), undo, route)
@@ -65,10 +66,10 @@ class StoppedFilesTest extends CanaryFixture {
   }
 
   @Test
-  void aRollbackEndsALaterCanaryOfItsApplication() {
+  void aRollbackEndsALaterCanaryOfItsOwnFiles() {
     promote();
     long revision = ChangeRequest.find(store.local(), NS, 1).publishedRevision();
-    push("application.yml", "timeout: 6");
+    push("cart-test.yml", "timeout: 6");
     rollBack(revision);
     poll();
     assertNoRollout();

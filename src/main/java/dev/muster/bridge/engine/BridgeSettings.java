@@ -208,7 +208,12 @@ public record BridgeSettings(
    */
   CredentialScope credentialScope(BridgeSettings next) {
     return CredentialScope.compare(this, next)
-        .allow("retainSeconds", "config.intervalSeconds", "config.rollout", "config.labels")
+        .allow(
+            "retainSeconds",
+            "config.intervalSeconds",
+            "config.rollout",
+            "config.labels",
+            "config.overtaking")
         .allowIf("config.access", !next.followsAccess())
         .allowIf("url", !next.url.isEmpty() && urls().containsAll(next.urls()))
         .allowIf("direction", direction == Direction.BOTH)

@@ -168,7 +168,14 @@ public class BridgeWriter {
         id = newId();
       }
     }
-    var definition = new Definition(id, new Target(settings, encrypted, generation), false);
+    ConfigSettings config =
+        settings.type() == BridgeSettings.Type.MUSTER ? settings.config() : null;
+    BridgeSettings complete =
+        config == null
+            ? settings
+            : settings.withConfig(
+                config.replacing(active == null ? null : active.settings().config()));
+    var definition = new Definition(id, new Target(complete, encrypted, generation), false);
     if (before != null && before.definition().equals(definition) && !before.isRestored(state)) {
       return new WriteDecision.Return<>(new Written(before.revision(), false));
     }

@@ -12,13 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param rollout the canary that delivers each change of another region, or null for none
  * @param labels whether another region's Spring labels are followed; null means no
  * @param access whether its roles, tokens and credentials are followed; null means no
+ * @param overtaking whether one of its changes may be published before an earlier one; null means
+ *     no
  */
 public record ConfigSettings(
     List<String> prefixes,
     int intervalSeconds,
     @Nullable PlannedRollout rollout,
     @Nullable Boolean labels,
-    @Nullable Boolean access) {
+    @Nullable Boolean access,
+    @Nullable Boolean overtaking) {
   public static final int PREFIXES_MAX = 16;
   public static final int PREFIX_CHARS_MAX = 512;
   public static final int INTERVAL_SECONDS_DEFAULT = 2;
@@ -30,7 +33,19 @@ public record ConfigSettings(
 
   public ConfigSettings(
       List<String> prefixes, int intervalSeconds, @Nullable PlannedRollout rollout) {
-    this(prefixes, intervalSeconds, rollout, null, null);
+    this(prefixes, intervalSeconds, rollout, null, null, null);
+  }
+
+  public boolean allowsOvertaking() {
+    return Boolean.TRUE.equals(overtaking);
+  }
+
+  /** Fills in an omitted {@link #overtaking}, which a new standby allows and a stored one keeps. */
+  ConfigSettings replacing(@Nullable ConfigSettings stored) {
+    Boolean kept = stored == null ? Boolean.TRUE : stored.overtaking;
+    return overtaking != null
+        ? this
+        : new ConfigSettings(prefixes, intervalSeconds, rollout, labels, access, kept);
   }
 
   public boolean followsLabels() {

@@ -204,7 +204,7 @@ public record FollowRecord(String id, @Nullable Node node) {
             .toList();
   }
 
-  private Path path() {
+  Path path() {
     return ALL.child(id);
   }
 

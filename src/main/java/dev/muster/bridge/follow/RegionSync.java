@@ -32,6 +32,7 @@ import dev.muster.outbound.RemoteException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -266,6 +267,9 @@ final class RegionSync {
       }
       differing.retainAll(changes.keySet());
       differing.forEach(item -> added.add(PendingChange.of(List.of(item), List.of())));
+      // A snapshot omits an item's earlier writes, so the order of these changes is unknown. Adding
+      // them twice makes each one overtake the others.
+      added.addAll(List.copyOf(added));
       return backlog.plus(added, List.of(), state.revision());
     }
 
@@ -292,7 +296,7 @@ final class RegionSync {
       Long request = last == null || last.request() == 0 ? null : last.request();
       for (PendingChange change : backlog.changes()) {
         Obstacle obstacle = change.obstacle();
-        if (obstacle != null && obstacle.kind() != Obstacle.Kind.HALTED) {
+        if (obstacle != null && obstacle.failsSync()) {
           return plan.status(FollowState.BLOCKED, published, request)
               .withState(FollowState.BLOCKED, obstacle.reason());
         }
@@ -359,6 +363,16 @@ final class RegionSync {
     public boolean combinesChanges(State at) {
       return (canary(at) == null && ChangeRule.of(at, namespace).approvals() == 0)
           || record.progress().submittedRevision() == 0;
+    }
+
+    @Override
+    public boolean allowsOvertaking() {
+      return target.region() != null && target.region().allowsOvertaking();
+    }
+
+    @Override
+    public Path path() {
+      return record.path();
     }
 
     @Override

@@ -172,6 +172,9 @@ public final class BridgeRules {
           config.followsAccess() ? "config.access" : "config.labels",
           "applies only to the type muster, without 'config.prefixes'");
     }
+    if (config.allowsOvertaking() && type != BridgeSettings.Type.MUSTER) {
+      throw invalidField("config.overtaking", "applies only to the type muster");
+    }
     if (config.rollout() != null) {
       if (type != BridgeSettings.Type.MUSTER) {
         throw invalidField("config.rollout", "applies only to the type muster");

@@ -156,7 +156,8 @@ public class BridgeService implements NamespaceBridges {
                 config.intervalSeconds(),
                 config.rollout(),
                 true,
-                config.access()))
+                config.access(),
+                config.overtaking()))
         : settings;
   }
 

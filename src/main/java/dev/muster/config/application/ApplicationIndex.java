@@ -3,7 +3,7 @@ package dev.muster.config.application;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.config.effective.layer.ClientSpec;
-import dev.muster.config.label.LabelView;
+import dev.muster.config.item.Configs;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
@@ -55,7 +55,7 @@ public final class ApplicationIndex {
 
   /** Returns the index of a committed state. May parse items, so call it on a worker. */
   public static ApplicationIndex of(State committed, String namespace) {
-    State state = LabelView.of(committed, namespace);
+    State state = Configs.withItems(committed, namespace);
     Node settings = NamespaceNodes.find(state, namespace);
     if (settings == null) {
       return build(state, namespace);

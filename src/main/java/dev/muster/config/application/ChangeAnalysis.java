@@ -145,9 +145,27 @@ public final class ChangeAnalysis {
 
   /** Returns whether every edit, application and configuration so far has been examined. */
   public boolean isComplete() {
+    return hasCheckedCandidates()
+        && indexBefore.entries().values().stream().noneMatch(this::lacksReads);
+  }
+
+  /**
+   * Like {@link #isComplete}, but only for the configurations that are known to use a changed item.
+   * An application with too many reads to record may use one too.
+   */
+  public boolean hasCheckedCandidates() {
     return seesAll
         && !budget.hasRefused()
-        && candidates.stream().allMatch(entry -> entry.footprint() != null);
+        && candidates.stream()
+            .allMatch(
+                entry ->
+                    entry.footprint() != null
+                        && (entry.requests().isEmpty() || !lacksReads(entry)));
+  }
+
+  private boolean lacksReads(IndexedApplication entry) {
+    return ObservedRead.nodesOf(change.before(), change.namespace(), entry.name()).size()
+        >= ObservedRead.PER_APPLICATION_MAX;
   }
 
   /** Returns the applications that may be affected, those whose own items change first. */

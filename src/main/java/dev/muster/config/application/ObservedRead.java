@@ -8,11 +8,13 @@ import dev.muster.config.secret.TextCipher;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import dev.muster.store.hash.Sha256;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,6 +27,9 @@ import java.util.stream.Stream;
  */
 public sealed interface ObservedRead {
   Path ALL = NamespaceNodes.READS;
+
+  /** Further reads of an application are not recorded. */
+  int PER_APPLICATION_MAX = 512;
 
   /** The application reads an item as it is, as Nacos, Apollo and Consul clients do. */
   record Item(String name) implements ObservedRead {
@@ -59,6 +64,13 @@ public sealed interface ObservedRead {
 
   static Path path(String namespace) {
     return ALL.child(namespace);
+  }
+
+  /** Returns the nodes of an application's reads. */
+  static Collection<Node> nodesOf(State state, String namespace, String application) {
+    Node all = state.tree().find(path(namespace));
+    Node own = all == null ? null : all.child(Segments.encode(application));
+    return own == null ? List.of() : own.children().values();
   }
 
   /** Returns the path at which this read is recorded for an application. */

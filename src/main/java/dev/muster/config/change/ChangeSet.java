@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  *     result would confirm a guess
  * @param reviewStatus the approval that the changes have
  * @param request the number of the change request that is published, or 0
- * @param abortAuthorizer receives each item of a rollout that the changes would abort, and throws
- *     if the caller may not abort it
  */
 public record ChangeSet(
     String namespace,
@@ -36,8 +33,7 @@ public record ChangeSet(
     Origin origin,
     Predicate<String> mayReveal,
     ReviewStatus reviewStatus,
-    long request,
-    Consumer<String> abortAuthorizer) {
+    long request) {
 
   public ChangeSet {
     changes =
@@ -47,50 +43,31 @@ public record ChangeSet(
   }
 
   public ChangeSet(String namespace, List<ItemChange> changes, Publication publication) {
-    this(
-        namespace,
-        changes,
-        publication,
-        Origin.DIRECT,
-        item -> false,
-        ReviewStatus.NONE,
-        0,
-        item -> {});
+    this(namespace, changes, publication, Origin.DIRECT, item -> false, ReviewStatus.NONE, 0);
   }
 
   public ChangeSet withOrigin(Origin other) {
-    return new ChangeSet(
-        namespace, changes, publication, other, mayReveal, reviewStatus, request, abortAuthorizer);
+    return new ChangeSet(namespace, changes, publication, other, mayReveal, reviewStatus, request);
   }
 
   public ChangeSet withPublication(Publication other) {
-    return new ChangeSet(
-        namespace, changes, other, origin, mayReveal, reviewStatus, request, abortAuthorizer);
+    return new ChangeSet(namespace, changes, other, origin, mayReveal, reviewStatus, request);
   }
 
   public ChangeSet withReveal(Predicate<String> other) {
-    return new ChangeSet(
-        namespace, changes, publication, origin, other, reviewStatus, request, abortAuthorizer);
+    return new ChangeSet(namespace, changes, publication, origin, other, reviewStatus, request);
   }
 
   public ChangeSet withReviewStatus(ReviewStatus other) {
-    return new ChangeSet(
-        namespace, changes, publication, origin, mayReveal, other, request, abortAuthorizer);
+    return new ChangeSet(namespace, changes, publication, origin, mayReveal, other, request);
   }
 
   public ChangeSet withRequest(long number) {
-    return new ChangeSet(
-        namespace, changes, publication, origin, mayReveal, reviewStatus, number, abortAuthorizer);
-  }
-
-  public ChangeSet withAbortAuthorizer(Consumer<String> other) {
-    return new ChangeSet(
-        namespace, changes, publication, origin, mayReveal, reviewStatus, request, other);
+    return new ChangeSet(namespace, changes, publication, origin, mayReveal, reviewStatus, number);
   }
 
   public ChangeSet withChanges(List<ItemChange> other) {
-    return new ChangeSet(
-        namespace, other, publication, origin, mayReveal, reviewStatus, request, abortAuthorizer);
+    return new ChangeSet(namespace, other, publication, origin, mayReveal, reviewStatus, request);
   }
 
   /**

@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,16 +44,10 @@ public class ItemWriter {
   private final OptimisticWriter edits;
   private final Planner planner;
   private final boolean mayReveal;
-  private final Consumer<String> abortAuthorizer;
 
   @Inject
   public ItemWriter(ReplicatedStore store, Secrets secrets) {
-    this(
-        store,
-        new OptimisticWriter(store, new WriteQueues()),
-        new Planner(secrets),
-        false,
-        item -> {});
+    this(store, new OptimisticWriter(store, new WriteQueues()), new Planner(secrets), false);
   }
 
   /** Creates an instance without master keys. */
@@ -63,33 +56,21 @@ public class ItemWriter {
   }
 
   private ItemWriter(
-      ReplicatedStore store,
-      OptimisticWriter edits,
-      Planner planner,
-      boolean mayReveal,
-      Consumer<String> abortAuthorizer) {
+      ReplicatedStore store, OptimisticWriter edits, Planner planner, boolean mayReveal) {
     this.edits = edits;
     this.store = store;
     this.planner = planner;
     this.mayReveal = mayReveal;
-    this.abortAuthorizer = abortAuthorizer;
   }
 
   /** Returns a copy that writes through another store, such as one tied to a leader term. */
   public ItemWriter withStore(ReplicatedStore other) {
-    return new ItemWriter(other, edits, planner, mayReveal, abortAuthorizer);
+    return new ItemWriter(other, edits, planner, mayReveal);
   }
 
   /** Returns a copy for a caller with the reveal permission; see {@link ChangeSet}. */
   public ItemWriter withRevealPermission() {
-    return new ItemWriter(store, edits, planner, true, abortAuthorizer);
-  }
-
-  /**
-   * Returns a copy that checks the items of a rollout that a write aborts; see {@link ChangeSet}.
-   */
-  public ItemWriter withAbortAuthorizer(Consumer<String> other) {
-    return new ItemWriter(store, edits, planner, mayReveal, other);
+    return new ItemWriter(store, edits, planner, true);
   }
 
   /**
@@ -276,8 +257,6 @@ public class ItemWriter {
       Publication publication,
       Precondition precondition) {
     ItemChange change = new ItemChange(item, edit).withPrecondition(precondition);
-    return new ChangeSet(namespace, List.of(change), publication)
-        .withReveal(any -> mayReveal)
-        .withAbortAuthorizer(abortAuthorizer);
+    return new ChangeSet(namespace, List.of(change), publication).withReveal(any -> mayReveal);
   }
 }

@@ -10,7 +10,6 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.ReviewStatus;
 import dev.muster.config.rollout.ChangeRollout;
-import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Change;
@@ -22,7 +21,6 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -150,8 +148,8 @@ public final class Plan {
   }
 
   /**
-   * Returns the rollouts that a rollback ends: those of its items and of their applications, whose
-   * canaries would otherwise get a mix of two changes. Call it on a worker.
+   * Returns the rollouts that a rollback ends: those of its items, and those that its scope
+   * {@linkplain ChangeScope#stops stops}. Call it on a worker.
    */
   public List<ChangeRollout> endedRollouts() {
     List<ChangeRollout> all = isRollback() ? ChangeRollout.list(state, namespace()) : List.of();
@@ -159,12 +157,13 @@ public final class Plan {
       return all;
     }
     Set<String> items = steps.stream().map(Step::item).collect(Collectors.toSet());
-    Set<String> applications = PlanReaders.names(PlanReaders.of(this).readers());
+    ChangeScope scope = ChangeScope.of(items, PlanReaders.of(this).readers());
     return all.stream()
         .filter(
             rollout ->
                 !Collections.disjoint(items, rollout.itemNames())
-                    || !Collections.disjoint(applications, PlanReaders.of(state, rollout)))
+                    || scope.stops(
+                        ChangeScope.of(rollout.itemNames(), PlanReaders.byItem(state, rollout))))
         .toList();
   }
 
@@ -181,34 +180,8 @@ public final class Plan {
         blockers.add(Blocker.of(change.item(), rollout));
       }
     }
-    blockers.addAll(abortBlockers());
-    blockers.addAll(problems);
-    return blockers;
-  }
 
-  /**
-   * Returns a blocker for each rollout of a changed item that would end, but the caller may not
-   * abort.
-   */
-  private List<Blocker> abortBlockers() {
-    List<Blocker> blockers = new ArrayList<>();
-    Set<Long> requests = new HashSet<>();
-    boolean isRollback = isRollback();
-    for (Step step : steps) {
-      Rollout part =
-          step.action == Action.UNCHANGED && !isRollback
-              ? null
-              : Rollouts.find(state, namespace(), step.item());
-      if (part != null
-          && part.isWholeChange()
-          && (part.isHalted() || isRollback)
-          && requests.add(part.request())) {
-        var rollout = Objects.requireNonNull(ChangeRollout.find(state, namespace(), step.item()));
-        blockers.addAll(
-            Blocker.from(
-                step.item(), () -> rollout.itemNames().forEach(changeSet.abortAuthorizer())));
-      }
-    }
+    blockers.addAll(problems);
     return blockers;
   }
 
@@ -280,10 +253,10 @@ public final class Plan {
     return new Plan(planner, state, withSteps(delivered).changeSet, delivered, invalid);
   }
 
-  /** Returns this plan as a rollback if {@link PastStates} finds that it is one, or else null. */
+  /** Returns this plan as a rollback if it is a {@link Revert}, or else null. */
   public @Nullable Plan asRollback() {
     List<ItemChange> rollback =
-        problems.isEmpty() ? PastStates.asRollback(planner, this) : List.of();
+        problems.isEmpty() ? new Revert(planner, this).asRollback() : List.of();
     return rollback.isEmpty() ? null : planner.plan(state, changeSet.withChanges(rollback));
   }
 

@@ -8,6 +8,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.rollout.AffectedApplications;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -56,9 +58,26 @@ public final class PlanReaders {
 
   /** Returns the applications that a rollout affected when it started, or affects now. */
   public static Set<String> of(State state, ChangeRollout rollout) {
-    Set<String> names = names(rollout.applications().readers());
-    names.addAll(names(of(state, rollout.namespace(), rollout.itemNames())));
-    return names;
+    return names(byItem(state, rollout));
+  }
+
+  static Map<String, Set<String>> byItem(State state, ChangeRollout rollout) {
+    Map<String, Set<String>> readers = of(state, rollout.namespace(), rollout.itemNames());
+    rollout
+        .applications()
+        .readers()
+        .forEach(
+            (item, names) -> readers.computeIfAbsent(item, first -> new TreeSet<>()).addAll(names));
+    return readers;
+  }
+
+  /** Inverts a map from items to their readers. */
+  public static Map<String, Set<String>> byApplication(Map<String, Set<String>> readers) {
+    Map<String, Set<String>> items = new TreeMap<>();
+    readers.forEach(
+        (item, names) ->
+            names.forEach(name -> items.computeIfAbsent(name, first -> new TreeSet<>()).add(item)));
+    return items;
   }
 
   /** Returns all applications of a map from items to their readers. */
@@ -76,8 +95,17 @@ public final class PlanReaders {
         : new Preview.Edit(step.item(), after.content(), after.metadata());
   }
 
+  /**
+   * Returns an edit that changes as little as possible, so that an analysis finds the item's
+   * readers.
+   */
+  public static Preview.Edit touched(State state, String namespace, String item) {
+    Node node = Configs.find(state, namespace, item);
+    return node == null ? emptied(item) : new Preview.Edit(item, Content.of(node));
+  }
+
   /** Stands in for unknown content: an item's name decides who reads it. */
-  static Preview.Edit emptied(String item) {
+  private static Preview.Edit emptied(String item) {
     return new Preview.Edit(item, Content.of(Content.TYPE_DEFAULT, item, Bytes.EMPTY));
   }
 }

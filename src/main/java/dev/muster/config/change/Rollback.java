@@ -2,6 +2,7 @@ package dev.muster.config.change;
 
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.application.Application;
 import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.effective.Preview;
@@ -11,7 +12,6 @@ import dev.muster.config.history.Point;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
-import dev.muster.config.item.Content;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -40,16 +40,25 @@ public final class Rollback {
   private final State state;
   private final String namespace;
   private final Consumer<String> authorizer;
+  private final Predicate<String> isVisible;
+
+  /** Prepares rollbacks for a caller with all rights. */
+  public Rollback(State state, String namespace) {
+    this(state, namespace, item -> {}, name -> true);
+  }
 
   /**
    * Prepares rollbacks in one state.
    *
    * @param authorizer receives each item before a result or an error names it, and may throw
+   * @param isVisible tests an application. A hidden one is reported as unknown
    */
-  public Rollback(State state, String namespace, Consumer<String> authorizer) {
+  public Rollback(
+      State state, String namespace, Consumer<String> authorizer, Predicate<String> isVisible) {
     this.state = state;
     this.namespace = namespace;
     this.authorizer = authorizer;
+    this.isVisible = isVisible;
   }
 
   /**
@@ -106,8 +115,9 @@ public final class Rollback {
    * Returns the changes that give a namespace the items that it had at a point.
    *
    * @param application limits them to the items that it read then or reads now; null for all
+   * @param withShared false to leave the shared files of that application as they are
    */
-  public List<ItemChange> to(Point point, @Nullable String application) {
+  public List<ItemChange> to(Point point, @Nullable String application, boolean withShared) {
     if (point.isTime()
         ? point.value() > state.plausibleMillis(System.currentTimeMillis())
         : point.value() > state.revision()) {
@@ -142,14 +152,15 @@ public final class Rollback {
     changed.keySet().removeAll(lost);
     if (application != null) {
       Map<String, Set<String>> readers = readers(changed, lost);
-      if (ApplicationIndex.of(state, namespace).find(application) == null
-          && !PlanReaders.names(readers).contains(application)) {
+      boolean exists =
+          ApplicationIndex.of(state, namespace).find(application) != null
+              || PlanReaders.names(readers).contains(application);
+      if (!exists || !isVisible.test(application)) {
         throw new MusterException(
             ErrorCode.UNKNOWN_APPLICATION,
             "Namespace '%s' has no application '%s'.".formatted(namespace, application));
       }
-      Predicate<String> isOthers =
-          item -> !readers.getOrDefault(item, Set.of()).contains(application);
+      Predicate<String> isOthers = selects(application, withShared, readers).negate();
       changed.keySet().removeIf(isOthers);
       lost.removeIf(isOthers);
     }
@@ -166,23 +177,40 @@ public final class Rollback {
             changes.add(before(item, first.release));
           }
         });
-    // A change to an application's items ends its rollouts anyway.
+    // A change to an application's items ends the rollouts of its own files anyway.
     if (application == null || changes.isEmpty()) {
-      endRollouts(application, changes);
+      endRollouts(application, withShared, changes);
     }
     changes.forEach(change -> authorizer.accept(change.item()));
     return changes;
   }
 
+  /** Returns a test for the items that an application's rollback covers. */
+  private Predicate<String> selects(
+      String application, boolean withShared, Map<String, Set<String>> readers) {
+    Application known = ApplicationIndex.of(state, namespace).find(application);
+    return item -> {
+      Set<String> names = readers.getOrDefault(item, Set.of());
+      boolean isOwn =
+          !ChangeScope.isShared(names) || (known != null && known.items().contains(item));
+      return names.contains(application) && (withShared || isOwn);
+    };
+  }
+
   /** Adds a change that keeps an item as it is for each rollout, which a rollback then ends. */
-  private void endRollouts(@Nullable String application, List<ItemChange> changes) {
+  private void endRollouts(
+      @Nullable String application, boolean withShared, List<ItemChange> changes) {
     Set<String> changed = changes.stream().map(ItemChange::item).collect(Collectors.toSet());
     for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
-      String item = rollout.first().item();
-      if (Collections.disjoint(changed, rollout.itemNames())
-          && (application == null || PlanReaders.of(state, rollout).contains(application))) {
-        Release latest = Releases.latest(state, namespace, item);
-        changes.add(restoring(item, latest));
+      if (Collections.disjoint(changed, rollout.itemNames())) {
+        rollout.itemNames().stream()
+            .filter(
+                application == null
+                    ? any -> true
+                    : selects(application, withShared, PlanReaders.byItem(state, rollout)))
+            .findFirst()
+            .ifPresent(
+                item -> changes.add(restoring(item, Releases.latest(state, namespace, item))));
       }
     }
   }
@@ -199,11 +227,7 @@ public final class Rollback {
             edits.add(new Preview.Edit(item, null));
           }
         });
-    for (String item : lost) {
-      Node node = Configs.find(state, namespace, item);
-      edits.add(
-          node == null ? PlanReaders.emptied(item) : new Preview.Edit(item, Content.of(node)));
-    }
+    lost.forEach(item -> edits.add(PlanReaders.touched(state, namespace, item)));
     return ChangeAnalysis.of(state, namespace, edits).readers();
   }
 

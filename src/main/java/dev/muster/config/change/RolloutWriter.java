@@ -103,8 +103,7 @@ public class RolloutWriter {
                     : new Precondition.Modified(baseRevision))
             .withCanary(plan)
             .replacingRollout();
-    ChangeSet changeSet =
-        new ChangeSet(namespace, List.of(change), publication).withAbortAuthorizer(authorizer);
+    ChangeSet changeSet = new ChangeSet(namespace, List.of(change), publication);
     return ConfigWrites.runOnWorker(
         store,
         ConfigWrites.CHANGE_ATTEMPTS_MAX,
@@ -133,6 +132,7 @@ public class RolloutWriter {
         item,
         precondition,
         (state, rollout) -> {
+          rollout.itemNames().forEach(authorizer);
           RolloutPlan plan = change.apply(rollout.plan()).inheritApprovals(rollout.plan());
           plan.requireSupported(state);
           PlannedWrite write =
@@ -289,7 +289,10 @@ public class RolloutWriter {
     return changes;
   }
 
-  /** Aborts the rollout, so that all clients receive the published items. */
+  /**
+   * Aborts the rollout, so that all clients receive the published items. The right to one item is
+   * enough, so that a team can always stop a change to its own file.
+   */
   public CompletableFuture<WriteResult> abort(
       String namespace, String item, Publication publication, Precondition precondition) {
     return update(
@@ -343,7 +346,6 @@ public class RolloutWriter {
             Preconditions.requireItem(state, namespace, item);
             throw Rollouts.notFound(item).toException();
           }
-          rollout.itemNames().forEach(authorizer);
           Preconditions.checkRollout(precondition, item, rollout.first());
           return CompletableFuture.completedFuture(planner.apply(state, rollout));
         });

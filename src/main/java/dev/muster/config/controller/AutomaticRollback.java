@@ -97,7 +97,7 @@ public final class AutomaticRollback {
     var changeSet =
         new ChangeSet(
                 trial.namespace(),
-                new Rollback(state, trial.namespace(), any -> {}).undo(trial.revision()),
+                new Rollback(state, trial.namespace()).undo(trial.revision()),
                 publication)
             .withReviewStatus(ReviewStatus.FORCED);
     return planner.plan(state, changeSet).toWrite();

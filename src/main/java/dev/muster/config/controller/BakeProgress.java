@@ -126,7 +126,12 @@ final class BakeProgress {
     Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
     Findings findings =
         watched.watch.observe(
-            state, trial, evidence, Math.min(elapsedMillis, ageMillis), clock.millis());
+            state,
+            trial,
+            evidence,
+            client -> false,
+            Math.min(elapsedMillis, ageMillis),
+            clock.millis());
     Decision.Halt halt = Decision.halt(trial, evidence, findings);
     if (halt != null) {
       return rollback.run(fence, trial, bake, halt);

@@ -3,6 +3,7 @@ package dev.muster.config.controller;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.Processes;
+import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
@@ -19,6 +20,7 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -63,17 +65,29 @@ public class CanarySeats {
     String namespace = request.namespace();
     Cohort cohort =
         Cohort.ofProfiles(request.app(), request.profiles(), process.kind() == Kind.READS_ONCE);
-    for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
+    // A process tries one change of a source: the one that it has, or else one that waits for it.
+    Predicate<ChangeRollout> lists =
+        each -> each.first().roster().canaries().containsKey(process.client());
+    List<ChangeRollout> rollouts =
+        ChangeRollout.list(state, namespace).stream()
+            .filter(each -> !each.first().isHalted())
+            .sorted(
+                Comparator.comparing((ChangeRollout each) -> !lists.test(each))
+                    .thenComparing(each -> !each.plan().isWaiting()))
+            .toList();
+    boolean isBusy = false;
+    for (ChangeRollout rollout : rollouts) {
       Roster roster = rollout.first().roster();
-      if (roster.seats().isEmpty()
-          || rollout.first().isHalted()
-          || !rollout.plan().audience().admits(process.labels())) {
+      boolean isExclusive = new Overtaking(state, rollout).isFromSource();
+      if ((isBusy && isExclusive) || !rollout.plan().audience().admits(process.labels())) {
         continue;
       }
+      isBusy |= isExclusive && lists.test(rollout);
       Roster taken = roster.withStart(process.client(), cohort, store.clock().millis());
       if (taken != null
           && rollout.itemNames().stream().anyMatch(mayRead)
           && isJudged(state, namespace, process)) {
+        isBusy |= isExclusive;
         guards.add(rollout.unchangedWithRoster());
         changes.addAll(rollout.setRoster(taken));
       }

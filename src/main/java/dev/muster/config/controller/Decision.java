@@ -1,5 +1,6 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.controller.Findings.CohortFindings;
 import dev.muster.config.controller.Findings.Observed;
 import dev.muster.config.controller.Findings.Standing;
@@ -29,7 +30,21 @@ sealed interface Decision {
    *
    * @param reason what is missing; empty if only time has to pass
    */
-  record Wait(String reason) implements Decision {}
+  record Wait(String reason, Pace pace) implements Decision {
+    Wait(String reason) {
+      this(reason, reason.isEmpty() ? Pace.RUNNING : Pace.STALLED);
+    }
+  }
+
+  /** What a rollout waits for, in the order of its claim to a process. */
+  enum Pace {
+    /** For a process that another rollout has. */
+    QUEUED,
+    /** For time to pass. */
+    RUNNING,
+    /** For something that may take indefinitely. */
+    STALLED
+  }
 
   record Step(int percent) implements Decision {}
 
@@ -46,8 +61,14 @@ sealed interface Decision {
    * Decides about a rollout that has not halted.
    *
    * @param obstacle what else would prevent the next step, such as a freeze; or null
+   * @param overtaken see {@link Overtaking#overtaken}
    */
-  static Decision of(Trial trial, Evidence evidence, Findings findings, @Nullable String obstacle) {
+  static Decision of(
+      Trial trial,
+      Evidence evidence,
+      Findings findings,
+      @Nullable String obstacle,
+      Map<String, String> overtaken) {
     RolloutPlan plan = trial.plan();
     Halt halt = halt(trial, evidence, findings);
     if (halt != null) {
@@ -56,16 +77,20 @@ sealed interface Decision {
     for (CohortFindings cohort : findings.cohorts()) {
       Retest retest = findings.retests().get(cohort.cohort());
       if (retest != null && retest.awaitsResult()) {
-        return new Wait(request(retest, cohort) + retest.account());
+        String request = request(retest, cohort);
+        Pace pace = request.isEmpty() ? Pace.RUNNING : Pace.STALLED;
+        return new Wait(request + retest.account(), cohort.isQueued() ? Pace.QUEUED : pace);
       }
     }
     Integer percent = plan.nextPercent();
     // The result of a retest is stored before the next step.
     if (percent == null || !findings.retests().equals(trial.roster().retests())) {
-      return new Wait("");
+      return new Wait("", percent == null ? Pace.STALLED : Pace.RUNNING);
     }
     boolean isDue = findings.stepMillis() >= plan.stepMillis();
     List<Wait> waits = new ArrayList<>();
+    overtaken.forEach(
+        (application, item) -> waits.addAll(waitToOvertake(plan, findings, application, item)));
     if (obstacle != null && isDue) {
       waits.add(new Wait(obstacle));
     }
@@ -82,7 +107,37 @@ sealed interface Decision {
         waits.stream().map(Wait::reason).filter(each -> !each.isEmpty()).distinct().toList();
     String more =
         reasons.size() > LISTED_MAX ? " And %d more.".formatted(reasons.size() - LISTED_MAX) : "";
-    return new Wait(reasons.stream().limit(LISTED_MAX).collect(Collectors.joining(" ")) + more);
+    Pace pace =
+        waits.stream()
+            .map(Wait::pace)
+            .filter(each -> each != Pace.RUNNING)
+            .max(Pace::compareTo)
+            .orElse(Pace.RUNNING);
+    return new Wait(
+        reasons.stream().limit(LISTED_MAX).collect(Collectors.joining(" ")) + more, pace);
+  }
+
+  /** An application is never passed over by a change that overtakes another one. */
+  private static List<Wait> waitToOvertake(
+      RolloutPlan plan, Findings findings, String application, String item) {
+    Wait blocked =
+        new Wait(Overtaking.reason(application, item, findings.stepMillis() >= plan.stepMillis()));
+    List<CohortFindings> own =
+        findings.cohorts().stream()
+            .filter(
+                each ->
+                    each.cohort().application().equals(application) && !isScript(findings, each))
+            .toList();
+    return own.isEmpty()
+        ? List.of(blocked)
+        : own.stream()
+            .filter(each -> each.healthyMillis() < plan.stepMillis())
+            .map(
+                each ->
+                    each.isQueued() || each.idleMillis() < ProcessWatch.CONFIRM_MILLIS
+                        ? new Wait("")
+                        : blocked)
+            .toList();
   }
 
   /** Returns the sentence that asks for the restart without which a retest cannot go on, if any. */
@@ -126,7 +181,10 @@ sealed interface Decision {
     boolean isUnhealthy =
         plan.failuresMax() == 0
             && cohort.failures().stream().anyMatch(each -> each.cause() == Cause.UNHEALTHY);
-    if (cohort.hasOutage() && !cohort.failures().isEmpty()) {
+    if (cohort.isQueued()) {
+      return new Wait(
+          "All processes of %s are trying another change.".formatted(name), Pace.QUEUED);
+    } else if (cohort.hasOutage() && !cohort.failures().isEmpty()) {
       return new Wait(
           "Processes of %s are unhealthy, with and without the change.".formatted(name));
     } else if (isUnhealthy) {

@@ -144,7 +144,8 @@ final class EvidenceReader {
 
     Result result = deliveries.result(client, items);
     if (readsOnce && result != Result.FAILED) {
-      result = holdsChange(process) ? Result.RECEIVED : null; // It may have restarted without it.
+      Result held = others.isOutdated(process) ? Result.NEEDS_RESTART : Result.RECEIVED;
+      result = holdsChange(process) ? held : null; // It may have restarted without it.
     }
     Use use =
         use(

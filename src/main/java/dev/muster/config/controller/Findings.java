@@ -79,7 +79,7 @@ record Findings(
    *
    * @param phaseMillis how long the leader has watched the current phase of its retest
    * @param wellBefore how many were well before the failures
-   * @param departures how many have ended in this phase without ever having the change
+   * @param departures how many have ended in this phase without ever having the change, or are busy
    * @param hasStartedWith whether one has come up with the change since it was taken away
    * @param hasStartedWithout whether one has come up without it since then
    * @param unrelated the ways in which processes without the change fail too
@@ -95,6 +95,7 @@ record Findings(
   /**
    * A cohort that runs, or is about to start again.
    *
+   * @param busy the running processes that are left to another rollout
    * @param failures those of processes with the change, in the current phase of its retest
    * @param healthyMillis the longest time that a running canary has been well in this step
    * @param idleMillis how long none has used it
@@ -105,6 +106,7 @@ record Findings(
       Cohort cohort,
       Set<String> items,
       List<Observed> processes,
+      List<Member> busy,
       List<Failure> failures,
       Background background,
       long healthyMillis,
@@ -136,6 +138,14 @@ record Findings(
           each -> !each.member.isCanary() && !each.member.isLeaseExpired();
       return count(isOther.and(each -> each.member.condition().compareTo(Condition.SETTLING) >= 0))
           > count(isOther.and(Observed::isWell));
+    }
+
+    /** Returns whether it can try the change only once another rollout gives up a process. */
+    boolean isQueued() {
+      return !busy.isEmpty()
+          && !hasCanary()
+          && count(Observed::isWell) == 0
+          && (!needsStart || busy.get(0).readsOnce());
     }
 
     boolean hasCanary() {

@@ -60,6 +60,21 @@ final class OtherChanges {
             .anyMatch(millis -> millis <= failedMillis);
   }
 
+  /** Returns whether a process lacks a source's change that was published during a canary. */
+  boolean isOutdated(ClientProcess process) {
+    return !trial.isBake()
+        && process
+            .readings()
+            .flatMap(reading -> reading.revisions().entrySet().stream())
+            .anyMatch(
+                held -> {
+                  Release latest = Releases.latest(state, trial.namespace(), held.getKey());
+                  return latest != null
+                      && latest.kind().isSource()
+                      && latest.revision() > Math.max(held.getValue(), trial.revision());
+                });
+  }
+
   private Optional<Release> firstLater(String item) {
     return Releases.newestFirst(state, trial.namespace(), item)
         .takeWhile(release -> release.revision() > trial.revision())

@@ -18,6 +18,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,8 @@ final class ProcessWatch {
 
   private final Set<Cause> unrelated = EnumSet.noneOf(Cause.class);
   private Set<String> items = Set.of();
+  private List<Member> busy = List.of();
+  private boolean wasQueued;
   private @Nullable Retest retest;
   private boolean registers;
   private boolean needsStart;
@@ -50,6 +54,7 @@ final class ProcessWatch {
   private boolean hasStartedWithout;
   private int wellBefore;
   private int departures;
+  private int shortLives;
   private long phaseMillis;
   private long idleMillis;
   private long emptyMillis;
@@ -115,6 +120,7 @@ final class ProcessWatch {
     losses.clear();
     phaseMillis = 0;
     departures = 0;
+    shortLives = 0;
     lives.values().forEach(life -> life.isStartCounted = true);
     if (next.awaitsResult()) {
       startStep();
@@ -129,11 +135,17 @@ final class ProcessWatch {
   /**
    * Takes the members of one round, and returns null if the cohort does not run.
    *
+   * @param isBusy selects the clients of other rollouts, whose failures say nothing about this one
    * @param isFirst whether this is the trial's first round, in which no process is new
    * @param isDue whether the step's time is over
    */
   @Nullable CohortFindings observe(
-      Trial trial, List<Member> members, long elapsedMillis, boolean isFirst, boolean isDue) {
+      Trial trial,
+      List<Member> members,
+      Predicate<String> isBusy,
+      long elapsedMillis,
+      boolean isFirst,
+      boolean isDue) {
     Retest current = trial.retest(cohort);
     if (current != null && !current.equals(retest)) {
       startPhase(current);
@@ -147,10 +159,17 @@ final class ProcessWatch {
     List<Life> running = new ArrayList<>();
     List<Life> ended = new ArrayList<>();
     Set<String> missing = new HashSet<>(lives.keySet());
+    Set<String> wereBusy = busy.stream().map(Member::client).collect(Collectors.toSet());
+    busy = members.stream().filter(each -> isBusy.test(each.client()) && !each.isEnded()).toList();
     for (Member member : members) {
       missing.remove(member.client());
       items = member.items();
-      Life life = life(member, isFirst);
+      if (isBusy.test(member.client())) {
+        lives.remove(member.client());
+        returns = true;
+        continue;
+      }
+      Life life = life(member, isFirst || wereBusy.contains(member.client()));
       if (life.isGone) {
         continue;
       }
@@ -217,8 +236,10 @@ final class ProcessWatch {
     returns = needsStart || last.isRegistered();
     if (!life.hadChange) {
       departures++;
-      if (life.isNew && !registers) {
-        unrelated.add(Cause.EXITED); // It has come and gone like a job.
+      // It has come and gone like a job, or is in a crash loop of its own.
+      shortLives += life.isNew && retest != null && retest.phase() == Phase.WITHDRAWN ? 1 : 0;
+      if ((life.isNew && !registers) || shortLives > Math.max(1, wellBefore)) {
+        unrelated.add(Cause.EXITED);
       }
     } else if (last.isCanary() && !last.hasNewerChange() && life.standing != Standing.UNWELL) {
       if (life.standing == Standing.FAILED
@@ -321,7 +342,7 @@ final class ProcessWatch {
     List<Failure> failures = new ArrayList<>();
     boolean isSettling = running.stream().anyMatch(life -> life.standing == Standing.SETTLING);
     long healthyMillis = 0;
-    idleMillis += elapsedMillis;
+    idleMillis = wasQueued ? 0 : idleMillis + elapsedMillis;
     for (Life life : running) {
       needsStart |= life.standing == Standing.NEEDS_RESTART || life.last.readsOnce();
       idleMillis = life.last.isCanary() && life.standing.isActive() ? 0 : idleMillis;
@@ -348,7 +369,7 @@ final class ProcessWatch {
       // The lowest number leaves out the extra processes of a deployment.
       wellBefore = wellBefore == 0 ? well : Math.min(well, wellBefore);
     }
-    emptyMillis = running.isEmpty() ? emptyMillis + elapsedMillis : 0;
+    emptyMillis = running.isEmpty() && busy.isEmpty() ? emptyMillis + elapsedMillis : 0;
     if (running.isEmpty()
         && failures.isEmpty()
         && !isRetesting
@@ -360,19 +381,23 @@ final class ProcessWatch {
         new Background(
             phaseMillis,
             wellBefore == 0 ? well + failures.size() : wellBefore,
-            departures,
+            departures + busy.size(),
             hasStartedWith,
             hasStartedWithout,
             Set.copyOf(unrelated));
-    return new CohortFindings(
-        cohort,
-        items,
-        processes,
-        failures,
-        background,
-        healthyMillis,
-        idleMillis,
-        needsStart,
-        isExcused || unrelated.contains(Cause.EXITED));
+    var findings =
+        new CohortFindings(
+            cohort,
+            items,
+            processes,
+            busy,
+            failures,
+            background,
+            healthyMillis,
+            idleMillis,
+            needsStart,
+            isExcused || unrelated.contains(Cause.EXITED));
+    wasQueued = findings.isQueued();
+    return findings;
   }
 }

@@ -5,6 +5,8 @@ import dev.muster.concurrent.Scheduler;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.change.source.Overtaking;
+import dev.muster.config.controller.Decision.Pace;
 import dev.muster.config.controller.Findings.CohortFindings;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.DeliveryQuota;
@@ -25,10 +27,12 @@ import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.ClusterClock;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +47,9 @@ import org.jspecify.annotations.Nullable;
  * rounds drive the {@link BakeProgress}.
  */
 public final class RolloutProgress implements LeaderTask {
+  private static final Comparator<Watch> BY_CLAIM =
+      Comparator.comparing((Watch watch) -> watch.pace).thenComparingLong(watch -> watch.revision);
+
   private final ReplicatedStore store;
   private final RolloutUpdates updates;
   private final RegisteredInstance.Decoder registry;
@@ -142,18 +149,22 @@ public final class RolloutProgress implements LeaderTask {
     private CompletableFuture<?> round(State state, long elapsedMillis) {
       Map<Path, Watch> next = new HashMap<>();
       List<CompletableFuture<?>> writes = new ArrayList<>();
+      Map<String, CanaryClaims> claims = new HashMap<>();
       for (ChangeRollout rollout : ChangeRollout.listAll(state)) {
         if (!rollout.first().isHalted()) {
           Watch known = watches.get(rollout.path());
           Watch watch =
               known != null && known.revision == rollout.first().revision()
                   ? known
-                  : new Watch(rollout);
+                  : new Watch(state, rollout);
+          watch.enterRound(
+              rollout, claims.computeIfAbsent(rollout.namespace(), first -> new CanaryClaims()));
           next.put(rollout.path(), watch);
-          // One rollout's failure must not stop the others.
-          Scheduler.runLoggingFailure(
-              () -> writes.add(watch.advance(fence, state, rollout, elapsedMillis)));
         }
+      }
+      for (Watch watch : next.values().stream().sorted(BY_CLAIM).toList()) {
+        // One rollout's failure must not stop the others.
+        Scheduler.runLoggingFailure(() -> writes.add(watch.advance(fence, state, elapsedMillis)));
       }
       watches = next;
       bakes.round(state, elapsedMillis, writes);
@@ -171,19 +182,59 @@ public final class RolloutProgress implements LeaderTask {
     /** The reasons for waiting that this step has sent an event for. */
     private final Set<String> announced = new HashSet<>();
 
-    Watch(ChangeRollout rollout) {
+    private final Overtaking overtaking;
+    private ChangeRollout rollout;
+    private CanaryClaims claims = new CanaryClaims();
+    private Pace pace = Pace.RUNNING;
+
+    /** Whether the rollout's applications have had other changes since it was last found valid. */
+    private boolean needsCheck;
+
+    Watch(State state, ChangeRollout rollout) {
       this.revision = rollout.first().revision();
       this.lastPlan = rollout.plan();
+      this.rollout = rollout;
+      this.overtaking = new Overtaking(state, rollout);
     }
 
-    CompletableFuture<?> advance(
-        Guard fence, State state, ChangeRollout rollout, long roundMillis) {
+    void enterRound(ChangeRollout current, CanaryClaims ofNamespace) {
+      rollout = current;
+      claims = overtaking.isFromSource() ? ofNamespace : new CanaryClaims();
+      claims.hold(rollout, rollout.first().roster());
+    }
+
+    CompletableFuture<?> advance(Guard fence, State state, long roundMillis) {
       RolloutPlan plan = rollout.plan();
-      long elapsedMillis = startStepIfChanged(rollout, roundMillis);
+      long elapsedMillis = startStepIfChanged(roundMillis);
       Trial trial = Trial.of(state, rollout);
+      Set<String> changed = overtaking.takeChangedApplications(state);
+      canaries.repeatStep(changed::contains);
+      Optional<String> broken =
+          needsCheck || !changed.isEmpty() ? overtaking.brokenApplication(state) : Optional.empty();
+      needsCheck = broken.isPresent();
+      if (broken.isPresent()) {
+        String reason =
+            "The files of '%s' have changed, and no longer load with this change."
+                .formatted(broken.get());
+        return updates.halt(
+            List.of(fence), state, rollout, new Decision.Halt(reason, trial.items()));
+      }
       Evidence evidence = new EvidenceReader(state, trial, registry, clock::ageMillis).read();
-      Findings findings = canaries.observe(state, trial, evidence, elapsedMillis, clock.millis());
-      Decision decision = Decision.of(trial, evidence, findings, obstacle(state, rollout));
+      Set<String> applications = evidence.applications().keySet();
+      Findings findings =
+          canaries.observe(
+              state, trial, evidence, claims.busyFor(rollout, pace), elapsedMillis, clock.millis());
+      String obstacle =
+          plan.promotesNext() && claims.isReserved(applications)
+              ? "An earlier change to the same application is about to finish its step."
+              : obstacle(state, rollout);
+      Decision decision =
+          Decision.of(
+              trial,
+              evidence,
+              findings,
+              obstacle,
+              plan.promotesNext() ? overtaking.overtaken(state) : Map.of());
       if (decision instanceof Decision.Halt halt) {
         return updates.halt(List.of(fence), state, rollout, halt);
       } else if (decision instanceof Decision.Step step) {
@@ -191,9 +242,18 @@ public final class RolloutProgress implements LeaderTask {
       } else if (decision instanceof Decision.Wait wait) {
         Roster roster =
             CanarySelection.next(trial, findings, rollout.first().seed(), clock.millis());
+        pace = wait.pace();
+        claims.hold(rollout, roster);
+        if (pace == Pace.QUEUED) {
+          claims.want(findings);
+        } else if (wait.equals(new Decision.Wait(""))
+            && findings.stepMillis() >= Long.getLong("hold", 2) * plan.stepMillis()) {
+          claims.reserve(applications); // Otherwise later changes could make it repeat for ever.
+        }
         return updates.hold(
             fence, state, rollout, roster, wait.reason(), !announced.contains(wait.reason()));
       }
+      claims.reserve(applications); // Their other changes have not been tried on top of this one.
       Set<Cohort> passed =
           findings.cohorts().stream()
               .filter(cohort -> Decision.hasPassed(plan, findings, cohort))
@@ -208,7 +268,7 @@ public final class RolloutProgress implements LeaderTask {
      * Starts the step's time anew after any write of the plan, except that of a reason for waiting.
      * Returns the part of a round's time that belongs to the step.
      */
-    private long startStepIfChanged(ChangeRollout rollout, long roundMillis) {
+    private long startStepIfChanged(long roundMillis) {
       RolloutPlan plan = rollout.plan();
       Stat stat = rollout.first().node().stat();
       boolean onlyWaits =

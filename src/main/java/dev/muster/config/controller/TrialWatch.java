@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -33,14 +34,29 @@ final class TrialWatch {
   }
 
   void startStep() {
-    metrics.clear();
     stepMillis = 0;
-    cohorts.values().forEach(ProcessWatch::startStep);
+    repeatStep(application -> true);
+  }
+
+  /** Makes some applications start the current step again. */
+  void repeatStep(Predicate<String> applications) {
+    cohorts.forEach(
+        (cohort, watch) -> {
+          if (applications.test(cohort.application())) {
+            metrics.remove(cohort);
+            watch.startStep();
+          }
+        });
   }
 
   /** Takes one round's evidence, which stands for the time since the previous round. */
   Findings observe(
-      State state, Trial trial, Evidence evidence, long elapsedMillis, long nowMillis) {
+      State state,
+      Trial trial,
+      Evidence evidence,
+      Predicate<String> isBusy,
+      long elapsedMillis,
+      long nowMillis) {
     RolloutPlan plan = trial.plan();
     Map<Cohort, List<Member>> members =
         evidence.members().stream().collect(Collectors.groupingBy(Member::cohort));
@@ -69,7 +85,12 @@ final class TrialWatch {
         (cohort, watch) -> {
           CohortFindings found =
               watch.observe(
-                  trial, members.getOrDefault(cohort, List.of()), elapsedMillis, isFirst, isDue);
+                  trial,
+                  members.getOrDefault(cohort, List.of()),
+                  isBusy,
+                  elapsedMillis,
+                  isFirst,
+                  isDue);
           if (found != null) {
             running.add(found);
             MetricWatch metric = metrics.computeIfAbsent(cohort, first -> new MetricWatch(source));

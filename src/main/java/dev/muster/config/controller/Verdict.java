@@ -160,7 +160,7 @@ record Verdict(
 
   private Retest awaitRecovery(Retest retest) {
     // A process that exits late looks well until then, so its successor must outlive it.
-    long outliveMillis = Math.min(retest.onsetMillis(), PATIENCE_MILLIS / 2) + RECOVERY_MILLIS;
+    long outliveMillis = Math.min(retest.onsetMillis(), PATIENCE_MILLIS / 2) + PROBATION_MILLIS;
     long wellMillis = retest.cause() == Cause.EXITED ? outliveMillis : RECOVERY_MILLIS;
     boolean isMetricWell = retest.cause() != Cause.METRIC || (metric != null && metric.passes());
     Predicate<Observed> isTested = each -> !trial.isBake() || !each.member().isCanary();
@@ -173,6 +173,7 @@ record Verdict(
     if (!trial.isBake()) {
       boolean hasRecovered =
           isMetricWell
+              && !(recovered.isEmpty() && cohort.busy().isEmpty())
               && recovered.size() + background.departures() >= retest.wellBefore()
               && cohort.count(
                       each ->

@@ -1,17 +1,23 @@
 package dev.muster.config.history;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.JsonRecords;
 import dev.muster.store.core.Bytes;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a change comes from.
  *
  * @param commits the Git commits that it contains, oldest first
+ * @param source the path of the node under which its source keeps the pending changes, or null
  */
-public record Origin(Kind kind, List<GitCommit> commits) {
-  public static final Origin DIRECT = new Origin(Kind.DIRECT, List.of());
+public record Origin(
+    Kind kind,
+    List<GitCommit> commits,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String source) {
+  public static final Origin DIRECT = of(Kind.DIRECT);
 
   /** An origin shares the attributes of a change request with its message and approvals. */
   private static final int ENCODED_BYTES_MAX = 2_500;
@@ -50,7 +56,7 @@ public record Origin(Kind kind, List<GitCommit> commits) {
   public record GitCommit(String id, String author, String subject) {}
 
   public static Origin of(Kind kind) {
-    return new Origin(kind, List.of());
+    return new Origin(kind, List.of(), null);
   }
 
   /** Returns the JSON, with as many of the newest commits as fit in an attribute. */
@@ -58,7 +64,7 @@ public record Origin(Kind kind, List<GitCommit> commits) {
     Bytes json = JsonRecords.encode(this);
     return json.length() <= ENCODED_BYTES_MAX
         ? json.utf8()
-        : new Origin(kind, commits.subList(1, commits.size())).encode();
+        : new Origin(kind, commits.subList(1, commits.size()), source).encode();
   }
 
   public static Origin decode(String json) {

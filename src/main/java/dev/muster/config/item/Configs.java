@@ -108,4 +108,9 @@ public final class Configs {
         ? Rejected.unknownItem(namespace, item)
         : Rejected.unknownNamespace(namespace);
   }
+
+  /** Returns a state whose tree has a namespace's items, however they are stored. */
+  public static State withItems(State state, String namespace) {
+    return LabelView.of(state, namespace);
+  }
 }

@@ -25,6 +25,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
+import jakarta.ws.rs.DELETE;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -379,6 +380,11 @@ public record ChangeRequest(
                 : isOwn(rollout.publication()))
         ? rollout
         : null;
+  }
+
+  /** Returns the parts of its rollout that have not ended. */
+  public List<Rollout> rollouts(State state, String namespace) {
+    return itemNames().flatMap(item -> Stream.ofNullable(rollout(state, namespace, item))).toList();
   }
 
   /** Returns the release that this request has published for an item, if it is retained. */

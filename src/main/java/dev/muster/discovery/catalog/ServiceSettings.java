@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param weights override the weights that instances register; the first matching rule applies
  * @param failoverBelow consumers also get other regions' instances while fewer than this many of
  *     this region's are passing; 0 never fails over
+ * @param isThresholdExplicit whether an operator has chosen the threshold, which then applies to
+ *     any number of failures
  */
 public record ServiceSettings(
     String owner,
@@ -37,7 +39,8 @@ public record ServiceSettings(
     double protectionThreshold,
     long protectionMaxMillis,
     List<WeightRule> weights,
-    int failoverBelow) {
+    int failoverBelow,
+    boolean isThresholdExplicit) {
   public static final int FAILOVER_BELOW_DEFAULT = 1;
 
   /** The child of a service's node that stores the settings. */
@@ -51,7 +54,8 @@ public record ServiceSettings(
           DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT,
           DiscoveryLimits.PROTECTION_MILLIS_DEFAULT,
           List.of(),
-          FAILOVER_BELOW_DEFAULT);
+          FAILOVER_BELOW_DEFAULT,
+          false);
 
   private static final StoredJson<SettingsDocument> JSON = new StoredJson<>(SettingsDocument.class);
   private static final int CACHE_BYTES_MAX = 1 << 20;
@@ -89,6 +93,7 @@ public record ServiceSettings(
     Limits.requireAtMost(
         "service.weights", weights.size(), DiscoveryLimits.WEIGHT_RULES_MAX, "rules");
     weights = List.copyOf(weights);
+    isThresholdExplicit |= protectionThreshold != DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT;
   }
 
   /** Sets the weight of the instances whose {@link InstanceLabels} match a selector. */
@@ -120,7 +125,8 @@ public record ServiceSettings(
         protectionThreshold,
         protectionMaxMillis,
         rules,
-        failoverBelow);
+        failoverBelow,
+        isThresholdExplicit);
   }
 
   /** Returns the settings of a service's node, or the defaults if it has none. */
@@ -153,7 +159,8 @@ public record ServiceSettings(
       @Nullable Double protectionThreshold,
       @Nullable Long protectionMaxMillis,
       List<RuleDocument> weights,
-      @Nullable Integer failoverBelow) {}
+      @Nullable Integer failoverBelow,
+      @Nullable Boolean explicitThreshold) {}
 
   record RuleDocument(String where, int weight) {}
 
@@ -170,7 +177,10 @@ public record ServiceSettings(
             protectionThreshold,
             protectionMaxMillis,
             rules,
-            failoverBelow == FAILOVER_BELOW_DEFAULT ? null : failoverBelow));
+            failoverBelow == FAILOVER_BELOW_DEFAULT ? null : failoverBelow,
+            isThresholdExplicit && protectionThreshold == DEFAULT.protectionThreshold
+                ? true
+                : null));
   }
 
   public static ServiceSettings decode(Bytes stored) {
@@ -185,7 +195,8 @@ public record ServiceSettings(
           json.weights.stream()
               .map(rule -> new WeightRule(Selector.parse(rule.where), rule.weight))
               .toList(),
-          Objects.requireNonNullElse(json.failoverBelow, FAILOVER_BELOW_DEFAULT));
+          Objects.requireNonNullElse(json.failoverBelow, FAILOVER_BELOW_DEFAULT),
+          Boolean.TRUE.equals(json.explicitThreshold));
     } catch (UncheckedIOException | SelectorException e) {
       throw new IllegalStateException("the settings of a service are unreadable", e);
     }

@@ -75,12 +75,9 @@ sealed interface FailureDomain {
     public ProtectionPolicy policy(State state, Set<Path> cutOff) {
       ServiceSettings settings = ServiceSettings.of(state.tree().find(path));
       int instancesMin = cutOff.contains(path) ? 1 : DiscoveryLimits.PROTECTED_INSTANCES_MIN;
-      // An operator's own threshold applies to any number of failures.
-      boolean isDefault =
-          settings.protectionThreshold() == DiscoveryLimits.PROTECTION_THRESHOLD_DEFAULT;
       return new ProtectionPolicy(
           instancesMin,
-          isDefault ? instancesMin : 1,
+          settings.isThresholdExplicit() ? 1 : instancesMin,
           1,
           settings.protectionThreshold(),
           settings.protectionMaxMillis());

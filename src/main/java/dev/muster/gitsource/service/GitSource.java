@@ -2,9 +2,12 @@ package dev.muster.gitsource.service;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.config.change.source.Backlog;
+import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.history.Origin;
 import dev.muster.config.label.SharedLabel;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.gitsource.Disclosure;
 import dev.muster.gitsource.LabelNamespaces;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceProgress;
@@ -15,6 +18,7 @@ import dev.muster.gitsource.git.Commit;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.State;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,6 +44,7 @@ public record GitSource(
     List<FurtherRepository> repositories,
     List<String> labels,
     int labelsMax,
+    boolean overtaking,
     List<ServedLabel> servedLabels,
     @Nullable String owner,
     String state,
@@ -113,15 +118,37 @@ public record GitSource(
       List<String> items,
       int itemCount,
       @Nullable Long request,
-      @Nullable String reason) {
-    static UnpublishedChange of(Backlog backlog, PendingChange change, boolean withItems) {
+      @Nullable String reason,
+      List<String> overtakes) {
+    static UnpublishedChange of(
+        SourceProgress progress, PendingChange change, Disclosure disclosure) {
+      State state = progress.state();
+      ChangeRollout rollout =
+          change.stage() == PendingChange.Stage.ROLLING_OUT
+              ? ChangeRollout.find(state, progress.source().namespace(), change.items().first())
+              : null;
+      List<String> items = listed(change.items(), disclosure);
+
       return new UnpublishedChange(
           change.state(),
-          backlog.commitsOf(change),
-          change.items().stream().limit(withItems ? CHANGE_ITEMS_LISTED_MAX : 0).toList(),
+          items.isEmpty() ? List.of() : progress.backlog().commitsOf(change),
+          items,
           change.items().size(),
           change.request() == 0 ? null : change.request(),
-          withItems ? change.reason() : null);
+          rollout != null && rollout.plan().isWaiting() && !items.isEmpty()
+              ? disclosure.redaction().apply(rollout.plan().reason())
+              : disclosure.reason(change),
+          rollout == null
+              ? List.of()
+              : listed(new Overtaking(state, rollout).overtaken(state).values(), disclosure));
+    }
+
+    private static List<String> listed(Collection<String> items, Disclosure disclosure) {
+      return items.stream()
+          .filter(disclosure.mayRead())
+          .distinct()
+          .limit(CHANGE_ITEMS_LISTED_MAX)
+          .toList();
     }
   }
 
@@ -130,10 +157,9 @@ public record GitSource(
   /**
    * Describes a source. Finding its drift can be slow.
    *
-   * @param withItems whether the caller may read the names and errors of the namespace's items
    * @param commit limits the state, request, error and changes to those of its push
    */
-  static GitSource of(State state, Source source, boolean withItems, @Nullable String commit) {
+  static GitSource of(State state, Source source, Disclosure disclosure, @Nullable String commit) {
     Source.Definition definition = source.definition();
     SourceSettings settings = definition.settings();
     SourceSettings.Canary canary = settings.canary();
@@ -147,7 +173,7 @@ public record GitSource(
         followed != null
             ? (leading == null ? 0 : leading.request())
             : proposal == null ? 0 : proposal.request();
-    SourceStatus.Failure failure = withItems ? status.failure() : null;
+    SourceStatus.Failure failure = disclosure.failure(progress);
     var drift = whole.drift(state);
     if (SharedLabel.find(state, source.namespace()) != null) {
       drift.clear(); // Nobody can edit its items.
@@ -173,6 +199,7 @@ public record GitSource(
             .toList(),
         settings.labels(),
         settings.labelsMax(),
+        settings.allowsOvertaking(),
         LabelNamespaces.find(state, source.namespace()).values().stream()
             .map(label -> ServedLabel.of(state, label))
             .toList(),
@@ -185,16 +212,17 @@ public record GitSource(
         followed == null ? null : followed.commit().id(),
         progress.backlog().changes().stream()
             .limit(CHANGES_LISTED_MAX)
-            .map(change -> UnpublishedChange.of(whole.backlog(), change, withItems))
+            .map(change -> UnpublishedChange.of(whole, change, disclosure))
             .toList(),
-        withItems
+        disclosure.readsAll()
             ? Stream.concat(
                     LabelNamespaces.warnings(state, source).stream(), progress.warnings().stream())
                 .toList()
             : List.of(),
         drift.size(),
         drift.entrySet().stream()
-            .limit(withItems ? DRIFT_LISTED_MAX : 0)
+            .filter(at -> disclosure.mayRead().test(at.getKey()))
+            .limit(DRIFT_LISTED_MAX)
             .map(at -> new DriftedItem(at.getKey(), at.getValue().name().toLowerCase(Locale.ROOT)))
             .toList(),
         source.revision());

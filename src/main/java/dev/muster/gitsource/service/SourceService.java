@@ -5,6 +5,7 @@ import dev.muster.access.permission.Verb;
 import dev.muster.concurrent.Threads;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.gitsource.Disclosure;
 import dev.muster.gitsource.LabelNamespaces;
 import dev.muster.gitsource.PushSignature;
 import dev.muster.gitsource.PushVerifier;
@@ -26,6 +27,7 @@ import dev.muster.service.ServiceOperation;
 import dev.muster.service.StateWait;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.State;
@@ -78,7 +80,11 @@ public class SourceService {
 
   public Uni<Versioned<GitSource>> get(
       Call call, String namespace, @Nullable String commit, ReadOptions options) {
-    return call.perform(Action.READ, configs(namespace))
+    boolean isPublisher = call.isAllowedWithin(Verb.PUBLISH, configs(namespace));
+    // The token of an application, which only reads its files, does not learn about the repository.
+    return (isPublisher
+            ? call.list(configs(namespace))
+            : call.perform(Action.READ, configs(namespace)))
         .run(
             () ->
                 queries.readOnWorker(call, options, state -> view(call, state, namespace, commit)));
@@ -166,12 +172,16 @@ public class SourceService {
    */
   public Uni<Versioned<GitSource>> sync(
       Call call, String namespace, boolean reapply, @Nullable String commit) {
-    return call.perform(Action.SOURCE_SYNC, configs(namespace))
-        .run(
-            () ->
-                trigger(namespace, reapply)
-                    .call(revision -> awaitSync(namespace, revision))
-                    .chain(() -> syncResult(call, namespace, commit)));
+    // A sync only does early what the next poll would. Reapplying overrides every team's decisions.
+    ServiceOperation operation =
+        reapply
+            ? call.perform(Action.SOURCE_SYNC, configs(namespace))
+            : call.perform(Action.SOURCE_SYNC).requiringWithin(Verb.PUBLISH, configs(namespace));
+    return operation.run(
+        () ->
+            trigger(namespace, reapply)
+                .call(revision -> awaitSync(namespace, revision))
+                .chain(() -> syncResult(call, namespace, commit)));
   }
 
   private Uni<Versioned<GitSource>> syncResult(
@@ -183,7 +193,7 @@ public class SourceService {
             state -> {
               var whole = SourceProgress.of(state, Source.require(state, namespace));
               (commit == null ? whole : whole.ofPush(commit))
-                  .requireNoFailure(call.isAllowed(Verb.READ, configs(namespace)));
+                  .requireNoFailure(disclosure(call, state, namespace));
               return view(call, state, namespace, commit);
             })
         .map(view -> view.acceptedIf(!view.get().state().equals(Phase.SYNCED.text())));
@@ -327,10 +337,13 @@ public class SourceService {
   private static GitSource view(Call call, State state, String namespace, @Nullable String commit) {
     NamespaceChecks.requireExists(state, namespace);
     return GitSource.of(
-        state,
-        Source.require(state, namespace),
-        call.isAllowed(Verb.READ, configs(namespace)),
-        commit);
+        state, Source.require(state, namespace), disclosure(call, state, namespace), commit);
+  }
+
+  private static Disclosure disclosure(Call call, State state, String namespace) {
+    var visible = new VisibleApplications(call, state, namespace);
+    return new Disclosure(
+        !VisibleApplications.isLimited(call, namespace), visible::includesItem, visible::redact);
   }
 
   private static Address configs(String namespace) {

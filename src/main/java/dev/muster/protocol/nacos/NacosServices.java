@@ -56,7 +56,8 @@ final class NacosServices {
         current.protectionThreshold(),
         current.protectionMaxMillis(),
         current.weights(),
-        current.failoverBelow());
+        current.failoverBelow(),
+        current.isThresholdExplicit());
   }
 
   /** Fails if the service has neither instances nor settings. */

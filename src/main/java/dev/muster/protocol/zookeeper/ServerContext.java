@@ -71,7 +71,8 @@ final class ServerContext {
 
   /** Returns whether this node has no quorum and serves only read-only clients. */
   boolean isReadOnly() {
-    return isReadOnly;
+    // The flag lags by up to one sweep, in which a node that is ready would turn clients away.
+    return isReadOnly && znodes.clusterStatus().leader() == null;
   }
 
   void setReadOnly(boolean readOnly) {

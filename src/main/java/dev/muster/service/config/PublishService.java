@@ -104,7 +104,7 @@ public class PublishService {
         key,
         false,
         () ->
-            writerWithoutReveal(call, key)
+            call.fenced(configs, configs::withStore)
                 .setMetadata(
                     key.namespace(), key.name(), metadata, call.publication(), precondition));
   }
@@ -112,7 +112,7 @@ public class PublishService {
   public Uni<Versioned<Deleted>> delete(Call call, ItemKey key, Precondition precondition) {
     Supplier<CompletionStage<WriteResult>> delete =
         () ->
-            writerWithoutReveal(call, key)
+            call.fenced(configs, configs::withStore)
                 .delete(key.namespace(), key.name(), call.publication(), precondition);
     return call.perform(Action.CONFIG_DELETE, key.address())
         .run(
@@ -138,12 +138,7 @@ public class PublishService {
 
   /** Returns a writer that checks the call's fences and discloses only what the caller may see. */
   private ItemWriter writer(Call call, ItemKey key) {
-    ItemWriter fenced = writerWithoutReveal(call, key);
+    ItemWriter fenced = call.fenced(configs, configs::withStore);
     return SecretAccess.tryReveal(call, key) ? fenced.withRevealPermission() : fenced;
-  }
-
-  private ItemWriter writerWithoutReveal(Call call, ItemKey key) {
-    return call.fenced(configs, configs::withStore)
-        .withAbortAuthorizer(call.publishAuthorizer(key.namespace()));
   }
 }

@@ -57,8 +57,13 @@ public class PublishWarnings {
   public Uni<Versioned<ItemWritten>> rolledBack(Call call, ItemKey key, WriteResult writeResult) {
     State state = store.local();
     long revision = WriteResults.written(writeResult).stat().modifiedRevision();
-    return Workers.run(true, () -> PastStates.mixedBy(state, key.namespace(), key.name(), revision))
-        .map(mixed -> concat(gitWarning(key, true), SourceWarnings.ofMix(mixed)))
+    return Workers.run(
+            true,
+            () ->
+                SourceWarnings.ofMix(
+                    PastStates.mixedBy(state, key.namespace(), key.name(), revision),
+                    new VisibleApplications(call, state, key.namespace())))
+        .map(mixed -> concat(gitWarning(key, true), mixed))
         .flatMap(notes -> written(call, key, writeResult, false, notes));
   }
 

@@ -7,7 +7,6 @@ import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Tells an operator what a change means if it departs from a Git source or from every past state.
@@ -27,32 +26,35 @@ public final class SourceWarnings {
     return List.of(
         isRollback
             ? "This namespace follows Git. The rollback stays until a commit changes one of its files, and"
-                + " commits to the same applications wait until then. Revert the change in Git too."
+                + " commits to the same applications may wait until then. Revert the change in Git too."
             : "This namespace follows Git. An edit of one of its files stays, as drift, until a commit changes"
                 + " that file. Make the change in Git too.");
   }
 
   /** Returns the warning that applications get a mix of items that they have never run together. */
-  public static List<String> ofMix(Set<String> applications) {
+  public static List<String> ofMix(Set<String> applications, VisibleApplications visible) {
     return applications.isEmpty()
         ? List.of()
         : List.of(
             "This rollback gives %s a mix of changes that has never run together. Check that the items fit, or roll the whole namespace back to a point in time."
-                .formatted(names(applications)));
+                .formatted(names(applications, visible)));
   }
 
-  /** Names a few applications, such as "'cart', 'pay' and 3 more". */
-  public static String names(Set<String> applications) {
-    return applications.stream()
+  /** Names a few visible applications and counts the others, as in "'cart', 'pay' and 3 more". */
+  public static String names(Set<String> applications, VisibleApplications visible) {
+    List<String> names =
+        applications.stream()
+            .filter(visible::includes)
             .limit(NAMES_MAX)
             .map(
                 name ->
                     name.equals(LayerName.DEFAULTS)
                         ? "applications without items of their own"
                         : "'" + name + "'")
-            .collect(Collectors.joining(", "))
-        + (applications.size() > NAMES_MAX
-            ? " and " + (applications.size() - NAMES_MAX) + " more"
-            : "");
+            .toList();
+    int more = applications.size() - names.size();
+    return names.isEmpty()
+        ? more + " application(s)"
+        : String.join(", ", names) + (more == 0 ? "" : " and " + more + " more");
   }
 }

@@ -29,6 +29,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.session.Sessions;
+import java.net.URL;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -106,7 +107,14 @@ class RegionsTest {
               null,
               old ->
                   new ServiceSettings(
-                      "", "", old.metadata(), 1, old.protectionMaxMillis(), List.of(), count))
+                      "",
+                      "",
+                      old.metadata(),
+                      1,
+                      old.protectionMaxMillis(),
+                      List.of(),
+                      count,
+                      false))
           .join();
     }
 

@@ -29,6 +29,7 @@ import dev.muster.config.secret.Credentials;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
 import dev.muster.outbound.RemoteException;
+import dev.muster.service.Listing;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Command;
@@ -175,7 +176,7 @@ abstract class RegionFixture {
 
     /** Rolls back the change that last wrote an item. */
     void rollBack(String item) {
-      publish(new Rollback(store.local(), NS, any -> {}).undo(revision(item)));
+      publish(new Rollback(store.local(), NS).undo(revision(item)));
     }
 
     void setRule(int approvals, ChangeRule.Freeze... freezes) {

@@ -129,9 +129,12 @@ class RegionGatesTest extends RegionFixture {
     promote();
     assertEquals(1, assertStatus("rolling-out", standby.poll()).request());
     assertEquals("1 1 1", standby.contents("a", "b", "c"));
+    primary.publish("c", "2");
+    standby.poll();
+    promote();
     primary.rollBack("c");
     standby.poll();
-    assertEquals("1 1 -", standby.contents("a", "b", "c"), "a revert waits for no other canary");
+    assertEquals("1 1 1", standby.contents("a", "b", "c"), "a revert waits for no other canary");
 
     primary.publish("a", "3");
     standby.poll();

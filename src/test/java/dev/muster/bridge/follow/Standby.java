@@ -70,7 +70,7 @@ public final class Standby {
 
   public FollowStatus follow(Standby primary, boolean labels, boolean access) {
     other = primary;
-    put(new ConfigSettings(List.of(), 1, null, labels, access));
+    put(new ConfigSettings(List.of(), 1, null, labels, access, null));
     return poll();
   }
 

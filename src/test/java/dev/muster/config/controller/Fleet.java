@@ -55,6 +55,7 @@ import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.write.Precondition;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,9 @@ final class Fleet implements AutoCloseable {
 
   /** The pods that have run a canary, or have tried to start with one. */
   final Set<Pod> exposed = new LinkedHashSet<>();
+
+  /** The combinations of files that a process has used as a canary. */
+  final Set<List<Bytes>> tried = new HashSet<>();
 
   final List<String> queries = new ArrayList<>();
   final AutomaticRollback rollbacks = new AutomaticRollback(store, new Secrets(MasterKeys.NONE));
@@ -413,11 +417,13 @@ final class Fleet implements AutoCloseable {
     SortedMap<String, Long> revisions = new TreeMap<>();
     Set<Effect> effects = EnumSet.noneOf(Effect.class);
     boolean hasCanary = false;
+    List<Bytes> contents = new ArrayList<>();
     for (String item : pod.items()) {
       Node published = Configs.find(state, NS, item);
       Node served = Rollouts.select(state, NS, item, published, recipient);
       hasCanary |= served != published;
       if (served != null) {
+        contents.add(served.data());
         revisions.put(item, served.stat().modifiedRevision());
         Effect effect =
             Effect.valueOf(
@@ -445,10 +451,10 @@ final class Fleet implements AutoCloseable {
     pod.effects = effects;
     processes.record(NS, pod.identity, Reading.ofEffective(pod.spec(), revisions));
     news.forEach((item, revision) -> deliveries.recordSent(NS, item, pod.client(), 0, revision));
-    react(pod, news);
+    react(pod, news, contents);
   }
 
-  private void react(Pod pod, Map<String, Long> news) {
+  private void react(Pod pod, Map<String, Long> news, List<Bytes> contents) {
     boolean reports = pod.style.kind == Kind.OWN;
     boolean isPutOff =
         pod.isUp
@@ -465,6 +471,10 @@ final class Fleet implements AutoCloseable {
       return;
     }
     pod.isUp = true;
+    // A client that cannot report counts as using what it has received.
+    if (pod.hasCanary && !(isPutOff && reports)) {
+      tried.add(contents);
+    }
     if (reports) {
       String failure = pod.effects.contains(Effect.WRONG_TYPE) ? "not a number" : null;
       news.forEach(

@@ -1,10 +1,13 @@
 package dev.muster.config.controller;
 
+import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.ItemEdit;
+import dev.muster.config.change.ItemEdits;
 import dev.muster.config.change.ItemVersion;
 import dev.muster.config.change.Plan;
+import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.source.Backlog;
 import dev.muster.config.change.source.BacklogUpdate;
 import dev.muster.config.change.source.ChangeSource;
@@ -18,7 +21,10 @@ import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.HashMap;
@@ -32,24 +38,51 @@ import java.util.Set;
 final class SimulatedSource implements ChangeSource {
   private final Fleet fleet;
   private final Map<String, Content> files = new HashMap<>();
+  private final boolean allowsOvertaking;
   private Backlog backlog;
   private int commits;
 
-  SimulatedSource(Fleet fleet) {
+  SimulatedSource(Fleet fleet, boolean allowsOvertaking) {
+    this.allowsOvertaking = allowsOvertaking;
     this.fleet = fleet;
     this.backlog = new Backlog(List.of(), List.of(), fleet.store.local().revision(), false);
   }
 
-  /** Commits a file and syncs. */
+  /** Commits a file, or its deletion for null, and syncs. */
   void commit(String item, Content content) {
     files.put(item, content);
     State state = fleet.store.local();
     var commit = new Origin.GitCommit("%040x".formatted(++commits), "ann", "Change " + item);
     var change = PendingChange.of(List.of(item), List.of(commit.id()));
-    Backlog pending =
-        update(state).applyTo(backlog).plus(List.of(change), List.of(commit), state.revision());
+    sync(update(state).applyTo(backlog).plus(List.of(change), List.of(commit), state.revision()));
+  }
+
+  /** Syncs if a canary, a review or a rollback calls for that. */
+  void syncIfNeeded() {
+    Backlog current = update(fleet.store.local()).applyTo(backlog);
+    if (current.needsSync()) {
+      sync(current);
+    }
+  }
+
+  private void sync(Backlog pending) {
     backlog =
         new Reconciler(fleet.store, new Secrets(MasterKeys.NONE), this, pending).run().backlog();
+    fleet.store.submitFromOtherNode(new Command.Transact(List.of(), store(backlog)));
+  }
+
+  List<PendingChange> pending() {
+    return update(fleet.store.local()).applyTo(backlog).changes();
+  }
+
+  @Override
+  public boolean allowsOvertaking() {
+    return allowsOvertaking;
+  }
+
+  @Override
+  public Path path() {
+    return Path.of("/muster");
   }
 
   @Override
@@ -68,8 +101,9 @@ final class SimulatedSource implements ChangeSource {
   }
 
   private static ItemEdit edit(Content content) {
-    return current ->
-        new ItemVersion(content, current.metadata(), 0, ItemVersion.Validation.STRICT);
+    return content == null
+        ? ItemEdits.DELETE
+        : current -> new ItemVersion(content, current.metadata(), 0, ItemVersion.Validation.STRICT);
   }
 
   @Override
@@ -90,16 +124,26 @@ final class SimulatedSource implements ChangeSource {
   @Override
   public void check(Plan plan) {
     Blocker.throwFirstWithItem(plan.problems());
+    var edits = plan.changedSteps().stream().map(PlanReaders::edit).toList();
+    ChangeAnalysis.of(plan.state(), Fleet.NS, edits)
+        .regressions()
+        .forEach(
+            failure -> {
+              throw failure.error();
+            });
   }
 
   @Override
   public Obstacle describe(RuntimeException failure) {
-    return new Obstacle(Obstacle.Kind.BLOCKED, failure.toString());
+    boolean isBlocked =
+        failure instanceof MusterException error && error.code() == ErrorCode.SYNC_BLOCKED;
+    return new Obstacle(
+        isBlocked ? Obstacle.Kind.BLOCKED : Obstacle.Kind.FAILED, failure.toString());
   }
 
   @Override
   public List<Change> store(Backlog next) {
-    return List.of(next.put(Path.of("/muster")));
+    return List.of(next.put(path()));
   }
 
   @Override

@@ -39,7 +39,7 @@ final class TrialSimulation implements AutoCloseable {
   /** A rollout that has not ended after this time needs a person. */
   private static final long PATIENCE_MILLIS = 30 * MINUTE;
 
-  private static final List<Effect> HARMS =
+  static final List<Effect> HARMS =
       List.of(
           Effect.WRONG_TYPE,
           Effect.WRONG_PASSWORD,
@@ -82,7 +82,7 @@ final class TrialSimulation implements AutoCloseable {
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.score = score;
     this.world = new HostileWorld(fleet, random);
-    this.source = new SimulatedSource(fleet);
+    this.source = new SimulatedSource(fleet, true);
     fleet.run(10 * SECOND);
     fleet.configure(ChangeRule.Update.NONE, plan);
   }
@@ -90,11 +90,11 @@ final class TrialSimulation implements AutoCloseable {
   /** Makes 100 good changes, and then a bad one to each of ten applications. */
   void run() {
     for (int i = 0; i < 10; i++) {
-      attempts.add(new Attempt(null, goodEffect(), random.nextInt(4) == 0));
+      attempts.add(new Attempt(null, goodEffect(random), random.nextInt(4) == 0));
       settle();
       if (i % 3 == 1) {
         world.deployments.forEach(
-            each -> attempts.add(new Attempt(each, goodEffect(), random.nextInt(4) == 0)));
+            each -> attempts.add(new Attempt(each, goodEffect(random), random.nextInt(4) == 0)));
         settle();
       }
     }
@@ -102,16 +102,18 @@ final class TrialSimulation implements AutoCloseable {
     Collections.shuffle(victims, random);
     victims
         .subList(0, 10)
-        .forEach(each -> attempts.add(new Attempt(each, harm(each.style), random.nextBoolean())));
+        .forEach(
+            each ->
+                attempts.add(new Attempt(each, harm(random, each.style), random.nextBoolean())));
     settle();
   }
 
-  private Effect goodEffect() {
+  static Effect goodEffect(Random random) {
     return random.nextInt(4) == 0 ? Effect.RESTART : Effect.GOOD;
   }
 
   /** A worker has neither a health check nor a metric that could show the other harms. */
-  private Effect harm(Style style) {
+  static Effect harm(Random random, Style style) {
     List<Effect> harms = new ArrayList<>(HARMS);
     if (style == Style.JOB) {
       harms.removeAll(List.of(Effect.WRONG_PASSWORD, Effect.ERRORS));

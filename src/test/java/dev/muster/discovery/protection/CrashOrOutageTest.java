@@ -10,6 +10,8 @@ import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.store.core.Node;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Protection must tell crashed instances from lost heartbeats. */
 class CrashOrOutageTest extends LeaseFixture {
@@ -42,10 +44,11 @@ class CrashOrOutageTest extends LeaseFixture {
     assertEquals(1, instances().count());
   }
 
-  @Test
-  void anOperatorsThresholdAppliesToTwoInstances() {
+  @ParameterizedTest
+  @ValueSource(strings = {"0.6", "0.5, \"explicitThreshold\": true"})
+  void anOperatorsThresholdAppliesToTwoInstances(String threshold) {
     register(1, 3, "");
-    putSettings(PATH, "{\"protectionThreshold\":0.6}");
+    putSettings(PATH, "{\"protectionThreshold\":" + threshold + "}");
     silence(1, 2);
     assertEquals(2, protectedCount());
   }

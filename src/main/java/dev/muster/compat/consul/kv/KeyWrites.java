@@ -35,7 +35,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.pcollections.TreePMap;
@@ -106,17 +105,12 @@ final class KeyWrites {
 
   /** Returns the transaction, or throws a {@link MusterException} that names the blocked item. */
   <T> WriteDecision<T> build(
-      Planner planner,
-      Publication publication,
-      Consumer<String> abortAuthorizer,
-      Function<Reply.Done, T> toResult) {
+      Planner planner, Publication publication, Function<Reply.Done, T> toResult) {
+
     if (items.isEmpty()) { // A plan guards the namespace only if it has items.
       guards.add(ChangeRule.unchanged(state, namespace));
     }
-    Plan plan =
-        planner.plan(
-            state,
-            new ChangeSet(namespace, items, publication).withAbortAuthorizer(abortAuthorizer));
+    Plan plan = planner.plan(state, new ChangeSet(namespace, items, publication));
     try {
       PlannedWrite write = plan.toWrite().with(guards, changes);
       Command.Transact command = write.toCommand(state);

@@ -14,6 +14,8 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.write.WriteDecision;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -99,11 +101,7 @@ final class KvTransaction {
     Set<String> unchanged = write();
     return writes.isEmpty()
         ? new WriteDecision.Return<>(resultsAt(state.revision(), unchanged))
-        : writes.build(
-            planner,
-            call.publication(),
-            call.publishAuthorizer(namespace),
-            done -> resultsAt(done.revision(), unchanged));
+        : writes.build(planner, call.publication(), done -> resultsAt(done.revision(), unchanged));
   }
 
   private @Nullable String checkSession(KvOperation operation) {

@@ -118,7 +118,7 @@ final class SessionInvalidation {
     }
     Planner planner = new Planner(new Secrets(MasterKeys.NONE)); // Deletions need no key.
     Publication publication = new Publication("", "Consul session " + id + " ended");
-    return writes.build(planner, publication, item -> {}, Reply.Done::revision);
+    return writes.build(planner, publication, Reply.Done::revision);
   }
 
   private static AuditedOperation auditEvent(

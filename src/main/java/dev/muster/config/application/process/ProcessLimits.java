@@ -1,5 +1,6 @@
 package dev.muster.config.application.process;
 
+import dev.muster.config.application.ObservedRead;
 import dev.muster.store.core.PlainText;
 import java.util.concurrent.TimeUnit;
 
@@ -23,7 +24,7 @@ public final class ProcessLimits {
   /** All observed reads together may use the data capacity divided by this number. */
   public static final int READ_BUDGET_DIVISOR = 32;
 
-  public static final int READS_PER_APPLICATION_MAX = 512;
+  public static final int READS_PER_APPLICATION_MAX = ObservedRead.PER_APPLICATION_MAX;
 
   /**
    * The applications of a namespace that have reads. It leaves room in the index for the others.

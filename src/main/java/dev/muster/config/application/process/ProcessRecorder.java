@@ -1,23 +1,25 @@
 package dev.muster.config.application.process;
 
 import dev.muster.concurrent.Scheduler;
-import dev.muster.config.WriteResult;
+import dev.muster.config.ParseExecutor;
 import dev.muster.config.application.process.ProcessRecord.Identity;
-import dev.muster.config.change.ConfigWrites;
-import dev.muster.config.change.PlannedWrite;
-import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.RejectionReason;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.WhenFull;
+import dev.muster.store.replicated.write.LargeTransactions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -194,20 +196,42 @@ public final class ProcessRecorder implements AutoCloseable {
     return inFlight;
   }
 
+  /** Writes a batch. After a conflict or a failure, the next flush plans it again. */
   private CompletableFuture<?> write(List<Sighting> batch) {
     List<Sighting> deferred = new ArrayList<>();
-    return ConfigWrites.runOnWorker(
-            store, ConfigWrites.ATTEMPTS_MAX, state -> plan(state, batch, deferred))
+    State state = store.local();
+    return ParseExecutor.run(true, () -> plan(state, batch, deferred))
+        .thenCompose(
+            changes ->
+                changes.isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : LargeTransactions.submit(
+                        store,
+                        state,
+                        new Command.Transact(
+                            List.of(new Guard.Exists(NamespaceNodes.path(batch.get(0).namespace))),
+                            changes),
+                        WhenFull.REJECT))
         .handle(
-            (result, failure) -> {
-              ErrorCode code =
-                  result instanceof WriteResult.Rejected rejected ? rejected.code() : null;
-              enqueue(failure != null || code == ErrorCode.CONTENTION ? batch : deferred);
-              if (code == ErrorCode.DATA_BUDGET_EXCEEDED) {
+            (reply, failure) -> {
+              if (reply instanceof Reply.Rejected rejected
+                  && rejected.reason() == RejectionReason.DATA_BUDGET) {
                 pause();
+                enqueue(deferred);
+              } else {
+                retry(failure != null || reply instanceof Reply.Rejected ? batch : deferred);
               }
               return null;
             });
+  }
+
+  /** Queues sightings again, before the ones that have arrived since. */
+  private synchronized void retry(List<Sighting> sightings) {
+    if (!sightings.isEmpty()) {
+      List<Sighting> newer = List.copyOf(pending);
+      enqueue(sightings);
+      enqueue(newer);
+    }
   }
 
   private synchronized void pause() {
@@ -215,11 +239,11 @@ public final class ProcessRecorder implements AutoCloseable {
   }
 
   /** Plans a batch's write, and leaves in {@code deferred} what does not fit in the transaction. */
-  private PlannedWrite plan(State state, List<Sighting> batch, List<Sighting> deferred) {
-    deferred.clear();
+  private List<Change> plan(State state, List<Sighting> batch, List<Sighting> deferred) {
+
     String namespace = batch.get(0).namespace;
     if (!NamespaceNodes.exists(state, namespace)) {
-      throw WriteResult.Rejected.unknownNamespace(namespace).toException();
+      return List.of();
     }
     Map<Path, List<Sighting>> byPath = new LinkedHashMap<>();
     for (Sighting each : batch) {
@@ -264,12 +288,7 @@ public final class ProcessRecorder implements AutoCloseable {
           0, new Change.Ensure(NamespaceNodes.processes(namespace), NodeLifetime.container()));
     }
     changes.addAll(reads.changes());
-    if (changes.isEmpty()) {
-      throw new WriteResult.Rejected(ErrorCode.INAPPLICABLE_CHANGE, "There is nothing to record.")
-          .toException();
-    }
-    List<Guard> guards = List.of(new Guard.Exists(NamespaceNodes.path(namespace)));
-    return new PlannedWrite(guards, changes, done -> new WriteResult.Published(done.revision()));
+    return changes;
   }
 
   /** A client that loads its configuration under the name of an ended process starts afresh. */

@@ -37,12 +37,10 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,15 +96,8 @@ public class ChangeRequests {
    *
    * @param name the authenticated name
    * @param authorizer throws if the caller lacks permission for the request
-   * @param abortAuthorizer see {@link ChangeSet}
    */
-  public record Actor(
-      String name, Consumer<ChangeRequest> authorizer, Consumer<String> abortAuthorizer) {
-    /** Creates an actor that may abort any rollout, such as the namespace's Git source. */
-    public Actor(String name, Consumer<ChangeRequest> authorizer) {
-      this(name, authorizer, item -> {});
-    }
-  }
+  public record Actor(String name, Consumer<ChangeRequest> authorizer) {}
 
   /** Returns the audit subject of a request, which is its API path. */
   public static String auditSubject(String namespace, long number) {
@@ -115,34 +106,10 @@ public class ChangeRequests {
 
   /** Plans the publication of an open request. Validates contents, so it can be slow. */
   public Plan plan(State state, String namespace, ChangeRequest request) {
-    return plan(state, namespace, request, item -> {});
-  }
-
-  private Plan plan(
-      State state, String namespace, ChangeRequest request, Consumer<String> abortAuthorizer) {
-    Plan plan =
-        planner.plan(
-            state,
-            RequestContents.changeSet(namespace, request).withAbortAuthorizer(abortAuthorizer));
+    Plan plan = planner.plan(state, RequestContents.changeSet(namespace, request));
     return request.origin().kind().isSource()
         ? RequestContents.checkNoRollbackSince(request, plan)
         : plan;
-  }
-
-  /**
-   * Returns the abort authorizer of a scheduled request. The leader publishes it without a caller,
-   * and only knows that the request's own items were permitted.
-   */
-  static Consumer<String> ownItemsOnly(ChangeRequest request) {
-    Set<String> own = request.itemNames().collect(Collectors.toSet());
-    return item -> {
-      if (!own.contains(item)) {
-        throw new Rejected(
-                ErrorCode.ROLLOUT_UNDER_WAY,
-                "A scheduled request cannot end a halted rollout that has other items. Abort it first.")
-            .toException();
-      }
-    };
   }
 
   /** Returns the error for a request that lacks approvals, or null. */
@@ -282,8 +249,7 @@ public class ChangeRequests {
         (state, request) -> {
           List<Change> audit =
               auditEvent == null ? List.of() : AuditEvents.record(state, auditEvent);
-          return planPublication(
-              state, namespace, request, actor.abortAuthorizer, reviewStatus, List.of(), audit);
+          return planPublication(state, namespace, request, reviewStatus, List.of(), audit);
         });
   }
 
@@ -296,7 +262,7 @@ public class ChangeRequests {
         actor,
         (state, request) -> {
           Rejected.throwIfPresent(missingApprovals(state, namespace, request));
-          Blocker.throwFirst(plan(state, namespace, request, ownItemsOnly(request)).itemBlockers());
+          Blocker.throwFirst(plan(state, namespace, request).itemBlockers());
           Rejected.throwIfPresent(
               ChangeRule.of(state, namespace).freezeRejection(namespace, atMillis));
           boolean isNew = atMillis != request.scheduledAtMillis();
@@ -365,12 +331,11 @@ public class ChangeRequests {
       State state,
       String namespace,
       ChangeRequest request,
-      Consumer<String> abortAuthorizer,
       ReviewStatus reviewStatus,
       List<Guard> extraGuards,
       List<Change> audit) {
     Rejected.throwIfPresent(missingApprovals(state, namespace, request));
-    Plan plan = plan(state, namespace, request, abortAuthorizer);
+    Plan plan = plan(state, namespace, request);
     PlannedWrite items = plan.toWrite().with(extraGuards, audit);
     if (request.origin().kind().isSource()) {
       items = items.with(List.of(ChangeRecord.noneAdded(state, namespace)), List.of());

@@ -143,13 +143,7 @@ public final class ScheduledRequests implements LeaderTask {
     List<Change> audit = new ArrayList<>(AuditEvents.record(state, auditEvent));
     audit.addAll(AuditOutbox.recordSuccess(auditEvent));
     return requests.planPublication(
-        state,
-        due.namespace,
-        request,
-        ChangeRequests.ownItemsOnly(request),
-        ReviewStatus.APPROVED,
-        List.of(fence),
-        audit);
+        state, due.namespace, request, ReviewStatus.APPROVED, List.of(fence), audit);
   }
 
   /**

@@ -184,8 +184,7 @@ public final class Submission {
                             .formatted(opened.request))
                     .toException();
               }
-            },
-            plan.changeSet().abortAuthorizer());
+            });
     return requests
         .publish(plan.namespace(), opened.request, actor, null)
         .thenApply(

@@ -88,7 +88,8 @@ public record Backlog(
   }
 
   /**
-   * Returns the backlog with the source's new changes. Those that share an item become one.
+   * Returns the backlog with the source's new changes, oldest first. Those that share an item
+   * become one.
    *
    * @param arrival the revision of the state that this backlog is up to date with
    */
@@ -103,7 +104,13 @@ public record Backlog(
     Set<String> ids = known.stream().map(each -> each.commit.id()).collect(Collectors.toSet());
 
     List<PendingChange> fresh = new ArrayList<>(at(Stage.NEW));
-    added.stream().filter(change -> !change.items().isEmpty()).forEach(fresh::add);
+    long position = PendingChange.merge(changes).last();
+    for (PendingChange change : added) {
+      if (!change.items().isEmpty()) {
+        position++;
+        fresh.add(change.at(position, position));
+      }
+    }
     List<PendingChange> all = new ArrayList<>(changes);
     all.removeIf(change -> change.stage() == Stage.NEW);
     for (List<PendingChange> linked : Partition.of(fresh, PendingChange::items)) {

@@ -16,12 +16,10 @@ import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,71 +36,47 @@ public record BacklogUpdate(
   public Backlog applyTo(Backlog stored) {
     Backlog backlog = stored;
     List<PendingChange> changes = new ArrayList<>();
-    SortedMap<Long, Set<String>> rolledBack = new TreeMap<>();
     for (PendingChange change : stored.changes()) {
       ChangeRequest request = ChangeRequest.find(state, namespace, change.request());
       long published = request == null ? 0 : publishedRevision(request);
       if (published != 0) {
         backlog = backlog.withPublished(change.commits(), published);
       } else if (change.stage() == Stage.ROLLED_BACK) {
-        List<String> still =
-            change.items().stream()
-                .filter(item -> staysRolledBack(item, change.revision()))
-                .toList();
-        if (!still.isEmpty()) {
-          changes.add(change.withItems(still));
-        }
+        changes.add(change.withItems(stillRolledBack(change)));
       } else {
-        changes.addAll(
-            overriding(
-                change.request() == 0 ? change : following(change, request), stored.revision()));
+        PendingChange current = change.request() == 0 ? change : atStageOf(request, change);
+        changes.addAll(stopIfEdited(current, stored.revision()));
       }
     }
-    Releases.changedAfter(state, namespace, stored.revision())
-        .filter(isFollowed)
-        .forEach(
-            item ->
-                undoneSince(item, stored.revision())
-                    .ifPresent(
-                        revision ->
-                            rolledBack
-                                .computeIfAbsent(revision, first -> new HashSet<>())
-                                .add(item)));
-    for (PendingChange known : changes) {
-      rolledBack.computeIfPresent(
-          known.revision(),
-          (revision, items) -> items.removeAll(known.items()) && items.isEmpty() ? null : items);
-    }
-    rolledBack.forEach((revision, items) -> changes.add(PendingChange.rolledBack(items, revision)));
-
-    boolean isSame = changes.equals(stored.changes());
-    // Only a sync has the contents that it takes to go on with these.
-    boolean mayAct =
-        changes.stream()
-            .map(PendingChange::stage)
-            .anyMatch(stage -> stage != Stage.ROLLING_OUT && stage != Stage.HALTED);
+    changes.addAll(newRollbacks(changes, stored.revision()));
+    changes.removeIf(change -> change.items().isEmpty());
+    boolean hasMoved = !changes.equals(stored.changes());
     boolean needsSync =
         stored.needsSync()
-            || (mayAct && !isSame)
-            || changes.stream().anyMatch(change -> needsSync(change, stored.revision()));
-    return new Backlog(
-        changes,
-        backlog.commits(),
-        isSame && needsSync == stored.needsSync() ? stored.revision() : state.revision(),
-        needsSync);
+            || changes.stream().anyMatch(change -> needsSync(change, hasMoved, stored.revision()));
+    return hasMoved || needsSync != stored.needsSync()
+        ? new Backlog(changes, backlog.commits(), state.revision(), needsSync)
+        : stored;
   }
 
   /**
-   * Returns whether a request needs no approvals, or a rollback may keep it from being published.
+   * Returns whether a change may go on. That needs its files' contents, which only a sync fetches.
    */
-  private boolean needsSync(PendingChange change, long sinceRevision) {
-    return change.stage() == Stage.IN_REVIEW
-        && ((change.obstacle() == null && ChangeRule.of(state, namespace).approvals() == 0)
-            || Releases.rolledBackAfter(state, namespace, sinceRevision).findAny().isPresent());
+  private boolean needsSync(PendingChange change, boolean hasMoved, long since) {
+    return switch (change.stage()) {
+      case HALTED -> false;
+      case ROLLING_OUT -> Overtaking.blockedSince(state, namespace, change) > since;
+      // The request needs no approvals, or a rollback may keep it from being published.
+      case IN_REVIEW ->
+          hasMoved
+              || (change.obstacle() == null && ChangeRule.of(state, namespace).approvals() == 0)
+              || Releases.rolledBackAfter(state, namespace, since).findAny().isPresent();
+      default -> hasMoved;
+    };
   }
 
   /** Returns the change at the stage of its request, which has not been published. */
-  private PendingChange following(PendingChange change, @Nullable ChangeRequest request) {
+  private PendingChange atStageOf(@Nullable ChangeRequest request, PendingChange change) {
     long number = change.request();
     if (change.stage() == Stage.OVERRIDDEN) {
       boolean isOpen = request != null && request.resolution() == null;
@@ -113,7 +87,7 @@ public record BacklogUpdate(
       boolean wasOpen = change.stage() == Stage.IN_REVIEW;
       return wasOpen ? change : change.withStage(Stage.ABORTED, number, change.suspects());
     }
-    List<Rollout> parts = request == null ? List.of() : rollouts(request);
+    List<Rollout> parts = request == null ? List.of() : request.rollouts(state, namespace);
     if (!parts.isEmpty()) {
       return parts.stream().anyMatch(Rollout::isHalted)
           ? change.withStage(Stage.HALTED, number, suspects(parts))
@@ -131,30 +105,23 @@ public record BacklogUpdate(
         Stage.ABORTED, number, change.suspects().isEmpty() ? suspects : change.suspects());
   }
 
-  /**
-   * Stops a change, so that it does not undo what an operator has done to its items after a
-   * revision.
-   */
-  private List<PendingChange> overriding(PendingChange change, long revision) {
+  /** Stops a change that would undo what an operator has done to its items since a revision. */
+  private List<PendingChange> stopIfEdited(PendingChange change, long since) {
     boolean isWaiting = change.stage() == Stage.NEW || change.stage() == Stage.IN_REVIEW;
-    List<String> edited =
-        change.items().stream()
-            .filter(
-                item -> {
-                  Release latest = Releases.latest(state, namespace, item);
-                  return latest != null
-                      && latest.revision() > revision
-                      && latest.kind().isManual()
-                      && (isWaiting || !latest.isRollback());
-                })
-            .toList();
-    if (edited.isEmpty() || (!isWaiting && edited.containsAll(change.causes()))) {
+    Predicate<Release> isEdit =
+        latest ->
+            latest.revision() > since
+                && latest.kind().isManual()
+                && (isWaiting || !latest.isRollback());
+    List<String> edited = change.items().stream().filter(item -> latestIs(item, isEdit)).toList();
+    if (edited.isEmpty()) {
       return List.of(change);
+    } else if (isWaiting) {
+      return List.of(change.withStage(Stage.OVERRIDDEN, change.request(), edited));
     }
-    return isWaiting
-        ? List.of(change.withStage(Stage.OVERRIDDEN, change.request(), edited))
-        : List.of(
-            change, PendingChange.of(edited, List.of()).withStage(Stage.OVERRIDDEN, 0, List.of()));
+    // It is stopped already. A commit that fixes another cause must not overwrite the edits.
+    var edits = PendingChange.of(edited, List.of()).withStage(Stage.OVERRIDDEN, 0, List.of());
+    return edited.containsAll(change.causes()) ? List.of(change) : List.of(change, edits);
   }
 
   /** Older versions store no suspects with a halt, but the reports name them. */
@@ -167,13 +134,6 @@ public record BacklogUpdate(
             .map(Rollout::item)
             .toList();
     return reported.isEmpty() ? new ChangeRollout(namespace, parts).suspects() : reported;
-  }
-
-  private List<Rollout> rollouts(ChangeRequest request) {
-    return request
-        .itemNames()
-        .flatMap(item -> Stream.ofNullable(request.rollout(state, namespace, item)))
-        .toList();
   }
 
   /** Before rollouts covered whole changes, each item had its own, which left only a release. */
@@ -190,34 +150,40 @@ public record BacklogUpdate(
   }
 
   /**
-   * Returns the revision of the source's latest release, if it was rolled back after a revision.
+   * Returns the source's changes that were rolled back since a revision, without the known items.
    */
-  private Optional<Long> undoneSince(String item, long revision) {
-    Release latest = Releases.latest(state, namespace, item);
-    if (latest == null
-        || !latest.isRollback()
-        || latest.kind() == kind
-        || latest.revision() <= revision) {
-      return Optional.empty();
+  private List<PendingChange> newRollbacks(List<PendingChange> known, long since) {
+    SortedMap<Long, Set<String>> undone = new TreeMap<>();
+    for (String item :
+        Releases.rolledBackAfter(state, namespace, since).filter(isFollowed).toList()) {
+      // Older versions record no origin, so any of their releases may be the source's.
+      Releases.newestFirst(state, namespace, item)
+          .filter(at -> at.kind() == kind || (at.kind() == Origin.Kind.UNKNOWN && !at.isRollback()))
+          .findFirst()
+          .map(Release::revision)
+          .filter(revision -> isRolledBack(item, revision))
+          .ifPresent(at -> undone.computeIfAbsent(at, first -> new HashSet<>()).add(item));
     }
-    // Older versions record no origin, so any of their releases may be the source's.
-    return Releases.newestFirst(state, namespace, item)
-        .filter(
-            release ->
-                release.kind() == kind
-                    || (release.kind() == Origin.Kind.UNKNOWN && !release.isRollback()))
-        .findFirst()
-        .filter(newest -> !Lineage.of(state, namespace, item).includes(newest))
-        .map(Release::revision);
+    known.forEach(at -> undone.getOrDefault(at.revision(), new HashSet<>()).removeAll(at.items()));
+    long position = PendingChange.merge(known).last();
+    return undone.entrySet().stream()
+        .map(each -> PendingChange.rolledBack(each.getValue(), each.getKey()).at(0, position))
+        .toList();
+  }
+
+  private List<String> stillRolledBack(PendingChange change) {
+    return change.items().stream().filter(item -> isRolledBack(item, change.revision())).toList();
   }
 
   /** An edit by hand ends a rollback, and so does a rollback of the rollback. */
-  private boolean staysRolledBack(String item, long revision) {
-    Release latest = Releases.latest(state, namespace, item);
+  private boolean isRolledBack(String item, long revision) {
     Release undone = Releases.createdBy(state, namespace, item, revision);
-    return latest != null
-        && latest.isRollback()
-        && latest.kind() != kind
+    return latestIs(item, latest -> latest.isRollback() && latest.kind() != kind)
         && (undone == null || !Lineage.of(state, namespace, item).includes(undone));
+  }
+
+  private boolean latestIs(String item, Predicate<Release> test) {
+    Release latest = Releases.latest(state, namespace, item);
+    return latest != null && test.test(latest);
   }
 }

@@ -1,166 +1,349 @@
 package dev.muster.config.change.source;
 
-import dev.muster.config.change.Plan;
-import dev.muster.config.change.PlanReaders;
+import dev.muster.config.change.ChangeScope;
+import dev.muster.config.change.source.PendingChange.Obstacle;
 import dev.muster.config.change.source.PendingChange.Stage;
-import dev.muster.config.history.Origin;
-import dev.muster.config.history.Origin.GitCommit;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.SortedSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides a backlog into independent groups. Changes that share an item or an application are in
- * the same group, and become one change, so that no application gets a mix of commits. The
- * exception is a rollback, which waits for no other change. Single-use, and for a worker thread.
+ * Decides which of a source's pending changes become one, and whether each such group starts or
+ * waits. {@link #of} is a pure function of its arguments.
+ *
+ * <p>With overtaking, an application has at most two groups: one for its own files and one for its
+ * shared files. Both may start, and {@link Overtaking} decides which may be published first.
  */
 final class ChangeGroups {
-  private final Backlog backlog;
-  private final ChangeSource source;
-  private final Plan whole;
-  private final Set<String> differing = new HashSet<>();
-  private final Map<String, Set<String>> readers;
+  /** If more changes than this could start at once, they start as one. */
+  static final int STARTED_AT_ONCE_MAX = 50;
+
+  private static final String LATER_CHANGES_WAIT =
+      " Later changes to the same items or applications wait for it. Fix or revert it in the source, or apply it again.";
+
+  /** Which changes become one, besides those that share an item. */
+  enum Order {
+    /** All that can start. */
+    COMBINED,
+    /** Those that share an application. */
+    STRICT,
+    /** Those to an application's own files, and those to its shared files. */
+    OVERTAKING
+  }
+
+  /** What is known about the pending items, compared with the published ones. */
+  interface Facts {
+    /** Returns the applications that read each item that differs. */
+    Map<String, Set<String>> readers();
+
+    boolean differs(String item);
+
+    /** Returns whether an item is invalid by itself, whatever is published with it. */
+    boolean isMalformed(String item);
+
+    /** Returns why the items cannot be published as one change, or null if they can. */
+    @Nullable RuntimeException problem(Set<String> items);
+
+    boolean isRevert(Set<String> items);
+
+    /** Returns whether a team's items have a placeholder that only the other items resolve. */
+    boolean refersTo(Set<String> items, Set<String> others);
+
+    /** Returns whether a canary waits for a change that it cannot overtake. */
+    boolean cannotOvertake(PendingChange change);
+  }
 
   /**
-   * Changes that are published together or not at all.
+   * Changes that are published together or not at all. They start unless they have an obstacle or a
+   * failure.
    *
-   * @param plan is a rollback if it can be one
-   * @param applications those that read an item that the plan changes
+   * @param overtakes whether one of their applications has an earlier change that is pending
+   * @param failure why they are invalid or blocked, which also fails the sync
    */
-  record Group(List<PendingChange> changes, Plan plan, Set<String> applications) {
-    PendingChange merged() {
-      return PendingChange.merge(changes);
+  record Group(
+      List<PendingChange> changes,
+      boolean isRollback,
+      boolean overtakes,
+      @Nullable Obstacle obstacle,
+      @Nullable RuntimeException failure) {
+    boolean starts() {
+      return obstacle == null && failure == null;
     }
 
-    List<PendingChange> at(Stage stage) {
-      return changes.stream().filter(change -> change.stage() == stage).toList();
+    Set<String> items() {
+      return itemsOf(changes);
     }
 
     List<PendingChange> open() {
       return changes.stream().filter(PendingChange::hasOpenRequest).toList();
     }
+  }
 
-    boolean sharesApplication(Group other) {
-      return !Collections.disjoint(applications, other.applications);
-    }
+  private final Order order;
+  private final Facts facts;
+  private final List<List<PendingChange>> rollbacks = new ArrayList<>();
+  private final List<List<PendingChange>> others;
+
+  /** Returns the groups that start or wait, rollbacks first. The other changes stay as they are. */
+  static List<Group> of(List<PendingChange> changes, Order order, Facts facts) {
+    return new ChangeGroups(changes, order, facts).decide();
   }
 
   /**
-   * Analyzes a backlog.
-   *
-   * @param whole the plan of all of its items
+   * Splits what was rolled back, so that a commit for one application does not undo that for the
+   * others.
    */
-  ChangeGroups(Backlog backlog, ChangeSource source, Plan whole) {
-    this.source = source;
-    this.whole = whole;
-    this.readers = PlanReaders.of(whole).readers();
-    whole.changedSteps().forEach(step -> differing.add(step.item()));
-    differing.addAll(whole.invalidItems());
-    differing.addAll(source.unavailable());
-    this.backlog =
-        backlog.withChanges(backlog.changes().stream().flatMap(this::byApplication).toList());
-  }
-
-  /** Returns the backlog that the groups are made of. */
-  Backlog backlog() {
-    return backlog;
-  }
-
-  /** Splits a rollback, so that a commit for one application does not undo it for the others. */
-  private Stream<PendingChange> byApplication(PendingChange change) {
-    if (change.stage() != Stage.ROLLED_BACK) {
-      return Stream.of(change);
-    }
-    List<String> items = change.items().stream().filter(differing::contains).toList();
-    return Partition.of(items, item -> readers.getOrDefault(item, Set.of(""))).stream()
-        .map(change::withItems);
-  }
-
-  /**
-   * Returns the groups, rollbacks first.
-   *
-   * @param separatesRollbacks whether a rollback goes ahead of the changes that share an
-   *     application
-   */
-  List<Group> list(boolean separatesRollbacks) {
-    List<Group> groups = new ArrayList<>();
-    List<List<PendingChange>> others = new ArrayList<>();
-    for (List<PendingChange> linked : Partition.of(backlog.changes(), PendingChange::items)) {
-      Group group =
-          separatesRollbacks && mayGoOn(linked) && stopping(linked) == null ? group(linked) : null;
-      if (group != null && group.plan.isRollback()) {
-        groups.add(group);
+  static List<PendingChange> splitRollbacks(List<PendingChange> changes, Order order, Facts facts) {
+    List<PendingChange> split = new ArrayList<>();
+    for (PendingChange change : changes) {
+      if (change.stage() == Stage.ROLLED_BACK) {
+        List<String> items = change.items().stream().filter(facts::differs).toList();
+        Partition.of(
+                items,
+                item ->
+                    facts.readers().containsKey(item)
+                        ? links(List.of(item), order, facts)
+                        : List.of(""))
+            .forEach(part -> split.add(change.withItems(part)));
       } else {
-        others.add(linked);
+        split.add(change);
       }
     }
-    for (var linked : Partition.of(others, this::applications)) {
-      List<PendingChange> changes = linked.stream().flatMap(List::stream).toList();
-      boolean mayBeRollback = linked.size() > 1 && mayGoOn(changes) && stopping(changes) == null;
-      groups.add(
-          mayBeRollback
-              ? group(changes)
-              : new Group(changes, plan(changes), applications(changes)));
+    return split;
+  }
+
+  /** Returns keys for some items. Changes with a common key become one. */
+  private static List<String> links(Collection<String> items, Order order, Facts facts) {
+    ChangeScope scope = ChangeScope.of(items, facts.readers());
+    String suffix = order == Order.OVERTAKING ? "\nshared" : "";
+    return Stream.concat(
+            scope.owners().stream(), scope.sharers().stream().map(name -> name + suffix))
+        .toList();
+  }
+
+  private ChangeGroups(List<PendingChange> changes, Order order, Facts facts) {
+    this.order = order;
+    this.facts = facts;
+    List<List<PendingChange>> remaining = new ArrayList<>();
+    for (List<PendingChange> linked : Partition.of(changes, PendingChange::items)) {
+      (isRollback(linked) ? rollbacks : remaining).add(linked);
+    }
+    List<List<PendingChange>> groups =
+        join(remaining, group -> links(itemsOf(group), order, facts));
+    this.others = join(groups, group -> itemsOf(flatten(group, inseparable(group, groups))));
+  }
+
+  /** A rollback goes ahead of the other changes to its applications. */
+  private boolean isRollback(List<PendingChange> group) {
+    return order != Order.COMBINED
+        && wantsToStart(group)
+        && facts.isRevert(itemsOf(group))
+        && isValid(group);
+  }
+
+  /** Returns the groups that can be published neither before nor after this one. */
+  private List<List<PendingChange>> inseparable(
+      List<PendingChange> group, List<List<PendingChange>> all) {
+    if (group.stream().anyMatch(facts::cannotOvertake)) {
+      return neighbors(group, all).stream()
+          .filter(other -> other.stream().anyMatch(facts::cannotOvertake))
+          .filter(other -> overtakes(group, other) && overtakes(other, group))
+          .toList();
+    }
+    List<List<PendingChange>> needed = needed(group, all);
+    boolean canWait = needed.stream().anyMatch(other -> !overtakes(other, group) && isValid(other));
+    return canWait ? List.of() : needed;
+  }
+
+  /** Returns a group's neighbors if it is valid only together with them. */
+  private List<List<PendingChange>> needed(
+      List<PendingChange> group, List<List<PendingChange>> all) {
+    if (!wantsToStart(group) || isValid(group)) {
+      return List.of();
+    }
+    List<List<PendingChange>> neighbors = neighbors(group, all);
+    return isValid(flatten(group, neighbors)) ? neighbors : List.of();
+  }
+
+  /** Returns the other groups of a group's applications, except the stopped and malformed ones. */
+  private List<List<PendingChange>> neighbors(
+      List<PendingChange> group, List<List<PendingChange>> all) {
+    ChangeScope scope = scope(group);
+    return all.stream()
+        .filter(other -> other != group && scope.overlaps(scope(other)) && stopping(other) == null)
+        .filter(other -> itemsOf(other).stream().noneMatch(facts::isMalformed))
+        .toList();
+  }
+
+  private List<Group> decide() {
+    List<Group> groups = new ArrayList<>();
+    rollbacks.forEach(group -> groups.add(new Group(group, true, false, null, null)));
+    others.stream().filter(this::needsAction).forEach(group -> groups.add(decide(group)));
+    List<List<PendingChange>> starting =
+        groups.stream().filter(Group::starts).map(Group::changes).toList();
+    boolean tooManyToStart = starting.size() > STARTED_AT_ONCE_MAX;
+    if (starting.size() > 1 && (order == Order.COMBINED || tooManyToStart)) {
+      groups.removeIf(Group::starts);
+      groups.add(start(flatten(List.of(), starting)));
     }
     return groups;
   }
 
-  /** Returns changes as one group, whose plan is a rollback if it can be one. */
-  Group group(List<PendingChange> changes) {
-    Plan plan = plan(changes);
+  private Group decide(List<PendingChange> group) {
+    PendingChange stopped = stopping(group);
+    if (stopped != null) {
+      boolean addsItems =
+          group.stream()
+              .anyMatch(
+                  change ->
+                      change.stage() == Stage.NEW && !stopped.items().containsAll(change.items()));
+      String cause = " The cause is '%s'.".formatted(stopped.causes().iterator().next());
+      return addsItems
+          ? block(group, stopped.reason() + LATER_CHANGES_WAIT)
+          : hold(group, Obstacle.Kind.HALTED, stopped.reason() + cause);
+    }
+    PendingChange base = rolledBackBase(group);
+    if (base != null) {
+      return block(group, base.reason() + LATER_CHANGES_WAIT);
+    } else if (rollbacks.stream().anyMatch(rollback -> waitsFor(group, rollback))) {
+      return block(group, "It waits for a rollback of the same application.");
+    }
+    Optional<List<PendingChange>> awaited =
+        Stream.concat(
+                needed(group, others).stream(),
+                overtaken(group).filter(other -> facts.refersTo(itemsOf(group), itemsOf(other))))
+            .findFirst();
+    if (awaited.isPresent()) {
+      String reason =
+          "It waits for the change to '%s', which it depends on."
+              .formatted(itemsOf(awaited.get()).first());
+      return stopping(awaited.get()) == null
+          ? hold(group, Obstacle.Kind.QUEUED, reason)
+          : block(group, reason);
+    }
+    // It must also fit the changes that are under way, which may be published first.
+    List<List<PendingChange>> underWay =
+        neighbors(group, others).stream()
+            .filter(other -> other.stream().noneMatch(change -> change.stage() == Stage.NEW))
+            .toList();
+    RuntimeException problem =
+        facts.problem(itemsOf(isValid(group) ? flatten(group, underWay) : group));
+    return problem == null ? start(group) : new Group(group, false, false, null, problem);
+  }
+
+  private Group start(List<PendingChange> group) {
     return new Group(
-        changes, Objects.requireNonNullElse(plan.asRollback(), plan), applications(changes));
+        group, facts.isRevert(itemsOf(group)), overtaken(group).findAny().isPresent(), null, null);
   }
 
-  private Plan plan(List<PendingChange> changes) {
-    PendingChange merged = PendingChange.merge(changes);
-    List<GitCommit> commits = backlog.commitsOf(merged);
-    var origin = new Origin(source.update(whole.state()).kind(), commits);
-    return whole.part(merged.items(), source.publication(commits), origin);
+  /** Returns the earlier groups of a group's applications. */
+  private Stream<List<PendingChange>> overtaken(List<PendingChange> group) {
+    ChangeScope scope = scope(group);
+    return others.stream()
+        .filter(
+            other ->
+                !group.containsAll(other)
+                    && overtakes(group, other)
+                    && scope.overlaps(scope(other)));
   }
 
-  private Set<String> applications(List<PendingChange> changes) {
-    return changes.stream()
-        .flatMap(change -> change.items().stream())
-        .flatMap(item -> readers.getOrDefault(item, Set.of()).stream())
-        .collect(Collectors.toSet());
+  private static Group hold(List<PendingChange> group, Obstacle.Kind kind, String reason) {
+    return new Group(group, false, false, new Obstacle(kind, reason), null);
+  }
+
+  private static Group block(List<PendingChange> group, String reason) {
+    return new Group(
+        group,
+        false,
+        false,
+        new Obstacle(Obstacle.Kind.BLOCKED, reason),
+        new MusterException(ErrorCode.SYNC_BLOCKED, reason));
+  }
+
+  private boolean waitsFor(List<PendingChange> group, List<PendingChange> rollback) {
+    return order == Order.OVERTAKING
+        ? scope(rollback).stops(scope(group))
+        : scope(rollback).overlaps(scope(group));
   }
 
   /**
-   * Returns whether some of these changes have an open request, or are neither in their canary nor
-   * stay stopped.
+   * Returns the shared change that was rolled back while this group was pending on top of it, or
+   * null.
    */
-  boolean mayGoOn(List<PendingChange> changes) {
-    return changes.stream()
-        .anyMatch(
-            change ->
-                change.hasOpenRequest()
-                    || (change.stage() != Stage.ROLLING_OUT && !staysStopped(change, changes)));
-  }
-
-  /**
-   * Returns the first of these changes that stays stopped, which holds back the others, or null.
-   */
-  @Nullable PendingChange stopping(List<PendingChange> changes) {
-    return changes.stream()
-        .filter(change -> staysStopped(change, changes))
+  private @Nullable PendingChange rolledBackBase(List<PendingChange> group) {
+    return others.stream()
+        .flatMap(other -> Stream.ofNullable(stopping(other)))
+        .filter(
+            stopped ->
+                stopped.stage() == Stage.ROLLED_BACK && scope(List.of(stopped)).stops(scope(group)))
+        .filter(stopped -> PendingChange.merge(group).last() <= stopped.last())
         .findFirst()
         .orElse(null);
   }
 
+  /** Returns false if a group only goes on with its canary, or stays stopped. */
+  private boolean needsAction(List<PendingChange> group) {
+    return group.stream().filter(facts::cannotOvertake).count() > 1
+        || group.stream()
+            .anyMatch(
+                change ->
+                    change.hasOpenRequest()
+                        || (change.stage() != Stage.ROLLING_OUT && !staysStopped(change, group)));
+  }
+
+  private boolean wantsToStart(List<PendingChange> group) {
+    return needsAction(group) && stopping(group) == null;
+  }
+
+  /**
+   * Returns the first change of a group that stays stopped and so holds back the others, or null.
+   */
+  private @Nullable PendingChange stopping(List<PendingChange> group) {
+    return group.stream().filter(change -> staysStopped(change, group)).findFirst().orElse(null);
+  }
+
   /** A stopped change is tried again once the source has changed an item that may be the cause. */
-  private boolean staysStopped(PendingChange change, List<PendingChange> linked) {
+  private boolean staysStopped(PendingChange change, List<PendingChange> group) {
     return change.stage().isStopped()
-        && change.causes().stream().anyMatch(differing::contains)
-        && linked.stream()
+        && change.causes().stream().anyMatch(facts::differs)
+        && group.stream()
             .filter(other -> !other.stage().isStopped())
             .allMatch(other -> Collections.disjoint(other.items(), change.causes()));
+  }
+
+  private boolean isValid(List<PendingChange> group) {
+    return facts.problem(itemsOf(group)) == null;
+  }
+
+  private ChangeScope scope(List<PendingChange> group) {
+    return ChangeScope.of(itemsOf(group), facts.readers());
+  }
+
+  private static boolean overtakes(List<PendingChange> group, List<PendingChange> other) {
+    return PendingChange.merge(group).overtakes(PendingChange.merge(other));
+  }
+
+  private static SortedSet<String> itemsOf(List<PendingChange> group) {
+    return PendingChange.merge(group).items();
+  }
+
+  private static List<List<PendingChange>> join(
+      List<List<PendingChange>> groups, Function<List<PendingChange>, Collection<String>> keys) {
+    return Partition.of(groups, keys).stream().map(linked -> flatten(List.of(), linked)).toList();
+  }
+
+  private static List<PendingChange> flatten(
+      List<PendingChange> group, List<List<PendingChange>> more) {
+    return Stream.concat(group.stream(), more.stream().flatMap(List::stream)).toList();
   }
 }

@@ -7,6 +7,7 @@ import dev.muster.config.history.Origin.GitCommit;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.store.core.Change;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +42,15 @@ public interface ChangeSource {
   default boolean combinesChanges(State state) {
     return false;
   }
+
+  /**
+   * Returns whether a change with a canary may be published before an earlier one; see {@link
+   * Overtaking}.
+   */
+  boolean allowsOvertaking();
+
+  /** Returns the parent of the backlog's node. */
+  Path path();
 
   /** Throws if a change is invalid. */
   void check(Plan plan);

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param suspects the items that may have caused its stop; empty if any of them may have
  * @param revision the revision that had published it, if it was rolled back; otherwise 0
  * @param obstacle why it could not go on in the last sync
+ * @param first the position of its oldest part among the source's pending changes, or 0 if it may
+ *     precede them all
+ * @param last the position of its newest part. A rollback has the highest position of its time
  */
 public record PendingChange(
     Stage stage,
@@ -23,7 +26,9 @@ public record PendingChange(
     long request,
     List<String> suspects,
     long revision,
-    @Nullable Obstacle obstacle) {
+    @Nullable Obstacle obstacle,
+    long first,
+    long last) {
 
   /** The names are stored. */
   public enum Stage {
@@ -62,25 +67,35 @@ public record PendingChange(
       /** It waits for a freeze, a rollout or a stopped change. */
       BLOCKED,
       /** It changes only items of a stopped change, but none that may have caused the stop. */
-      HALTED
+      HALTED,
+      /** It is valid only after an earlier change, which is under way. */
+      QUEUED
+    }
+
+    /** Returns whether this fails the sync. */
+    public boolean failsSync() {
+      return kind == Kind.FAILED || kind == Kind.BLOCKED;
     }
   }
 
   /** Creates a change that the source has just made. */
   public static PendingChange of(Collection<String> items, List<String> commits) {
-    return new PendingChange(Stage.NEW, new TreeSet<>(items), commits, 0, List.of(), 0, null);
+    return new PendingChange(Stage.NEW, new TreeSet<>(items), commits, 0, List.of(), 0, null, 0, 0);
   }
 
   /** Returns one new change with the items and commits of several. */
   public static PendingChange merge(Collection<PendingChange> changes) {
     return of(
-        changes.stream().flatMap(change -> change.items.stream()).toList(),
-        changes.stream().flatMap(change -> change.commits.stream()).distinct().toList());
+            changes.stream().flatMap(change -> change.items.stream()).toList(),
+            changes.stream().flatMap(change -> change.commits.stream()).distinct().toList())
+        .at(
+            changes.stream().mapToLong(PendingChange::first).min().orElse(0),
+            changes.stream().mapToLong(PendingChange::last).max().orElse(0));
   }
 
   public static PendingChange rolledBack(Collection<String> items, long revision) {
     return new PendingChange(
-        Stage.ROLLED_BACK, new TreeSet<>(items), List.of(), 0, List.of(), revision, null);
+        Stage.ROLLED_BACK, new TreeSet<>(items), List.of(), 0, List.of(), revision, null, 0, 0);
   }
 
   /** Returns the state as the API shows it: that of the obstacle, or else the stage. */
@@ -121,19 +136,32 @@ public record PendingChange(
   public PendingChange withStage(Stage other, long otherRequest, List<String> otherSuspects) {
     return other == stage && otherRequest == request && otherSuspects.equals(suspects)
         ? this
-        : new PendingChange(other, items, commits, otherRequest, otherSuspects, revision, null);
+        : new PendingChange(
+            other, items, commits, otherRequest, otherSuspects, revision, null, first, last);
+  }
+
+  /** Returns whether the source made a part of another change before a part of this one. */
+  boolean overtakes(PendingChange other) {
+    return other.first <= last;
+  }
+
+  PendingChange at(long newFirst, long newLast) {
+    return new PendingChange(
+        stage, items, commits, request, suspects, revision, obstacle, newFirst, newLast);
   }
 
   PendingChange withItems(Collection<String> other) {
     return new PendingChange(
-        stage, new TreeSet<>(other), commits, request, suspects, revision, obstacle);
+        stage, new TreeSet<>(other), commits, request, suspects, revision, obstacle, first, last);
   }
 
   PendingChange withCommits(List<String> other) {
-    return new PendingChange(stage, items, other, request, suspects, revision, obstacle);
+    return new PendingChange(
+        stage, items, other, request, suspects, revision, obstacle, first, last);
   }
 
   PendingChange withObstacle(@Nullable Obstacle other) {
-    return new PendingChange(stage, items, commits, request, suspects, revision, other);
+    return new PendingChange(
+        stage, items, commits, request, suspects, revision, other, first, last);
   }
 }

@@ -3,7 +3,6 @@ package dev.muster.config.change.source;
 import dev.muster.config.WriteResult;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Blocker;
-import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ConfigWrites;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
@@ -17,6 +16,7 @@ import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.change.source.Backlog.FoundCommit;
 import dev.muster.config.change.source.ChangeGroups.Group;
+import dev.muster.config.change.source.ChangeGroups.Order;
 import dev.muster.config.change.source.PendingChange.Obstacle;
 import dev.muster.config.change.source.PendingChange.Stage;
 import dev.muster.config.history.ChangeRecord;
@@ -47,19 +47,13 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Moves each independent group of a source's {@link Backlog} as far as it can go: to all clients,
- * into a canary or into review. Every step commits together with the backlog that results from it,
- * so a new leader neither skips nor repeats one. Single-use, and blocks throughout.
+ * Moves each of a source's {@link ChangeGroups} as far as it can go: to all clients, into a canary
+ * or into review. Every step commits together with the backlog that results from it, so a new
+ * leader neither skips nor repeats one. Single-use, and blocks throughout.
  */
 public final class Reconciler {
-  /** If more changes than this could start at once, they start as one. */
-  static final int STARTED_AT_ONCE_MAX = 50;
-
-  private static final String REMEDY = " Fix or revert it in the source, or apply it again.";
-
   private final ReplicatedStore store;
   private final Secrets secrets;
   private final ChangeSource source;
@@ -110,131 +104,77 @@ public final class Reconciler {
 
   /** Goes through the groups until one has been written. Returns false if there was none. */
   private boolean step() {
-    var changeSet =
-        new ChangeSet(namespace, source.changes(backlog.items()), Publication.ANONYMOUS);
-    // Without the right to compare secrets, each sync would publish all of them again.
-    Plan whole = new Planner(secrets).plan(state, changeSet.withReveal(item -> true));
-    whole.problems().stream()
-        .map(Blocker::error)
-        .filter(GuardedStore::isInterruption)
-        .findFirst()
-        .ifPresent(
-            conflict -> {
-              throw conflict;
-            });
-    var groups = new ChangeGroups(backlog, source, whole);
-    backlog = groups.backlog();
-    // Older members know of only one change in progress.
-    boolean isSerial = !state.settings().has(Feature.CHANGE_RECORDS);
-    boolean combines = isSerial || source.combinesChanges(state);
-
-    List<Group> all = groups.list(!combines);
-    List<Group> ready = new ArrayList<>();
-    for (Group group : all) {
-      if (groups.mayGoOn(group.changes()) && !handled.containsAll(group.merged().items())) {
-        if (holdIfStopped(group, groups.stopping(group.changes()), all)) {
-          return true;
-        }
-        if (!handled.containsAll(group.merged().items()) && attempt(group, () -> check(group))) {
-          ready.add(group);
-        }
+    var plans = new BacklogPlan(new Planner(secrets), state, source, backlog.items());
+    backlog = backlog.withChanges(ChangeGroups.splitRollbacks(backlog.changes(), order(), plans));
+    for (Group group : ChangeGroups.of(backlog.changes(), order(), plans)) {
+      if (handled.containsAll(group.items())) {
+        continue;
+      } else if (group.starts()) {
+        Plan plan = plans.of(group, backlog.commitsOf(PendingChange.merge(group.changes())));
+        BacklogPlan.failureOf(() -> start(group, plan)).ifPresent(cause -> fail(group, cause));
+        return true;
+      } else if (group.obstacle() != null && !group.open().isEmpty()) {
+        withdraw(group, backlog.replacing(group.open(), renewed(group.open())));
+        return true;
+      } else if (group.failure() != null) {
+        fail(group, group.failure());
+      } else {
+        obstruct(group, Objects.requireNonNull(group.obstacle()));
       }
-    }
-    if (ready.size() > (combines ? 0 : STARTED_AT_ONCE_MAX)) {
-      ready =
-          List.of(groups.group(ready.stream().flatMap(group -> group.changes().stream()).toList()));
-    }
-    if (ready.isEmpty()) {
-      return false;
-    }
-    Group next = ready.get(0);
-    attempt(next, () -> advance(next, all, isSerial));
-    return true;
-  }
-
-  /**
-   * Holds back a group that has a stopped change, or shares an application with a rollback that is
-   * still under way. Returns whether that took a write, to withdraw the group's open requests.
-   */
-  private boolean holdIfStopped(Group group, @Nullable PendingChange stopped, List<Group> all) {
-    boolean awaitsRollback =
-        !group.plan().isRollback()
-            && all.stream()
-                .anyMatch(
-                    other ->
-                        other.plan().isRollback()
-                            && other.sharesApplication(group)
-                            && handled.containsAll(other.merged().items()));
-    if (stopped == null && !awaitsRollback) {
-      return false;
-    }
-    List<PendingChange> open = group.open();
-    if (!open.isEmpty()) {
-      Backlog next = backlog.replacing(open, renewed(open));
-      write(group, concat(withdrawals(open), source.store(next)), next);
-      return true;
-    }
-    if (stopped == null) {
-      fail(group, blocked("It waits for a rollback of the same application."));
-    } else if (group.at(Stage.NEW).stream()
-        .allMatch(change -> stopped.items().containsAll(change.items()))) {
-      obstruct(
-          group,
-          new Obstacle(
-              Obstacle.Kind.HALTED,
-              stopped.reason()
-                  + " The cause is '%s'.".formatted(stopped.causes().iterator().next())));
-    } else {
-      fail(
-          group,
-          blocked(
-              stopped.reason()
-                  + " Later changes to the same items or applications wait for it."
-                  + REMEDY));
     }
     return false;
   }
 
-  private void check(Group group) {
-    source.check(group.plan());
-    for (String item : group.merged().items()) {
-      if (source.unavailable().contains(item) && !group.plan().changedSteps().isEmpty()) {
-        throw blocked("It changed together with '%s', which is not followed.".formatted(item));
-      }
+  private Order order() {
+    if (isSerial() || source.combinesChanges(state)) {
+      return Order.COMBINED;
     }
+    boolean hasEvidence = source.canary(state) != null && state.settings().has(Feature.RETESTS);
+    return hasEvidence && source.allowsOvertaking() ? Order.OVERTAKING : Order.STRICT;
   }
 
-  /** Takes the next step of a valid group. */
-  private void advance(Group group, List<Group> all, boolean isSerial) {
-    // The source's own rollouts start again afterwards, whereas those that a rollback ends stay
-    // stopped.
-    List<PendingChange> replaced = new ArrayList<>(group.at(Stage.ROLLING_OUT));
-    replaced.addAll(group.at(Stage.HALTED));
-    all.stream()
-        .filter(other -> group.plan().isRollback() && other.sharesApplication(group))
-        .flatMap(other -> other.at(Stage.ROLLING_OUT).stream())
-        .filter(change -> !replaced.contains(change))
-        .forEach(replaced::add);
-    if (isSerial && !replaced.containsAll(backlog.at(Stage.ROLLING_OUT))) {
-      throw blocked("It waits for the previous rollout, because a member has not been upgraded.");
-    }
-    if (!replaced.isEmpty()) {
-      endRollouts(group, replaced);
-    } else if (group.plan().changedSteps().isEmpty()) {
+  /** Older members know of only one change in progress. */
+  private boolean isSerial() {
+    return !state.settings().has(Feature.CHANGE_RECORDS);
+  }
+
+  /** Takes the next step of a group that may start. */
+  private void start(Group group, Plan plan) {
+    List<PendingChange> replaced =
+        backlog.at(Stage.ROLLING_OUT, Stage.HALTED).stream()
+            .filter(group.changes()::contains)
+            .toList();
+    // The source's rollback would abort these canaries for good. They start again instead.
+    Set<Long> ended =
+        plan.endedRollouts().stream().map(at -> at.first().request()).collect(Collectors.toSet());
+    List<PendingChange> interrupted =
+        backlog.at(Stage.ROLLING_OUT).stream()
+            .filter(change -> ended.contains(change.request()))
+            .toList();
+    if (isSerial() && !concat(replaced, interrupted).containsAll(backlog.at(Stage.ROLLING_OUT))) {
+      throw new MusterException(
+          ErrorCode.SYNC_BLOCKED,
+          "It waits for the previous rollout, because a member has not been upgraded.");
+    } else if (!replaced.isEmpty()) {
+      endRollouts(replaced, plan);
+    } else if (!interrupted.isEmpty()) {
+      endRollouts(interrupted.subList(0, 1), plan);
+    } else if (plan.changedSteps().isEmpty()) {
       settle(group);
     } else {
-      submit(group);
+      submit(group, plan);
     }
   }
 
-  private void endRollouts(Group group, List<PendingChange> replaced) {
-    Backlog next = backlog.replacing(replaced, renewed(replaced));
-    Publication later = group.plan().changeSet().publication();
-    var reason = new Publication(later.author(), "Replaced by a later change of the source");
+  /** Ends the rollouts of some changes, which become one new change. */
+  private void endRollouts(List<PendingChange> replaced, Plan successor) {
+    PendingChange merged = PendingChange.merge(replaced);
+    Backlog next = backlog.replacing(replaced, List.of(merged));
+    String author = successor.changeSet().publication().author();
+    var reason = new Publication(author, "Replaced by a later change of the source");
     PlannedWrite write = PlannedWrite.deletion(List.of(), source.store(next));
-    Set<String> items = PendingChange.merge(replaced).items();
     for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
-      if (!Collections.disjoint(items, rollout.itemNames())) {
+      if (!Collections.disjoint(merged.items(), rollout.itemNames())) {
         write =
             write.including(RolloutEnd.abort(state, rollout, ChangeRecord.End.REPLACED, reason));
       }
@@ -248,7 +188,7 @@ public final class Reconciler {
 
   /** Drops a group whose items are as the source has them, and withdraws its requests. */
   private void settle(Group group) {
-    PendingChange merged = group.merged();
+    PendingChange merged = PendingChange.merge(group.changes());
     List<PendingChange> kept =
         group.changes().stream()
             .filter(change -> !Collections.disjoint(change.items(), source.unavailable()))
@@ -261,17 +201,13 @@ public final class Reconciler {
             .withPublished(commits, state.revision())
             .withPublished(
                 commits.subList(0, Math.max(0, commits.size() - 1)), FoundCommit.REVERTED);
-    List<Change> withdrawals = withdrawals(group.open());
-    write(
-        group, withdrawals.isEmpty() ? withdrawals : concat(withdrawals, source.store(next)), next);
+    withdraw(group, next);
     handled.addAll(merged.items());
   }
 
   /** Publishes a group, or stores it as a request and starts its canary if it needs no approval. */
-  private void submit(Group group) {
-    Plan plan = group.plan();
-    List<PendingChange> open = group.open();
-    long first = open.isEmpty() ? 0 : open.get(0).request();
+  private void submit(Group group, Plan plan) {
+    long number = group.open().isEmpty() ? 0 : group.open().get(0).request();
     ChangeRule rule = ChangeRule.of(state, namespace);
     // During a freeze there is a request, so that an administrator can force it.
     Rejected freeze = rule.freezeRejection(state, namespace);
@@ -279,23 +215,33 @@ public final class Reconciler {
         new Route(
             freeze == null ? ReviewMode.AUTO : ReviewMode.ALWAYS,
             plan.isRollback() ? null : source.canary(state),
-            source.usesDefaultRollout(),
+            source.usesDefaultRollout() && !group.overtakes(),
             source.editor(),
-            first);
-    var requests = new ChangeRequests(fenced(open), secrets);
+            number);
+    var requests = new ChangeRequests(fenced(group.open()), secrets);
     Submission submission = new ChangePipeline(requests).prepare(plan, route);
     Blocker.throwFirstWithItem(submission.blockers());
     if (rule.approvals() == 0) {
       Blocker.throwFirstWithItem(
-          submission.requestBlockers().stream()
-              .filter(
-                  at ->
-                      !(at.error() instanceof MusterException error
-                          && error.code() == ErrorCode.FROZEN))
-              .toList());
+          submission.requestBlockers().stream().filter(at -> !isFreeze(at)).toList());
     }
-    PendingChange change =
-        group.merged().withItems(plan.changedSteps().stream().map(Plan.Step::item).toList());
+    List<String> items = plan.changedSteps().stream().map(Plan.Step::item).toList();
+    if (!submission.opensRequest() || !isStored(group, submission, requests)) {
+      number = write(group, PendingChange.merge(group.changes()).withItems(items), submission);
+    }
+    handled.addAll(items);
+    if (number != 0 && rule.approvals() == 0) {
+      Rejected.throwIfPresent(freeze);
+      var actor = new ChangeRequests.Actor(source.editor(), any -> {});
+      requireDone(
+          new ChangeRequests(store, secrets).publish(namespace, number, actor, null).join());
+    }
+  }
+
+  /**
+   * Replaces a group with one change. Returns the number of its request, or 0 if it is published.
+   */
+  private long write(Group group, PendingChange change, Submission submission) {
     LongFunction<Backlog> after =
         request ->
             backlog.replacing(
@@ -303,36 +249,23 @@ public final class Reconciler {
                 request == 0
                     ? List.of()
                     : List.of(change.withStage(Stage.IN_REVIEW, request, List.of())));
+    LongFunction<List<Change>> alongside =
+        request -> {
+          var superseded = group.open().stream().filter(at -> at.request() != request).toList();
+          List<Change> audit = source.audit(submission.plan(), request);
+          return concat(concat(withdrawals(superseded), audit), source.store(after.apply(request)));
+        };
+    Submission.Outcome outcome = submission.run(alongside).join();
+    Rejected.throwIfPresent(outcome.rejection());
+    backlog = after.apply(outcome.request());
+    if (outcome.request() == 0) {
+      backlog = backlog.withPublished(change.commits(), outcome.revision());
+    }
+    return outcome.request();
+  }
 
-    long number = first;
-    if (!submission.opensRequest() || !isStored(group, submission, requests)) {
-      Submission.Outcome outcome =
-          submission
-              .run(
-                  request ->
-                      concat(
-                          concat(
-                              withdrawals(
-                                  open.stream()
-                                      .filter(other -> other.request() != request)
-                                      .toList()),
-                              source.audit(plan, request)),
-                          source.store(after.apply(request))))
-              .join();
-      Rejected.throwIfPresent(outcome.rejection());
-      number = outcome.request();
-      backlog =
-          number == 0
-              ? after.apply(0).withPublished(change.commits(), outcome.revision())
-              : after.apply(number);
-    }
-    handled.addAll(change.items());
-    if (number != 0 && rule.approvals() == 0) {
-      Rejected.throwIfPresent(freeze);
-      var actor = new ChangeRequests.Actor(source.editor(), any -> {});
-      requireDone(
-          new ChangeRequests(store, secrets).publish(namespace, number, actor, null).join());
-    }
+  private static boolean isFreeze(Blocker blocker) {
+    return blocker.error() instanceof MusterException error && error.code() == ErrorCode.FROZEN;
   }
 
   /**
@@ -356,20 +289,6 @@ public final class Reconciler {
         && requests.plan(state, namespace, request).problems().isEmpty();
   }
 
-  /** Runs a step, and turns its failure into an obstacle. Returns whether it has succeeded. */
-  private boolean attempt(Group group, Runnable step) {
-    try {
-      step.run();
-      return true;
-    } catch (RuntimeException thrown) {
-      if (GuardedStore.isInterruption(thrown)) {
-        throw thrown;
-      }
-      fail(group, GuardedStore.unwrap(thrown) instanceof RuntimeException cause ? cause : thrown);
-      return false;
-    }
-  }
-
   private void fail(Group group, RuntimeException cause) {
     obstruct(group, source.describe(cause));
     failures.add(cause);
@@ -377,7 +296,7 @@ public final class Reconciler {
 
   /** Gives an obstacle to the changes that wait. Their stages may be newer than the group's. */
   private void obstruct(Group group, Obstacle obstacle) {
-    Set<String> items = group.merged().items();
+    Set<String> items = group.items();
     handled.addAll(items);
     boolean hasNew =
         !backlog.at(Stage.NEW).stream()
@@ -394,7 +313,7 @@ public final class Reconciler {
                 .toList());
   }
 
-  /** Returns changes as they are once their requests or rollouts have been ended. */
+  /** Returns changes as they are once their requests have been withdrawn. */
   private static List<PendingChange> renewed(List<PendingChange> changes) {
     return changes.stream()
         .map(
@@ -414,10 +333,12 @@ public final class Reconciler {
         .toList();
   }
 
-  private void write(Group group, List<Change> changes, Backlog next) {
-    if (!changes.isEmpty()) {
-      RejectedException.requireDone(
-          fenced(group.open()).submit(new Command.Transact(List.of(), changes)).join());
+  /** Goes on with another backlog, in which a group has no open requests. */
+  private void withdraw(Group group, Backlog next) {
+    if (!group.open().isEmpty()) {
+      var command =
+          new Command.Transact(List.of(), concat(withdrawals(group.open()), source.store(next)));
+      RejectedException.requireDone(fenced(group.open()).submit(command).join());
     }
     backlog = next;
   }
@@ -438,17 +359,13 @@ public final class Reconciler {
             .toArray(Guard[]::new));
   }
 
-  private static MusterException blocked(String reason) {
-    return new MusterException(ErrorCode.SYNC_BLOCKED, reason);
-  }
-
   private static void requireDone(WriteResult result) {
     if (result instanceof Rejected rejected) {
       throw rejected.toException();
     }
   }
 
-  private static List<Change> concat(List<Change> first, List<Change> second) {
+  private static <T> List<T> concat(List<T> first, List<T> second) {
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 }

@@ -55,7 +55,8 @@ public record ServiceBody(
                 DiscoveryLimits.PROTECTION_MILLIS_MIN,
                 DiscoveryLimits.PROTECTION_MILLIS_MAX),
         weights == null ? List.of() : rules(weights),
-        failoverBelow == null ? defaults.failoverBelow() : failoverBelow);
+        failoverBelow == null ? defaults.failoverBelow() : failoverBelow,
+        protectionThreshold != null);
   }
 
   static List<WeightRule> rules(List<Weight> weights) {

@@ -12,6 +12,7 @@ import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Visibility;
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.application.ApplicationService.ApplicationDetail;
 import dev.muster.service.config.application.ApplicationService.ApplicationList;
 import dev.muster.service.config.rollout.RegisteredInstances;
@@ -34,6 +35,7 @@ final class ApplicationView {
   private final Visibility items;
   private final Visibility services;
   private final ApplicationIndex index;
+  private final VisibleApplications applications;
   private final ProcessStatuses statuses;
 
   /**
@@ -46,6 +48,7 @@ final class ApplicationView {
     this.namespace = namespace;
     this.items = call.visibility(Addresses.configs(namespace));
     this.services = call.visibility(Addresses.services(namespace));
+    this.applications = new VisibleApplications(call, state, namespace);
     this.index = ApplicationIndex.of(state, namespace);
     Processes processes = Processes.of(state, namespace, new RegisteredInstances());
     this.statuses = new ProcessStatuses(state, namespace, processes, configs);
@@ -66,7 +69,10 @@ final class ApplicationView {
 
   ApplicationList list(long revision) {
     return new ApplicationList(
-        index.applications().stream().filter(this::isVisible).map(this::summarize).toList(),
+        index.applications().stream()
+            .filter(each -> applications.includes(each.name()))
+            .map(this::summarize)
+            .toList(),
         index.isTruncated(),
         revision,
         filtered());
@@ -88,7 +94,7 @@ final class ApplicationView {
   /** Returns null if there is no such application, or if the caller may not see it. */
   @Nullable ApplicationDetail find(String name, long revision) {
     Application application = index.find(name);
-    if (application == null || !isVisible(application)) {
+    if (application == null || !applications.includes(name)) {
       return null;
     }
     List<ProcessStatus> rows = statuses.of(name, application.items());
@@ -111,13 +117,6 @@ final class ApplicationView {
         index.isTruncated(),
         revision,
         filtered());
-  }
-
-  /** A shared file does not reveal the applications that read it. */
-  private boolean isVisible(Application application) {
-    return !items.isFiltered()
-        || application.items().stream().anyMatch(this::seesItem)
-        || seesService(application.name());
   }
 
   /** A client shows if the caller may read one of its items, as in that item's reports. */

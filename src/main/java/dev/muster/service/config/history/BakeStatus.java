@@ -4,22 +4,23 @@ import dev.muster.config.history.Releases.Release;
 import dev.muster.config.rollout.Bake;
 import dev.muster.store.core.State;
 import java.time.Instant;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The bake time of a published change, as the API shows it. */
 public record BakeStatus(String state, String ends, @Nullable String why) {
   /** Returns null if the release's change has no bake time. */
   static @Nullable BakeStatus of(
-      State state, String namespace, Release release, boolean withReason) {
+      State state, String namespace, Release release, UnaryOperator<String> redaction) {
     Bake bake = Bake.find(state, namespace, release);
     if (bake == null) {
       return null;
     }
     boolean isBaking = bake.outcome() == Bake.Outcome.BAKING;
-    String why = isBaking ? bake.roster().account() : bake.verdict();
+    String why = redaction.apply(isBaking ? bake.roster().account() : bake.verdict());
     return new BakeStatus(
         (isBaking && bake.standing(state).isEmpty() ? Bake.Outcome.ENDED : bake.outcome()).text(),
         Instant.ofEpochMilli(bake.publishedMillis() + bake.plan().checks().bakeMillis()).toString(),
-        withReason && !why.isEmpty() ? why : null);
+        why.isEmpty() ? null : why);
   }
 }

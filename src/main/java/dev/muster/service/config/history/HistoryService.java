@@ -24,6 +24,7 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.SecretAccess;
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.transfer.ChangeOptions;
 import dev.muster.service.config.transfer.ChangeService;
@@ -159,9 +160,7 @@ public class HistoryService {
     return call.perform(Action.CONFIG_RESTORE, key.address())
         .run(
             () -> {
-              ItemWriter fenced =
-                  call.fenced(writer, writer::withStore)
-                      .withAbortAuthorizer(call.publishAuthorizer(key.namespace()));
+              ItemWriter fenced = call.fenced(writer, writer::withStore);
               var write =
                   (SecretAccess.tryReveal(call, key) ? fenced.withRevealPermission() : fenced)
                       .rollback(
@@ -202,21 +201,24 @@ public class HistoryService {
    * Previews, publishes or submits the rollback to a point. Fails unless the caller may read and
    * publish each item that has changed since.
    *
-   * @param application limits the rollback to its items, including shared ones; null for all
+   * @param application limits the rollback to its items; null for all
+   * @param withShared whether those include its shared files
    */
   public Uni<Versioned<Transfer>> rollBack(
       Call call,
       String namespace,
       Point point,
       @Nullable String application,
+      boolean withShared,
       ChangeOptions options) {
     return rollBack(
         call,
         namespace,
-        rollback -> rollback.to(point, application),
+        rollback -> rollback.to(point, application, withShared),
         "the state at " + point,
         "The rollback covers every file that has changed since that point, including shared ones."
-            + " Roll back only your own change with 'muster config undo REVISION' (the parameter"
+            + " Leave those as they are with --no-shared ('shared=false'), roll back only your own"
+            + " change with 'muster config undo REVISION' (the parameter"
             + " 'revision'), or ask someone who may read and publish all of those files.",
         options);
   }
@@ -254,7 +256,13 @@ public class HistoryService {
                 submit(
                     call,
                     namespace,
-                    state -> target.apply(new Rollback(state, namespace, authorizer)),
+                    state ->
+                        target.apply(
+                            new Rollback(
+                                state,
+                                namespace,
+                                authorizer,
+                                new VisibleApplications(call, state, namespace)::includes)),
                     origin,
                     options));
   }

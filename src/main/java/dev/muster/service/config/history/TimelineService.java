@@ -28,6 +28,7 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Visibility;
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.store.core.Node;
@@ -112,19 +113,22 @@ public class TimelineService {
                         ChangeRecord.path(namespace),
                         Bake.path(namespace)),
                     (state, version, visibility) ->
-                        new PageBuilder(state, namespace, visibility, diff).build(filter, cursor)));
+                        new PageBuilder(call, state, namespace, visibility, diff)
+                            .build(filter, cursor)));
   }
 
   private static final class PageBuilder {
     private final State state;
     private final String namespace;
     private final Visibility visibility;
+    private final VisibleApplications applications;
     private int diffCharsLeft;
 
-    PageBuilder(State state, String namespace, Visibility visibility, boolean diff) {
+    PageBuilder(Call call, State state, String namespace, Visibility visibility, boolean diff) {
       this.state = state;
       this.namespace = namespace;
       this.visibility = visibility;
+      this.applications = new VisibleApplications(call, state, namespace);
       this.diffCharsLeft = diff ? RequestLimits.TRANSFER_DIFF_CHARS_MAX : 0;
     }
 
@@ -173,21 +177,12 @@ public class TimelineService {
                   items.add(item);
                 }
               });
-      if (known == null && items.isEmpty()) {
+      if ((known == null && items.isEmpty()) || !applications.includes(application)) {
         throw new MusterException(
             ErrorCode.UNKNOWN_APPLICATION,
             "Namespace '%s' has no application '%s'.".formatted(namespace, application));
       }
       return items;
-    }
-
-    /** Returns whether the caller may read one of an application's own items. */
-    private boolean isVisible(String application) {
-      Application known =
-          visibility.isFiltered() ? ApplicationIndex.of(state, namespace).find(application) : null;
-      return known == null
-          ? !visibility.isFiltered()
-          : known.items().stream().anyMatch(item -> visibility.includesItem(namespace, item));
     }
 
     private static List<String> listedItems(Entry entry) {
@@ -206,10 +201,18 @@ public class TimelineService {
           entry.releases().values().stream().anyMatch(Release::isRollback),
           entry.outcome().text(),
           canary != null && canary.end() == ChangeRecord.End.UNTRIED,
-          canary == null || canary.reason().isEmpty() || !seesAll ? null : canary.reason(),
+          canary == null || canary.reason().isEmpty() || !seesAll
+              ? null
+              : applications.redact(canary.reason()),
           entry.releases().values().stream()
               .findFirst()
-              .map(release -> BakeStatus.of(state, namespace, release, seesAll))
+              .map(
+                  release ->
+                      BakeStatus.of(
+                          state,
+                          namespace,
+                          release,
+                          why -> seesAll ? applications.redact(why) : ""))
               .orElse(null),
           Stream.concat(
                   origin.commits().stream().map(Origin.GitCommit::author),
@@ -224,7 +227,7 @@ public class TimelineService {
               .flatMap(item -> readers.getOrDefault(item, Set.of()).stream())
               .filter(name -> !name.equals(LayerName.DEFAULTS))
               .distinct()
-              .filter(this::isVisible)
+              .filter(applications::includes)
               .sorted()
               .limit(ITEMS_MAX)
               .toList(),

@@ -1,5 +1,6 @@
 package dev.muster.service.config.review;
 
+import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.controller.CanaryProgress.CanaryFailure;
 import dev.muster.config.delivery.Deliveries;
@@ -18,6 +19,7 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.config.rollout.RolloutSummary;
 import dev.muster.service.watch.BlockingQueries;
@@ -34,7 +36,6 @@ import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ public class ChangeProgressQueries {
       String state,
       boolean untried,
       List<String> untriedApplications,
+      List<String> overtakes,
       @Nullable RolloutSummary rollout,
       List<CanaryApplication> applications,
       List<CanaryFailure> failures,
@@ -118,7 +120,7 @@ public class ChangeProgressQueries {
                     .mapToLong(state.tree()::subtreeRevision)
                     .reduce(ownRevision, Math::max);
             return Observation.of(
-                    version, () -> progress(state, namespace, request, parts, version))
+                    version, () -> progress(call, state, namespace, request, parts, version))
                 .slowIf(true);
           }
 
@@ -140,16 +142,19 @@ public class ChangeProgressQueries {
 
   /** Returns the items that are still being rolled out, halted ones first. */
   private static List<Rollout> parts(State state, String namespace, ChangeRequest request) {
-    return request
-        .itemNames()
-        .map(item -> request.rollout(state, namespace, item))
-        .filter(Objects::nonNull)
+    return request.rollouts(state, namespace).stream()
         .sorted(Comparator.comparing(part -> !part.isHalted()))
         .toList();
   }
 
   private ChangeProgress progress(
-      State state, String namespace, ChangeRequest request, List<Rollout> parts, long version) {
+      Call call,
+      State state,
+      String namespace,
+      ChangeRequest request,
+      List<Rollout> parts,
+      long version) {
+    var visible = new VisibleApplications(call, state, namespace);
     if (parts.isEmpty()) {
       long published = request.publishedRevision();
       ChangeRecord.Canary aborted = published == 0 ? request.endedCanary(state, namespace) : null;
@@ -158,11 +163,14 @@ public class ChangeProgressQueries {
           request.number(),
           wasAborted(state, namespace, request) ? "aborted" : request.state(),
           request.outcome() == Outcome.UNTRIED,
-          RolloutNotes.untried(state, namespace, published),
+          RolloutNotes.untried(state, namespace, published).stream()
+              .filter(visible::includes)
+              .toList(),
+          List.of(),
           null,
           List.of(),
           aborted == null ? List.of() : failures(state, namespace, request, aborted.revision()),
-          aborted == null || aborted.reason().isEmpty() ? null : aborted.reason(),
+          aborted == null || aborted.reason().isEmpty() ? null : visible.redact(aborted.reason()),
           published == 0 ? null : published,
           bakeEnd(state, namespace, request),
           request.rollbackRevision(state, namespace) != 0,
@@ -175,9 +183,16 @@ public class ChangeProgressQueries {
         request.number(),
         rollout.plan().status().text(),
         !rollout.first().isHalted() && !progress.wasTried(),
-        rollout.first().isHalted() ? List.of() : List.copyOf(progress.untried()),
-        RolloutSummary.of(state, rollout.first()),
-        progress.applications().stream().map(CanaryApplication::of).toList(),
+        rollout.first().isHalted()
+            ? List.of()
+            : progress.untried().stream().filter(visible::includes).toList(),
+        new Overtaking(state, rollout)
+            .overtaken(state).values().stream().distinct().filter(visible::includesItem).toList(),
+        RolloutSummary.of(call, state, namespace, rollout.first()),
+        progress.applications().stream()
+            .filter(each -> visible.includes(each.name()))
+            .map(CanaryApplication::of)
+            .toList(),
         CanaryProgress.failures(state, rollout).stream().limit(FAILURES_MAX).toList(),
         null,
         null,

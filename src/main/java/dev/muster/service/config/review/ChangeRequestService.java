@@ -251,8 +251,7 @@ public class ChangeRequestService {
           if (ref.version != 0 && ref.version != request.version()) {
             throw WriteResults.error(request.versionConflict(ref.version));
           }
-        },
-        call.publishAuthorizer(ref.namespace));
+        });
   }
 
   private List<Proposal> authorize(Call call, String namespace, List<Proposal> changes) {

@@ -28,6 +28,7 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.SecretAccess;
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
@@ -125,7 +126,10 @@ public class RolloutService {
                   cursor.after(),
                   cursor.limit(),
                   item -> visibility.includesItem(namespace, item));
-          var found = page.entries().stream().map(each -> RolloutSummary.of(state, each)).toList();
+          var found =
+              page.entries().stream()
+                  .map(each -> RolloutSummary.of(call, state, namespace, each))
+                  .toList();
           String next = page.next(last -> cursor.next(last.item()));
           return new RolloutPage(namespace, found, next, version, visibility.flag());
         };
@@ -149,7 +153,8 @@ public class RolloutService {
             Rollout rollout = Rollouts.read(parent, name);
             return rollout == null || (status != null && rollout.plan().status() != status)
                 ? null
-                : new NamespacedRollout(namespace, RolloutSummary.of(state, rollout));
+                : new NamespacedRollout(
+                    namespace, RolloutSummary.of(call, state, namespace, rollout));
           }
         };
     return call.list(Addresses.NAMESPACES)
@@ -174,6 +179,7 @@ public class RolloutService {
           return Observation.of(version, () -> detail(call, state, key, rollout, client))
               .slowIf(
                   Content.of(rollout.content()).isEncrypted()
+                      || VisibleApplications.isLimited(call, key.namespace())
                       || Deliveries.isExpensiveToScan(state, key.namespace(), key.name()));
         };
     return call.perform(Action.READ, key.address())
@@ -304,7 +310,7 @@ public class RolloutService {
     Audience.Targeting targeting = client == null ? null : rollout.evaluate(client);
     return new RolloutDetail(
         key.namespace(),
-        RolloutSummary.of(state, rollout),
+        RolloutSummary.of(call, state, key.namespace(), rollout),
         Collections.frequency(results, Deliveries.Result.RECEIVED),
         Collections.frequency(results, Deliveries.Result.APPLIED),
         Collections.frequency(results, Deliveries.Result.NEEDS_RESTART),

@@ -5,6 +5,8 @@ import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.format.selector.AddressRange;
+import dev.muster.service.Call;
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.rollout.plan.PlannedRollout;
 import dev.muster.store.core.State;
 import java.time.Instant;
@@ -40,7 +42,7 @@ public record RolloutSummary(
     String begun,
     String modified) {
 
-  public static RolloutSummary of(State state, Rollout rollout) {
+  public static RolloutSummary of(Call call, State state, String namespace, Rollout rollout) {
     RolloutPlan plan = rollout.plan();
     Audience audience = plan.audience();
     Integer next = plan.nextPercent();
@@ -51,7 +53,9 @@ public record RolloutSummary(
         rollout.isDeletion() ? true : null,
         rollout.revision(),
         plan.status().text(),
-        plan.reason().isEmpty() ? null : plan.reason(),
+        plan.reason().isEmpty()
+            ? null
+            : new VisibleApplications(call, state, namespace).redact(plan.reason()),
         plan.isWaiting() ? true : null,
         audience.percent(),
         audience.where().toString(),

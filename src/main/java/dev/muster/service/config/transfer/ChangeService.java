@@ -81,7 +81,6 @@ public class ChangeService {
     ChangeSet changeSet =
         new ChangeSet(namespace, changes, publication)
             .withOrigin(Origin.of(kind))
-            .withAbortAuthorizer(call.publishAuthorizer(namespace))
             .withReveal(item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item)));
     var route =
         new ChangePipeline.Route(
@@ -123,7 +122,8 @@ public class ChangeService {
       Transfer.Source source,
       ChangeOptions options,
       @Nullable Outcome outcome) {
-    return Transfer.of(submission, source, options, outcome, effects.of(call, submission.plan()));
+    return Transfer.of(
+        call, submission, source, options, outcome, effects.of(call, submission.plan()));
   }
 
   private static Versioned<Transfer> result(Call call, Transfer transfer, Outcome outcome) {

@@ -9,7 +9,9 @@ import dev.muster.config.change.request.Submission;
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.service.Call;
 import dev.muster.service.config.SourceWarnings;
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.store.core.Node;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ final class PlanWarnings {
 
   private PlanWarnings() {}
 
-  static List<String> of(Submission submission, ChangeOptions options) {
+  static List<String> of(Call call, Submission submission, ChangeOptions options) {
     List<Step> steps = submission.plan().steps();
     List<String> warnings = new ArrayList<>();
     for (Step step : steps) {
@@ -53,7 +55,8 @@ final class PlanWarnings {
     warnings.addAll(
         SourceWarnings.ofGit(plan.state(), plan.namespace(), changed, plan.isRollback()));
     if (plan.isRollback()) {
-      addRollbackWarnings(plan, warnings);
+      addRollbackWarnings(
+          plan, new VisibleApplications(call, plan.state(), plan.namespace()), warnings);
     }
     if (options.canary() != null && submission.opensRequest()) {
       addServiceWarning(submission.plan(), options.canary().service(), warnings);
@@ -66,7 +69,8 @@ final class PlanWarnings {
     return warnings;
   }
 
-  private static void addRollbackWarnings(Plan plan, List<String> warnings) {
+  private static void addRollbackWarnings(
+      Plan plan, VisibleApplications visible, List<String> warnings) {
     PlanReaders.of(plan).readers().entrySet().stream()
         .filter(item -> item.getValue().size() > 1)
         .limit(NAMES_MAX)
@@ -74,8 +78,8 @@ final class PlanWarnings {
             item ->
                 warnings.add(
                     "'%s' is shared, so this rollback changes it for %s."
-                        .formatted(item.getKey(), SourceWarnings.names(item.getValue()))));
-    warnings.addAll(SourceWarnings.ofMix(PastStates.mixedBy(plan)));
+                        .formatted(item.getKey(), SourceWarnings.names(item.getValue(), visible))));
+    warnings.addAll(SourceWarnings.ofMix(PastStates.mixedBy(plan), visible));
     List<ChangeRollout> ended = plan.endedRollouts();
     if (!ended.isEmpty()) {
       String requests =

@@ -12,6 +12,7 @@ import dev.muster.config.item.ContentDiff;
 import dev.muster.config.item.MetadataDiff;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.error.MusterException;
+import dev.muster.service.Call;
 import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.config.impact.Impact;
@@ -100,6 +101,7 @@ public record Transfer(
 
   /** Describes a submission and its outcome, which is null in a dry run. */
   static Transfer of(
+      Call call,
       Submission submission,
       Source source,
       ChangeOptions options,
@@ -133,7 +135,7 @@ public record Transfer(
         effects.impact().applications(),
         effects.impact().truncated(),
         source.skipped,
-        Stream.of(source.warnings, PlanWarnings.of(submission, options), effects.warnings())
+        Stream.of(source.warnings, PlanWarnings.of(call, submission, options), effects.warnings())
             .flatMap(List::stream)
             .toList());
   }

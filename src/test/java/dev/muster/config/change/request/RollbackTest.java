@@ -80,7 +80,7 @@ class RollbackTest extends PipelineFixture {
   }
 
   private Rollback rollback() {
-    return new Rollback(store.local(), "n", any -> {});
+    return new Rollback(store.local(), "n");
   }
 
   private long run(List<ItemChange> changes) {
@@ -88,7 +88,7 @@ class RollbackTest extends PipelineFixture {
   }
 
   private long to(long revision, String app) {
-    return run(rollback().to(Point.ofRevision(revision), app));
+    return run(rollback().to(Point.ofRevision(revision), app, true));
   }
 
   private static void assertRefused(ErrorCode code, Executable rollback) {
@@ -110,7 +110,7 @@ class RollbackTest extends PipelineFixture {
     assertEquals(Map.of("till.yml", "pool: 4"), contents());
     assertEquals(List.of(), rollback().undo(bad));
     assertEquals(List.of(), rollback().undo(later));
-    assertEquals(List.of(), rollback().to(Point.ofRevision(bad - 1), null));
+    assertEquals(List.of(), rollback().to(Point.ofRevision(bad - 1), null, true));
 
     run(rollback().undo(last));
     assertEquals(Map.of("till.yml", "pool: 0"), contents());

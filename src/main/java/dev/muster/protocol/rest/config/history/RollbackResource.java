@@ -66,11 +66,17 @@ public class RollbackResource {
               description = "Limits `to` to the items of this application, including shared ones")
           @RestQuery
           @Nullable String app,
+      @Parameter(description = "With `app`, `false` leaves the shared files as they are") @RestQuery
+          @Nullable Boolean shared,
       @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
+    boolean withShared = !Boolean.FALSE.equals(shared);
+    if (!withShared && app == null) {
+      throw MusterException.invalidParameter("shared", "needs 'app' and 'to'");
+    }
     if (to != null && revision == null) {
       return history.rollBack(
-          attribution.call(), namespace, Point.parse("to", to), app, change.options());
+          attribution.call(), namespace, Point.parse("to", to), app, withShared, change.options());
     }
     if (revision == null) {
       throw MusterException.invalidParameter(

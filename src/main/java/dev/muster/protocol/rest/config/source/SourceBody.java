@@ -35,7 +35,8 @@ public record SourceBody(
     @Nullable List<String> exclude,
     @Nullable List<RepositoryBody> repositories,
     @Nullable List<String> labels,
-    @Schema(minimum = "1", maximum = "" + SourceSettings.LABELS_MAX) @Nullable Integer labelsMax) {
+    @Schema(minimum = "1", maximum = "" + SourceSettings.LABELS_MAX) @Nullable Integer labelsMax,
+    @Nullable Boolean overtaking) {
 
   /** A further repository of a source. */
   @Schema(requiredProperties = {"name", "url"})
@@ -101,7 +102,8 @@ public record SourceBody(
         orEmpty(exclude),
         orEmpty(repositories).stream().map(RepositoryBody::toRepository).toList(),
         orEmpty(labels),
-        requireNonNullElse(labelsMax, SourceSettings.LABELS_DEFAULT));
+        requireNonNullElse(labelsMax, SourceSettings.LABELS_DEFAULT),
+        overtaking);
   }
 
   SourceWriter.CredentialUpdate toCredentials() {

@@ -48,7 +48,8 @@ public record BridgeBody(
           @Nullable Integer intervalSeconds,
       @Nullable PlannedRollout rollout,
       @Nullable Boolean labels,
-      @Nullable Boolean access) {}
+      @Nullable Boolean access,
+      @Nullable Boolean overtaking) {}
 
   /**
    * Applies the defaults. Fails if a required field is missing or a choice is unknown. {@link
@@ -84,7 +85,8 @@ public record BridgeBody(
                 requireNonNullElse(config.intervalSeconds, ConfigSettings.INTERVAL_SECONDS_DEFAULT),
                 config.rollout,
                 config.labels,
-                config.access),
+                config.access,
+                config.overtaking),
         requireNonNullElse(caCertificate, ""),
         new KubernetesSettings(
             requireNonNullElse(labelSelector, ""),

@@ -1,0 +1,168 @@
+package dev.muster.config.change.source;
+
+import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.change.Blocker;
+import dev.muster.config.change.ChangeScope;
+import dev.muster.config.change.ChangeSet;
+import dev.muster.config.change.Plan;
+import dev.muster.config.change.PlanReaders;
+import dev.muster.config.change.Planner;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.history.Origin;
+import dev.muster.config.history.Origin.GitCommit;
+import dev.muster.config.item.Publication;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.GuardedStore;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The plan of all items of a {@link Backlog} in one state. Use it on one worker thread. */
+final class BacklogPlan implements ChangeGroups.Facts {
+  private final ChangeSource source;
+  private final Plan whole;
+  private final Map<String, Set<String>> readers;
+  private final Set<String> differing = new HashSet<>();
+  private final Map<Set<String>, Optional<Plan>> rollbacks = new HashMap<>();
+  private final Map<Set<String>, Optional<RuntimeException>> problems = new HashMap<>();
+
+  /** Plans the items. Throws if a concurrent write has made the source's edits obsolete. */
+  BacklogPlan(Planner planner, State state, ChangeSource source, Set<String> items) {
+    var changeSet =
+        new ChangeSet(
+            source.update(state).namespace(), source.changes(items), Publication.ANONYMOUS);
+    this.source = source;
+    // Without the right to compare secrets, each sync would publish all of them again.
+    this.whole = planner.plan(state, changeSet.withReveal(item -> true));
+    for (Blocker problem : whole.problems()) {
+      if (GuardedStore.isInterruption(problem.error())) {
+        throw problem.error();
+      }
+    }
+    this.readers = PlanReaders.of(whole).readers();
+    whole.changedSteps().forEach(step -> differing.add(step.item()));
+    differing.addAll(whole.invalidItems());
+    differing.addAll(source.unavailable());
+  }
+
+  /**
+   * Runs a step, and returns its failure. Throws if the cluster or a concurrent write interrupts
+   * it.
+   */
+  static Optional<RuntimeException> failureOf(Runnable step) {
+    try {
+      step.run();
+      return Optional.empty();
+    } catch (RuntimeException thrown) {
+      if (GuardedStore.isInterruption(thrown)) {
+        throw thrown;
+      }
+      return Optional.of(
+          GuardedStore.unwrap(thrown) instanceof RuntimeException cause ? cause : thrown);
+    }
+  }
+
+  /** Returns the plan that publishes a group, which is made of these commits. */
+  Plan of(ChangeGroups.Group group, List<GitCommit> commits) {
+    var origin = new Origin(source.update(whole.state()).kind(), commits, source.path().toString());
+    Plan plan = group.isRollback() ? rollback(group.items()).orElseThrow() : whole;
+    return plan.part(group.items(), source.publication(commits), origin);
+  }
+
+  @Override
+  public Map<String, Set<String>> readers() {
+    return readers;
+  }
+
+  @Override
+  public boolean differs(String item) {
+    return differing.contains(item);
+  }
+
+  @Override
+  public boolean isMalformed(String item) {
+    return whole.invalidItems().contains(item) || source.unavailable().contains(item);
+  }
+
+  @Override
+  public @Nullable RuntimeException problem(Set<String> items) {
+    return problems.computeIfAbsent(items, first -> failureOf(() -> check(items))).orElse(null);
+  }
+
+  private void check(Set<String> items) {
+    Plan plan = part(items);
+    source.check(plan);
+    for (String item : items) {
+      if (source.unavailable().contains(item) && !plan.changedSteps().isEmpty()) {
+        throw new MusterException(
+            ErrorCode.SYNC_BLOCKED,
+            "It changed together with '%s', which is not followed.".formatted(item));
+      }
+    }
+  }
+
+  @Override
+  public boolean isRevert(Set<String> items) {
+    return rollback(items).isPresent();
+  }
+
+  @Override
+  public boolean refersTo(Set<String> items, Set<String> others) {
+    if (!ChangeScope.of(items, readers).sharers().isEmpty()) {
+      return false; // Shared files go first, so that two changes never wait for each other.
+    } else if (problem(Stream.concat(items.stream(), others.stream()).collect(Collectors.toSet()))
+        != null) {
+      return false;
+    }
+    ChangeAnalysis alone = analyze(items::contains);
+    ChangeAnalysis together = analyze(item -> items.contains(item) || others.contains(item));
+    for (ChangeAnalysis.Candidate application : alone.candidates()) {
+      if (application.clients().stream()
+          .anyMatch(
+              client -> !unresolved(together, client).containsAll(unresolved(alone, client)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private ChangeAnalysis analyze(Predicate<String> items) {
+    var edits =
+        whole.changedSteps().stream()
+            .filter(step -> items.test(step.item()))
+            .map(PlanReaders::edit)
+            .toList();
+    return ChangeAnalysis.of(whole.state(), whole.namespace(), edits);
+  }
+
+  /** Returns the changed keys whose new values keep a placeholder. */
+  private static List<String> unresolved(ChangeAnalysis analysis, ClientSpec client) {
+    return Stream.ofNullable(analysis.compare(client))
+        .flatMap(comparison -> comparison.effect().keys().stream())
+        .filter(change -> change.after() != null && change.after().contains("${"))
+        .map(ChangeAnalysis.ValueChange::key)
+        .toList();
+  }
+
+  @Override
+  public boolean cannotOvertake(PendingChange change) {
+    return Overtaking.blockedSince(whole.state(), whole.namespace(), change) != 0;
+  }
+
+  private Optional<Plan> rollback(Set<String> items) {
+    return rollbacks.computeIfAbsent(items, first -> Optional.ofNullable(part(items).asRollback()));
+  }
+
+  private Plan part(Set<String> items) {
+    return whole.part(items, Publication.ANONYMOUS, Origin.DIRECT);
+  }
+}

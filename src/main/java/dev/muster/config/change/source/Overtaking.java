@@ -1,0 +1,185 @@
+package dev.muster.config.change.source;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.JsonRecords;
+import dev.muster.config.NodeCache;
+import dev.muster.config.application.ChangeAnalysis;
+import dev.muster.config.change.PlanReaders;
+import dev.muster.config.change.source.PendingChange.Stage;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.config.history.Origin;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Follows one rollout's place among the other changes to its applications. Publishing it before an
+ * earlier change of its source gives them a combination of files that the source never had, so they
+ * must have tried it. Not thread-safe, and for a worker thread.
+ */
+public final class Overtaking {
+  /** Starts the stored reason of a rollout that waits, by which a sync recognizes it. */
+  private static final String BLOCKED = "It cannot overtake ";
+
+  private static final NodeCache<Backlog> BACKLOGS =
+      new NodeCache<>(
+          ConfigLimits.CACHED_PLANS_MAX, node -> JsonRecords.decode(node.data(), Backlog.class));
+
+  private final ChangeRollout rollout;
+  private final String namespace;
+  private final Origin origin;
+  private long seenRevision;
+  private Set<String> earlierItems = Set.of();
+  private SortedMap<String, String> overtaken = new TreeMap<>();
+
+  public Overtaking(State state, ChangeRollout rollout) {
+    ChangeRequest request =
+        ChangeRequest.find(state, rollout.namespace(), rollout.first().request());
+    this.rollout = rollout;
+    this.namespace = rollout.namespace();
+    this.origin = request == null ? Origin.DIRECT : request.origin();
+    this.seenRevision = request == null ? rollout.first().revision() : request.plannedRevision();
+  }
+
+  /**
+   * Returns why a rollout waits if an application has not tried it.
+   *
+   * @param isDue whether the application has had the whole step to do so
+   */
+  public static String reason(String application, String item, boolean isDue) {
+    return (isDue ? BLOCKED : "It will not overtake ")
+        + "the pending change to '%s' until %s has tried it. Start or restart one instance of %s."
+            .formatted(item, application, application);
+  }
+
+  /** Returns the revision since which a change's canary waits for that {@link #reason}, or 0. */
+  static long blockedSince(State state, String namespace, PendingChange change) {
+    Rollout part =
+        change.stage() == Stage.ROLLING_OUT
+            ? Rollouts.find(state, namespace, change.items().first())
+            : null;
+    return part != null && part.plan().isWaiting() && part.plan().reason().startsWith(BLOCKED)
+        ? part.node().stat().modifiedRevision()
+        : 0;
+  }
+
+  /**
+   * Returns whether the rollout comes from a source, and so shares no process with other such
+   * rollouts.
+   */
+  public boolean isFromSource() {
+    return origin.kind().isSource();
+  }
+
+  /**
+   * Returns, for each application that must try the rollout, an item of the change that it would
+   * overtake.
+   */
+  public SortedMap<String, String> overtaken(State state) {
+    Set<String> earlier = earlierItems(state);
+    if (!earlier.equals(earlierItems)) {
+      // The rollout itself may make an application read one of the earlier items.
+      List<Preview.Edit> edits = edits();
+      earlier.forEach(item -> edits.add(PlanReaders.touched(state, namespace, item)));
+      Map<String, Set<String>> items =
+          PlanReaders.byApplication(ChangeAnalysis.of(state, namespace, edits).readers());
+      items.remove(LayerName.DEFAULTS);
+      items.values().removeIf(earlier::containsAll);
+      overtaken = new TreeMap<>();
+      items.forEach(
+          (application, own) ->
+              own.stream()
+                  .filter(earlier::contains)
+                  .findFirst()
+                  .ifPresent(item -> overtaken.put(application, item)));
+      earlierItems = earlier;
+    }
+    return overtaken;
+  }
+
+  /** Returns the unpublished items that the source changed before it last changed the rollout's. */
+  private Set<String> earlierItems(State state) {
+    String source = origin.source();
+    Node stored = source == null ? null : state.tree().find(Path.of(source).child(Backlog.NODE));
+    if (stored == null) {
+      return Set.of();
+    }
+    List<PendingChange> pending =
+        new BacklogUpdate(state, namespace, origin.kind(), item -> true)
+            .applyTo(BACKLOGS.get(stored))
+            .changes();
+    return pending.stream()
+        .filter(change -> change.request() == rollout.first().request())
+        .flatMap(
+            own ->
+                pending.stream()
+                    .filter(own::overtakes)
+                    .flatMap(other -> other.items().stream())
+                    .filter(item -> !own.items().contains(item)))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns the applications that must repeat the rollout's step, because a source or a rollback
+   * has changed their other files since the last call.
+   */
+  public Set<String> takeChangedApplications(State state) {
+    List<String> items =
+        Releases.changedAfter(state, namespace, seenRevision)
+            .filter(
+                item ->
+                    Releases.newestFirst(state, namespace, item)
+                        .takeWhile(release -> release.revision() > seenRevision)
+                        .anyMatch(
+                            release ->
+                                release.isRollback()
+                                    || (isFromSource() && release.kind().isSource())))
+            .toList();
+    seenRevision = state.revision();
+    if (items.isEmpty()) {
+      return Set.of();
+    }
+    Set<String> applications = PlanReaders.names(PlanReaders.of(state, namespace, items));
+    applications.retainAll(PlanReaders.of(state, rollout));
+    return applications;
+  }
+
+  /** Repeats the check of a commit, and returns an application that can no longer load it. */
+  public Optional<String> brokenApplication(State state) {
+    return origin.kind() == Origin.Kind.GIT
+        ? ChangeAnalysis.of(state, namespace, edits()).regressions().stream()
+            .map(failure -> failure.client().app())
+            .findFirst()
+        : Optional.empty();
+  }
+
+  private List<Preview.Edit> edits() {
+    List<Preview.Edit> edits = new ArrayList<>();
+    for (Rollout part : rollout.items()) {
+      edits.add(
+          part.isDeletion()
+              ? new Preview.Edit(part.item(), null)
+              : new Preview.Edit(
+                  part.item(),
+                  Content.of(part.content()),
+                  ItemMetadata.of(part.content().attributes())));
+    }
+    return edits;
+  }
+}

@@ -1,0 +1,77 @@
+package dev.muster.service.config;
+
+import dev.muster.access.permission.Verb;
+import dev.muster.config.application.Application;
+import dev.muster.config.application.ApplicationIndex;
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.store.core.State;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The applications that a caller may know of: those of which it may read an own item or the
+ * service. A shared file does not reveal its readers. Use it on a worker if the caller may not read
+ * all items.
+ */
+public final class VisibleApplications {
+  private static final Pattern WORD = Pattern.compile("[^\\s'\",:()]*[^\\s'\",:().]");
+
+  private final Call call;
+  private final String namespace;
+
+  /** Null if the caller sees everything. */
+  private final @Nullable ApplicationIndex index;
+
+  public VisibleApplications(Call call, State state, String namespace) {
+    this.call = call;
+    this.namespace = namespace;
+    this.index = isLimited(call, namespace) ? ApplicationIndex.of(state, namespace) : null;
+  }
+
+  public static boolean isLimited(Call call, String namespace) {
+    return call.hides(Addresses.configs(namespace));
+  }
+
+  public boolean includes(String name) {
+    if (index == null || name.equals(LayerName.DEFAULTS)) {
+      return true;
+    }
+    // An application whose first file is pending, or whose last is deleted, is not in the index.
+    Application known = index.find(name);
+    List<String> items =
+        known == null
+            ? Stream.of(".yml", ".yaml", ".properties", ".json").map(name::concat).toList()
+            : known.items();
+    return items.stream().anyMatch(this::includesItem)
+        || call.isAllowed(Verb.READ, Addresses.service(namespace, name));
+  }
+
+  public boolean includesItem(String item) {
+    return index == null || call.isAllowed(Verb.READ, Addresses.item(namespace, item));
+  }
+
+  /**
+   * Returns a stored reason, or a general one if it names a hidden application or one of its files.
+   */
+  public String redact(String reason) {
+    ApplicationIndex all = index;
+    boolean reveals =
+        all != null
+            && WORD.matcher(reason)
+                .results()
+                .map(MatchResult::group)
+                .anyMatch(
+                    word ->
+                        all.find(word) != null
+                            ? !includes(word)
+                            : word.contains(".")
+                                && !all.readers(word).isEmpty()
+                                && !includesItem(word));
+    return reveals ? "The cause is in an application or a file that you may not read." : reason;
+  }
+}

@@ -1,0 +1,286 @@
+package dev.muster.config.controller;
+
+import static dev.muster.config.controller.HostileWorld.MINUTE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.WriteResult;
+import dev.muster.config.change.ItemWriter;
+import dev.muster.config.change.source.Overtaking;
+import dev.muster.config.controller.Pod.Effect;
+import dev.muster.config.controller.Pod.Style;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.RolloutChecks;
+import dev.muster.store.core.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two teams and a shared file, from the commits to the processes. */
+class OvertakingTest {
+  private static final String SHARED = "application.yml";
+  private static final String TILL = "till.yml";
+  private static final String GATE = "gate.yml";
+
+  private final Fleet fleet = new Fleet(5_000);
+  private final SimulatedSource source = new SimulatedSource(fleet, true);
+
+  @AfterEach
+  void close() {
+    fleet.close();
+  }
+
+  private List<Pod> deploy(Style style, int count) {
+    fleet.deploy("gate", Style.OWN, Math.max(1, count));
+    List<Pod> till = fleet.deploy("till", style, count);
+    fleet.run(10_000);
+    fleet.configure(
+        ChangeRule.Update.NONE,
+        Fleet.plan("50:2m,100").withChecks(new RolloutChecks(true, null, 0)));
+    return till;
+  }
+
+  private Content commit(String item, Effect effect) {
+    return commit(item, effect, "");
+  }
+
+  private Content commit(String item, Effect effect, String more) {
+    Content plain = fleet.content(effect);
+    var content = new Content(plain.type(), Bytes.utf8(plain.data().utf8() + "\n" + more));
+    source.commit(item, content);
+    return content;
+  }
+
+  /** Lets minutes pass, in which no process may be the canary of two changes. */
+  private void run(int minutes) {
+    for (int i = 0; i < minutes * 12; i++) {
+      fleet.run(5_000);
+      source.syncIfNeeded();
+      List<String> canaries =
+          ChangeRollout.list(fleet.store.local(), Fleet.NS).stream()
+              .filter(each -> !each.first().isHalted())
+              .flatMap(each -> each.first().roster().canaries().keySet().stream())
+              .toList();
+      assertEquals(canaries.stream().distinct().toList(), canaries);
+    }
+  }
+
+  private void assertPending(String... expected) {
+    assertEquals(
+        List.of(expected),
+        source.pending().stream()
+            .map(change -> change.items() + " " + change.state())
+            .sorted()
+            .toList(),
+        fleet::outcome);
+  }
+
+  private ChangeRollout rollout(String item) {
+    return ChangeRollout.find(fleet.store.local(), Fleet.NS, item);
+  }
+
+  private void rollBack(String item) {
+    long previous = Releases.latest(fleet.store.local(), Fleet.NS, item).number() - 1;
+    assertInstanceOf(
+        WriteResult.Written.class,
+        new ItemWriter(fleet.store)
+            .rollback(Fleet.NS, item, previous, Publication.ANONYMOUS, Fleet.NONE)
+            .join());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "1, false", "2, true", "3, false"})
+  void aTeamsBadCommitHoldsUpNeitherTheSharedFileNorAnotherTeam(int instances, boolean isFirst) {
+    deploy(Style.OWN, instances);
+    for (String item : isFirst ? List.of(TILL, SHARED, GATE) : List.of(SHARED, TILL, GATE)) {
+      commit(item, item.equals(TILL) ? Effect.WRONG_TYPE : Effect.GOOD);
+    }
+    run(5);
+    assertPending("[till.yml] halted");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void frequentCommitsDoNotStarveTheSharedFile(int instances) {
+    deploy(Style.OWN, instances);
+    commit(TILL, Effect.GOOD);
+    run(1);
+    commit(SHARED, Effect.GOOD);
+    for (int minute = 0; minute < 7; minute++) {
+      Stream.of(TILL, GATE)
+          .filter(item -> rollout(item) == null)
+          .findFirst()
+          .ifPresent(item -> commit(item, Effect.GOOD));
+      run(1);
+    }
+    assertNull(rollout(SHARED), fleet::outcome);
+    run(3);
+    assertPending();
+  }
+
+  @Test
+  void anApplicationThatHasNotTriedACommitDoesNotOvertake() {
+    List<Pod> till = deploy(Style.READS_ONCE, 2);
+    commit(SHARED, Effect.WRONG_TYPE);
+    commit(TILL, Effect.GOOD);
+    commit(GATE, Effect.GOOD);
+    run(5);
+    assertPending("[application.yml] halted", "[till.yml] rolling-out");
+    assertEquals(Overtaking.reason("till", SHARED, true), rollout(TILL).plan().reason());
+    fleet.electLeader();
+    run(3);
+    assertNotNull(rollout(TILL));
+    fleet.redeploy(till.get(0));
+    run(3);
+    assertPending("[application.yml] halted");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OWN, 0", "OWN, 1", "READS_ONCE, 1"})
+  void changesThatWaitForEachOtherBecomeOne(Style style, int instances) {
+    deploy(style, instances);
+    Stream.of(SHARED, TILL, SHARED).forEach(item -> commit(item, Effect.RESTART));
+    run(3);
+    assertPending("[application.yml, till.yml] rolling-out");
+    run(2);
+    assertPending();
+  }
+
+  @Test
+  void aSharedCanaryThatWaitsGivesUpAnApplicationsOnlyProcess() {
+    deploy(Style.OWN, 0);
+    commit(TILL, Effect.GOOD, "typo: [");
+    commit(SHARED, Effect.GOOD);
+    run(1);
+    commit(GATE, Effect.GOOD);
+    run(3);
+    assertPending("[application.yml] rolling-out", "[till.yml] failed");
+  }
+
+  @Test
+  void aPublicationMakesOnlyTheCommonApplicationsRepeatTheStep() {
+    deploy(Style.OWN, 3);
+    commit(TILL, Effect.GOOD);
+    run(1);
+    commit(SHARED, Effect.GOOD);
+    long revision = rollout(SHARED).first().revision();
+    run(2);
+    fleet.run(30_000);
+    assertPending("[application.yml] rolling-out");
+    assertEquals(revision, rollout(SHARED).first().revision());
+    run(1);
+    assertPending();
+  }
+
+  @Test
+  void aCommitThatNeedsAnEarlierOneWaitsForIt() {
+    deploy(Style.OWN, 2);
+    commit(SHARED, Effect.GOOD, "host: db");
+    commit(TILL, Effect.GOOD, "url: ${host}");
+    assertPending("[application.yml] rolling-out", "[till.yml] queued");
+    run(5);
+    assertPending();
+  }
+
+  @Test
+  void changesThatAreValidOnlyTogetherBecomeOne() {
+    deploy(Style.OWN, 2);
+    commit(SHARED, Effect.GOOD, "a: ${b}");
+    commit(TILL, Effect.GOOD, "c: ${d}");
+    run(5);
+    commit(SHARED, Effect.GOOD, "d: ${c}");
+    assertPending("[application.yml] failed");
+    commit(TILL, Effect.GOOD, "b: ${a}");
+    assertPending("[application.yml, till.yml] rolling-out");
+  }
+
+  @Test
+  void changesThatAreInvalidTogetherAreNotBothPublished() {
+    deploy(Style.OWN, 2);
+    commit(TILL, Effect.GOOD, "b: ${a}");
+    run(3);
+    commit(TILL, Effect.GOOD);
+    run(3);
+    commit(SHARED, Effect.GOOD, "a: ${b}");
+    commit(GATE, Effect.GOOD, "b: ${a}");
+    assertPending("[application.yml] rolling-out", "[gate.yml] failed");
+    rollBack(TILL);
+    run(1);
+    assertTrue(rollout(SHARED).first().isHalted());
+  }
+
+  @Test
+  void aRevertTakesNoCanaryAlthoughTheSharedFileHasChanged() {
+    deploy(Style.OWN, 2);
+    Content before = Content.of(Configs.find(fleet.store.local(), Fleet.NS, TILL));
+    commit(TILL, Effect.GOOD);
+    commit(SHARED, Effect.GOOD);
+    run(5);
+    source.commit(TILL, before);
+    assertPending();
+    commit(TILL, Effect.GOOD);
+    run(3);
+    fleet.tick(25 * 60 * MINUTE);
+    fleet.publish("clock.txt", Effect.GOOD);
+    source.commit(TILL, before);
+    assertPending("[till.yml] rolling-out");
+  }
+
+  @Test
+  void aDeletionTakesNoCanaryOnlyIfTheApplicationRanWithoutTheFile() {
+    deploy(Style.OWN, 2);
+    commit("till-prod.yml", Effect.GOOD);
+    run(3);
+    source.commit("till-prod.yml", null);
+    assertPending();
+    source.commit(TILL, null);
+    source.commit(SHARED, null);
+    assertPending("[application.yml] rolling-out", "[till.yml] rolling-out");
+  }
+
+  @Test
+  void aTeamsRollbackLetsTheSharedCanaryGoOnAndStays() {
+    deploy(Style.OWN, 2);
+    commit(TILL, Effect.GOOD);
+    run(3);
+    commit(SHARED, Effect.GOOD);
+    run(1);
+    rollBack(TILL);
+    fleet.run(90_000);
+    assertEquals(
+        Map.of("till", TILL),
+        new Overtaking(fleet.store.local(), rollout(SHARED)).overtaken(fleet.store.local()));
+    run(1);
+    assertPending("[till.yml] rolled-back");
+  }
+
+  @Test
+  void aSharedFilesRollbackHaltsWhatIsPendingOnTopOfIt() {
+    deploy(Style.OWN, 2);
+    commit(SHARED, Effect.GOOD);
+    run(3);
+    commit(TILL, Effect.GOOD);
+    fleet.configure(new ChangeRule.Update(1, List.of()), null);
+    commit(GATE, Effect.GOOD);
+    fleet.configure(new ChangeRule.Update(0, List.of()), null);
+    rollBack(SHARED);
+    run(3);
+    assertPending("[application.yml] rolled-back", "[gate.yml] blocked", "[till.yml] aborted");
+    commit(GATE, Effect.GOOD);
+    run(3);
+    assertPending("[application.yml] rolled-back", "[till.yml] aborted");
+  }
+}
