@@ -26,6 +26,11 @@ const TIME = new Intl.DateTimeFormat("en", {
 /** The diffs of this many of the newest changes start open. */
 const EXPANDED_MAX = 5;
 
+/** Goes back to a point, does so without the shared files, or undoes one change. */
+type Rollback = "to" | "own" | "one";
+
+const isShared = (application: Application, item: string) =>
+  !application.items.includes(item) && !item.startsWith(`${application.name}/`);
 const timeOf = ({ at }: Change) => TIME.format(new Date(at));
 const isPublished = ({ outcome }: Change) => /published|rolled-back/.test(outcome);
 const stands = (change: Change) => isPublished(change) && change.outcome !== "rolled-back";
@@ -39,7 +44,7 @@ export function TimelineTab({
   application: Application;
 }) {
   const query = useTimeline(namespace, application.name);
-  const [dialog, setDialog] = useState<{ kind: "to" | "one"; change: Change }>();
+  const [dialog, setDialog] = useState<{ kind: Rollback; change: Change }>();
   const close = () => setDialog(undefined);
   const { can, canWithin } = usePermissions();
   const forbidden = (changes: readonly Change[]) =>
@@ -57,7 +62,10 @@ export function TimelineTab({
     }
     // A later rollback may have undone the change of a forbidden item. Only the server can tell.
     const inTheWay = forbidden(later.filter((each) => stands(each) && !each.rollback));
-    const button = (kind: "to" | "one", text: string, variant: "secondary" | "link") => (
+    const since = later.filter(stands).flatMap(({ items }) => items.map(({ name }) => name));
+const own = since.filter((item) => !isShared(application, item));
+const offersOwn = own.length > 0 && own.length < since.length && !own.some((item) => inTheWay.includes(item));
+const button = (kind: Rollback, text: string, variant: "secondary" | "link") => (
       <Button size="sm" variant={variant} onClick={() => setDialog({ kind, change })}>
         {text}
       </Button>
@@ -65,12 +73,13 @@ export function TimelineTab({
     return (
       <>
         {stands(change) && isOwn && button("one", "Roll back this change", "link")}
-        {later.some(isPublished) &&
+        {offersOwn && button("own", "Roll back own files to here", "secondary")}
+{later.some(isPublished) &&
           (inTheWay.length === 0 ? (
             button("to", "Roll back to here", "secondary")
           ) : (
             <span className="muster-subtle">
-              Going back to here needs permission to publish {formatList(inTheWay.slice(0, 3))}. Ask
+              Going back with all files needs permission to publish {formatList(inTheWay.slice(0, 3))}. Ask
               its owner, or override the values.
             </span>
           ))}
@@ -122,14 +131,14 @@ export function TimelineTab({
                 onClose={close}
               />
             )}
-            {dialog?.kind === "to" && (
+            {dialog && dialog.kind !== "one" && (
               <PlanDialog
                 title={`Roll back ${application.name} to ${timeOf(dialog.change)}`}
                 action="Roll back"
                 request={{
                   route: "namespaces/{namespace}/rollback",
                   path: { namespace },
-                  query: { to: String(dialog.change.revision), app: application.name },
+                  query: { to: String(dialog.change.revision), app: application.name, ...(dialog.kind === "own" && { shared: false }) },
                 }}
                 onClose={close}
               />
@@ -154,8 +163,6 @@ function Details({
 }) {
   const { revision, at, authors, commits, request, why, items, itemCount } = change;
   const [isOpen, setOpen] = useState(startsOpen);
-  const isShared = (item: string) =>
-    !application.items.includes(item) && !item.startsWith(`${application.name}/`);
   return (
     <>
       <p className="muster-subtle">
@@ -181,7 +188,7 @@ function Details({
             <div key={name} className="plan-item">
               <p>
                 <Link to={itemAddress(namespace, name)}>{name}</Link>{" "}
-                {application.files.includes(name) && isShared(name) && (
+                {application.files.includes(name) && isShared(application, name) && (
                   <Label isCompact color="blue">
                     shared
                   </Label>

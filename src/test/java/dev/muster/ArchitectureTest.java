@@ -209,6 +209,17 @@ class ArchitectureTest {
   }
 
   @Test
+  void applicationsKnowNeitherChangesNorLabels() {
+    noClasses()
+        .that()
+        .resideInAPackage(in("config.application"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(in("config.change"), in("config.label"))
+        .check(MAIN);
+  }
+
+  @Test
   void adaptersShareOnlyTheHttpPackage() {
     slices()
         .matching("dev.muster.protocol.(*)..")

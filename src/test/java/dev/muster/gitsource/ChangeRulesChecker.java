@@ -17,9 +17,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks the five rules of changes on what clients get. It knows the commits and who has written,
- * but nothing of how the server keeps track. Each application has the files {@code NAME.yml} and
- * {@code NAME-prod.yml}, and reads {@link #SHARED}.
+ * Checks the rules of changes on what clients get. It knows the commits and who has written, but
+ * nothing of how the server keeps track. Each application has the files {@code NAME.yml} and {@code
+ * NAME-prod.yml}, and reads {@link #SHARED}.
  */
 final class ChangeRulesChecker {
   static final List<String> APPS = List.of("cart", "gate", "till");
@@ -154,6 +154,10 @@ final class ChangeRulesChecker {
     setPublished(after);
   }
 
+  void tried(Set<String> apps, Map<String, String> files) {
+    apps.forEach(app -> statesThatRan.add(view(files, app)));
+  }
+
   void reapplied() {
     stops.clear();
     excused.addAll(APPS);
@@ -161,7 +165,7 @@ final class ChangeRulesChecker {
 
   /** Checks a change of the source that all clients get. */
   void sourcePublished(Map<String, String> after) {
-    checkDelivery(after);
+    checkDelivery(after, Set.of());
     editedByHand.removeAll(differences(published, after));
     differences(published, after).forEach(file -> fromSource.put(file, after.get(file)));
     setPublished(after);
@@ -173,8 +177,11 @@ final class ChangeRulesChecker {
     APPS.forEach(app -> statesThatRan.add(view(after, app)));
   }
 
-  /** Checks what some clients get from the source, as a canary or for good. */
-  void checkDelivery(Map<String, String> after) {
+  /**
+   * Checks what some clients get from the source, as a canary or for good. Some applications may be
+   * trying a mix.
+   */
+  void checkDelivery(Map<String, String> after, Set<String> trying) {
     Set<String> files = differences(published, after);
     for (String file : files) {
       String content = after.get(file);
@@ -186,8 +193,11 @@ final class ChangeRulesChecker {
       Predicate<String> counts = file -> files.contains(file) || !editedByHand.contains(file);
       require(
           Rule.ONLY_OPERATORS_MIX_COMMITS,
-          Stream.concat(commits.stream().map(commit -> view(commit, app)), statesThatRan.stream())
-              .anyMatch(state -> differences(state, view(after, app)).stream().noneMatch(counts)),
+          trying.contains(app)
+              || Stream.concat(
+                      commits.stream().map(commit -> view(commit, app)), statesThatRan.stream())
+                  .anyMatch(
+                      state -> differences(state, view(after, app)).stream().noneMatch(counts)),
           app + " gets " + view(after, app));
     }
   }
@@ -278,9 +288,14 @@ final class ChangeRulesChecker {
     Set<String> affected = new HashSet<>(readersOf(changed));
     affected.add(app);
     for (Set<String> canary : canariesBefore) {
+      // A rollback of a team's own files lets the shared file's canary go on.
+      Set<String> counted = new HashSet<>(canary);
+      if (!changed.isEmpty() && !changed.contains(SHARED)) {
+        counted.remove(SHARED);
+      }
       require(
           Rule.ROLLBACK_RESTORES_A_PAST_STATE,
-          canariesAfter.contains(canary) == Collections.disjoint(readersOf(canary), affected),
+          canariesAfter.contains(canary) == Collections.disjoint(readersOf(counted), affected),
           "the rollback of " + affected + " does the wrong thing to the canary of " + canary);
     }
   }

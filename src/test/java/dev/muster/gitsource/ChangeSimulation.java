@@ -19,6 +19,7 @@ import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.ChangeReviews;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.change.source.Backlog;
+import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.change.source.PendingChange;
 import dev.muster.config.history.Point;
 import dev.muster.config.item.ConfigPages;
@@ -140,7 +141,9 @@ final class ChangeSimulation implements AutoCloseable {
     sources
         .put(
             NS,
-            SourceFixture.settings("git://127.0.0.1/config.git", "", "", canary),
+            SourceFixture.with(
+                SourceFixture.settings("git://127.0.0.1/config.git", "", "", canary),
+                Map.of("overtaking", random.nextBoolean())),
             SourceWriter.CredentialUpdate.NONE)
         .join();
     Map<String, String> files = new TreeMap<>(Map.of(SHARED, value()));
@@ -359,20 +362,31 @@ final class ChangeSimulation implements AutoCloseable {
       }
     }
     for (ChangeRollout rollout : running()) {
-      Map<String, String> canary = new TreeMap<>(now);
-      contents(rollout).forEach((file, content) -> canary.compute(file, (name, old) -> content));
       if (seenCanaries.add(rollout.first().revision())) {
-        checker.checkDelivery(canary);
+        checker.checkDelivery(
+            withCanary(rollout),
+            new Overtaking(store.local(), rollout).overtaken(store.local()).keySet());
       }
     }
   }
 
   private void promote(ChangeRollout rollout) {
     if (!rollout.first().isHalted()) {
-      log.add("promote " + rollout.itemNames());
+      // The leader publishes it once exactly these applications have tried it.
+      var overtaking = new Overtaking(store.local(), rollout);
+      overtaking.takeChangedApplications(store.local());
+      Set<String> tried = overtaking.overtaken(store.local()).keySet();
+      checker.tried(tried, withCanary(rollout));
+      log.add("promote " + rollout.itemNames() + ", tried by " + tried);
       rollouts.promote(rollout, true, new Guard.Exists(Path.ROOT), List.of()).join();
       observeSource(false);
     }
+  }
+
+  private Map<String, String> withCanary(ChangeRollout rollout) {
+    Map<String, String> files = published();
+    contents(rollout).forEach((file, content) -> files.compute(file, (name, old) -> content));
+    return files;
   }
 
   private void promoteAll() {

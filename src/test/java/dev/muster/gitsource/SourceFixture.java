@@ -138,8 +138,12 @@ abstract class SourceFixture {
 
   /** Returns the settings that follow {@code main}, with more fields as they are stored. */
   SourceSettings settings(Map<String, ?> fields) {
+    return with(settings(daemon.url(repository.name()), "", "", null), fields);
+  }
+
+  static SourceSettings with(SourceSettings settings, Map<String, ?> fields) {
     var json = new ObjectMapper();
-    ObjectNode all = json.valueToTree(settings(daemon.url(repository.name()), "", "", null));
+    ObjectNode all = json.valueToTree(settings);
     return json.convertValue(
         all.setAll(json.<ObjectNode>valueToTree(fields)), SourceSettings.class);
   }

@@ -182,8 +182,9 @@ sealed interface Decision {
         plan.failuresMax() == 0
             && cohort.failures().stream().anyMatch(each -> each.cause() == Cause.UNHEALTHY);
     if (cohort.isQueued()) {
-      return new Wait(
-          "All processes of %s are trying another change.".formatted(name), Pace.QUEUED);
+      return cohort.healthyMillis() >= plan.stepMillis()
+          ? null
+          : new Wait("All processes of %s are trying another change.".formatted(name), Pace.QUEUED);
     } else if (cohort.hasOutage() && !cohort.failures().isEmpty()) {
       return new Wait(
           "Processes of %s are unhealthy, with and without the change.".formatted(name));
@@ -202,6 +203,8 @@ sealed interface Decision {
       return isUntried ? null : new Wait(metric.describeProblem(cohort.cohort()));
     } else if (cohort.isExcused() || isScript(findings, cohort) || !canBeTried(plan, cohort)) {
       return null;
+    } else if (cohort.background().unrelated().contains(Cause.EXITED)) {
+      return new Wait("Processes of %s keep ending, with and without the change.".formatted(name));
     } else if (cohort.has(Standing.TRYING)
         || (!cohort.needsStart()
             && cohort.idleMillis() < Math.min(plan.stepMillis(), ProcessWatch.CONFIRM_MILLIS))) {

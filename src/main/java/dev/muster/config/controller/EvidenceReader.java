@@ -75,7 +75,7 @@ final class EvidenceReader {
   Evidence read() {
     List<Member> members = new ArrayList<>();
     for (ClientProcess process : processes.all()) {
-      SortedSet<String> items = readers.changedItems(process, deliveries.items(process.client()));
+      SortedSet<String> items = readers.changedItems(process, deliveries);
       if (items.isEmpty()) {
         continue;
       }

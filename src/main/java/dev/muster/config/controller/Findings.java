@@ -55,11 +55,17 @@ record Findings(
    * A running process.
    *
    * @param wellMillis how long it has been well since it got or lost the change
+   * @param onsetMillis the part of that time for which a retest would wait
    * @param isNew whether it started during the trial
    * @param isUnreachable whether it was selected once, and did not fetch the change
    */
   record Observed(
-      Member member, Standing standing, long wellMillis, boolean isNew, boolean isUnreachable) {
+      Member member,
+      Standing standing,
+      long wellMillis,
+      long onsetMillis,
+      boolean isNew,
+      boolean isUnreachable) {
     /** Returns whether it is well with the change, or with the part that needs no restart. */
     boolean runsChange() {
       return standing == Standing.TRYING

@@ -46,6 +46,7 @@ final class ProcessWatch {
   private Set<String> items = Set.of();
   private List<Member> busy = List.of();
   private boolean wasQueued;
+  private boolean hasPassed;
   private @Nullable Retest retest;
   private boolean registers;
   private boolean needsStart;
@@ -109,6 +110,19 @@ final class ProcessWatch {
   }
 
   void startStep() {
+    hasPassed = false;
+    resetTime();
+  }
+
+  /**
+   * Notes that a canary has lasted the step. While other applications catch up, a failure is still
+   * retested, but does not cost the whole step again.
+   */
+  void markPassed() {
+    hasPassed = true;
+  }
+
+  private void resetTime() {
     isExcused = false;
     idleMillis = 0;
     lives.values().forEach(life -> life.stepMillis = 0);
@@ -123,7 +137,7 @@ final class ProcessWatch {
     shortLives = 0;
     lives.values().forEach(life -> life.isStartCounted = true);
     if (next.awaitsResult()) {
-      startStep();
+      resetTime();
       lives.values().forEach(life -> life.wellMillis = 0);
     }
     if (next.phase() == Phase.WITHDRAWN) {
@@ -155,7 +169,10 @@ final class ProcessWatch {
     if (unrelatedStartMillis > START_MILLIS_MAX) {
       unrelated.remove(Cause.NOT_STARTED);
     }
-    registers |= members.stream().anyMatch(Member::isRegistered);
+    // A client that reads once is seen to end when its instance goes.
+    registers |=
+        members.stream()
+            .anyMatch(each -> each.isRegistered() || (each.readsOnce() && each.isEnded()));
     List<Life> running = new ArrayList<>();
     List<Life> ended = new ArrayList<>();
     Set<String> missing = new HashSet<>(lives.keySet());
@@ -271,7 +288,8 @@ final class ProcessWatch {
     life.wellMillis = staysWell ? life.wellMillis + elapsedMillis : 0;
     if (staysWell) {
       life.onsetMillis =
-          Math.min(life.wellMillis, Math.max(plan.stepMillis(), 2 * START_MILLIS_MIN));
+          Math.min(
+              life.wellMillis, Math.max(hasPassed ? 0 : plan.stepMillis(), 2 * START_MILLIS_MIN));
     }
   }
 
@@ -334,14 +352,20 @@ final class ProcessWatch {
   }
 
   private static Observed observed(Life life) {
-    return new Observed(life.last, life.standing, life.wellMillis, life.isNew, life.isUnreachable);
+    return new Observed(
+        life.last,
+        life.standing,
+        life.wellMillis,
+        life.onsetMillis,
+        life.isNew,
+        life.isUnreachable);
   }
 
   private @Nullable CohortFindings summarize(
       RolloutPlan plan, List<Life> running, long elapsedMillis, boolean isDue) {
     List<Failure> failures = new ArrayList<>();
     boolean isSettling = running.stream().anyMatch(life -> life.standing == Standing.SETTLING);
-    long healthyMillis = 0;
+    long healthyMillis = hasPassed ? plan.stepMillis() : 0;
     idleMillis = wasQueued ? 0 : idleMillis + elapsedMillis;
     for (Life life : running) {
       needsStart |= life.standing == Standing.NEEDS_RESTART || life.last.readsOnce();
@@ -396,7 +420,9 @@ final class ProcessWatch {
             healthyMillis,
             idleMillis,
             needsStart,
-            isExcused || unrelated.contains(Cause.EXITED));
+            isExcused
+                || (unrelated.contains(Cause.EXITED)
+                    && (!registers || plan.checks().publishesUntried())));
     wasQueued = findings.isQueued();
     return findings;
   }

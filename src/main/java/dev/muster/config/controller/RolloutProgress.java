@@ -190,6 +190,9 @@ public final class RolloutProgress implements LeaderTask {
     /** Whether the rollout's applications have had other changes since it was last found valid. */
     private boolean needsCheck;
 
+    /** How much longer it takes to repeat the step for the applications that have last changed. */
+    private long repeatMillis;
+
     Watch(State state, ChangeRollout rollout) {
       this.revision = rollout.first().revision();
       this.lastPlan = rollout.plan();
@@ -209,6 +212,7 @@ public final class RolloutProgress implements LeaderTask {
       Trial trial = Trial.of(state, rollout);
       Set<String> changed = overtaking.takeChangedApplications(state);
       canaries.repeatStep(changed::contains);
+      repeatMillis = changed.isEmpty() ? repeatMillis - elapsedMillis : plan.stepMillis();
       Optional<String> broken =
           needsCheck || !changed.isEmpty() ? overtaking.brokenApplication(state) : Optional.empty();
       needsCheck = broken.isPresent();
@@ -246,8 +250,10 @@ public final class RolloutProgress implements LeaderTask {
         claims.hold(rollout, roster);
         if (pace == Pace.QUEUED) {
           claims.want(findings);
-        } else if (wait.equals(new Decision.Wait(""))
-            && findings.stepMillis() >= Long.getLong("hold", 2) * plan.stepMillis()) {
+        } else if (wait.reason().isEmpty()
+            && pace == Pace.RUNNING
+            && repeatMillis >= 0
+            && findings.stepMillis() >= Long.getLong("hold", 3) * plan.stepMillis() / 2) {
           claims.reserve(applications); // Otherwise later changes could make it repeat for ever.
         }
         return updates.hold(

@@ -86,7 +86,7 @@ final class TrialReaders {
   }
 
   /** Returns the changed items that a process reads, or would read if it got the change. */
-  SortedSet<String> changedItems(ClientProcess process, Set<String> delivered) {
+  SortedSet<String> changedItems(ClientProcess process, TrialDeliveries deliveries) {
     SortedSet<String> items =
         process
             .items()
@@ -95,7 +95,7 @@ final class TrialReaders {
     Set<String> ofApplication =
         itemsByApplication.getOrDefault(process.application(), new TreeSet<>());
     if (process.records().stream().anyMatch(ProcessRecord::isPartial)) {
-      items.addAll(delivered); // Its record lacks some of what it reads.
+      items.addAll(deliveries.items(process.client())); // Its record lacks some of what it reads.
     }
     if (!Collections.disjoint(ofApplication, trial.additions())
         || !Collections.disjoint(ofApplication, trial.deletions())) {

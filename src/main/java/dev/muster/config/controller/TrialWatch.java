@@ -70,7 +70,10 @@ final class TrialWatch {
         Cohort unidentified = Cohort.unidentified(cohort.application());
         boolean identifies =
             !members.containsKey(unidentified) && cohorts.remove(unidentified) != null;
-        boolean registers = identifies || cohort.application().equals(plan.service());
+        boolean registers =
+            identifies
+                || cohort.application().equals(plan.service())
+                || trial.hasLostAllInstances(state, cohort.application());
         cohorts.put(cohort, new ProcessWatch(cohort, registers, wasDue && !identifies));
       }
     }
@@ -98,6 +101,15 @@ final class TrialWatch {
                 samples.compute(
                     cohort,
                     (key, none) -> check == null ? null : metric.update(trial, check, found));
+            boolean isMetricClear =
+                check == null || (sample != null && sample.isFinal() && !sample.exceedsLimit());
+            if (!trial.isBake()
+                && isMetricClear
+                && found.healthyMillis() >= plan.stepMillis()
+                && found.failures().isEmpty()
+                && !found.isInDoubt()) {
+              watch.markPassed();
+            }
             retests.compute(
                 cohort,
                 (key, before) -> new Verdict(trial, found, sample, nowMillis).next(mayRetest));

@@ -103,7 +103,7 @@ record Verdict(
     return suspicion(
         Cause.METRIC,
         metric.measured().stream()
-            .map(each -> Math.min(each.wellMillis(), trial.plan().stepMillis())),
+            .map(each -> Math.min(each.onsetMillis(), trial.plan().stepMillis())),
         metric.measured().stream().map(each -> each.member().client()),
         "The metric of '%s' %s, for %s.".formatted(application, metric.problem(), list(names)));
   }

@@ -19,6 +19,7 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutChecks;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Bytes;
 import java.util.List;
 import java.util.Map;
@@ -157,6 +158,39 @@ class OvertakingTest {
     assertPending("[application.yml, till.yml] rolling-out");
     run(2);
     assertPending();
+  }
+
+  @Test
+  void aCommitNeedsEvidenceOnceItsInvalidSuccessorHasBeenOvertaken() {
+    deploy(Style.OWN, 2);
+    commit(TILL, Effect.RESTART);
+    fleet.update(plan -> plan.withStatus(RolloutStatus.PAUSED, ""));
+    commit(TILL, Effect.GOOD, "typo: [");
+    commit(SHARED, Effect.GOOD);
+    run(3);
+    fleet.update(plan -> plan.withStatus(RolloutStatus.RUNNING, ""));
+    run(3);
+    assertPending("[till.yml] failed", "[till.yml] rolling-out");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aClientThatReadsAndNeverRegistersHasNotTriedTheChange(boolean isLeaderNew) {
+    Pod only = deploy(Style.READS_ONCE, 1).get(0);
+    commit(TILL, Effect.WRONG_TYPE);
+    run(1);
+    Pod failed = fleet.redeploy(only);
+    if (isLeaderNew) {
+      fleet.electLeader();
+    } else {
+      commit(TILL, Effect.WRONG_TYPE);
+    }
+    for (int i = 0; i < 4; i++) {
+      run(1);
+      fleet.stop(failed);
+      fleet.start(failed);
+    }
+    assertNotNull(rollout(TILL));
   }
 
   @Test

@@ -171,7 +171,6 @@ final class TeamsSimulation implements AutoCloseable {
       boolean isNew = file.owner != null && (news.contains(SHARED) || news.contains(file.name));
       if (isNew && !inGit.contains(combination) && !fleet.tried.contains(combination)) {
         untriedMixes.add(file.name + " after " + news + " at " + fleet.now());
-
       }
     }
   }
@@ -208,7 +207,10 @@ final class TeamsSimulation implements AutoCloseable {
           () ->
               world.replace(
                   file.owner,
-                  Collections.max(file.owner.pods, Comparator.comparing(pod -> pod.hasCanary))));
+                  Collections.max(
+                      file.owner.pods,
+                      Comparator.comparing(
+                          pod -> pod.hasCanary == reason.contains("Restart the canaries")))));
     }
     File culprit = culprit(file, change, all);
     if (culprit == null

@@ -21,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -117,30 +115,27 @@ final class BacklogPlan implements ChangeGroups.Facts {
 
   @Override
   public boolean refersTo(Set<String> items, Set<String> others) {
-    if (!ChangeScope.of(items, readers).sharers().isEmpty()) {
-      return false; // Shared files go first, so that two changes never wait for each other.
-    } else if (problem(Stream.concat(items.stream(), others.stream()).collect(Collectors.toSet()))
-        != null) {
+    Set<String> both = new HashSet<>(items);
+    both.addAll(others);
+    boolean hasPlaceholder =
+        part(items).changedSteps().stream()
+            .map(Plan.Step::after)
+            .anyMatch(after -> after != null && after.content().data().utf8().contains("${"));
+    // Shared files go first, so that two changes never wait for each other.
+    if (!hasPlaceholder
+        || !ChangeScope.of(items, readers).sharers().isEmpty()
+        || problem(both) != null) {
       return false;
     }
-    ChangeAnalysis alone = analyze(items::contains);
-    ChangeAnalysis together = analyze(item -> items.contains(item) || others.contains(item));
-    for (ChangeAnalysis.Candidate application : alone.candidates()) {
-      if (application.clients().stream()
-          .anyMatch(
-              client -> !unresolved(together, client).containsAll(unresolved(alone, client)))) {
-        return true;
-      }
-    }
-    return false;
+    ChangeAnalysis alone = analyze(items);
+    ChangeAnalysis together = analyze(both);
+    return StreamSupport.stream(alone.candidates().spliterator(), false)
+        .flatMap(application -> application.clients().stream())
+        .anyMatch(client -> !unresolved(together, client).containsAll(unresolved(alone, client)));
   }
 
-  private ChangeAnalysis analyze(Predicate<String> items) {
-    var edits =
-        whole.changedSteps().stream()
-            .filter(step -> items.test(step.item()))
-            .map(PlanReaders::edit)
-            .toList();
+  private ChangeAnalysis analyze(Set<String> items) {
+    var edits = part(items).changedSteps().stream().map(PlanReaders::edit).toList();
     return ChangeAnalysis.of(whole.state(), whole.namespace(), edits);
   }
 

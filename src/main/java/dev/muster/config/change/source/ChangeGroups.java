@@ -100,10 +100,10 @@ final class ChangeGroups {
   }
 
   /**
-   * Splits what was rolled back, so that a commit for one application does not undo that for the
-   * others.
+   * Splits what was rolled back, so that a team's commit undoes that neither for other teams nor
+   * for the shared files.
    */
-  static List<PendingChange> splitRollbacks(List<PendingChange> changes, Order order, Facts facts) {
+  static List<PendingChange> splitRollbacks(List<PendingChange> changes, Facts facts) {
     List<PendingChange> split = new ArrayList<>();
     for (PendingChange change : changes) {
       if (change.stage() == Stage.ROLLED_BACK) {
@@ -112,7 +112,7 @@ final class ChangeGroups {
                 items,
                 item ->
                     facts.readers().containsKey(item)
-                        ? links(List.of(item), order, facts)
+                        ? links(List.of(item), Order.OVERTAKING, facts)
                         : List.of(""))
             .forEach(part -> split.add(change.withItems(part)));
       } else {

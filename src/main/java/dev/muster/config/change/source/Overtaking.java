@@ -20,6 +20,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,7 @@ public final class Overtaking {
   private final ChangeRollout rollout;
   private final String namespace;
   private final Origin origin;
+  private final Set<String> changedApplications = new HashSet<>();
   private long seenRevision;
   private Set<String> earlierItems = Set.of();
   private SortedMap<String, String> overtaken = new TreeMap<>();
@@ -92,14 +94,15 @@ public final class Overtaking {
    * overtake.
    */
   public SortedMap<String, String> overtaken(State state) {
-    Set<String> earlier = earlierItems(state);
+    List<PendingChange> pending = pending(state);
+    Set<String> earlier = earlierItems(pending);
     if (!earlier.equals(earlierItems)) {
       // The rollout itself may make an application read one of the earlier items.
       List<Preview.Edit> edits = edits();
       earlier.forEach(item -> edits.add(PlanReaders.touched(state, namespace, item)));
       Map<String, Set<String>> items =
           PlanReaders.byApplication(ChangeAnalysis.of(state, namespace, edits).readers());
-      items.remove(LayerName.DEFAULTS);
+
       items.values().removeIf(earlier::containsAll);
       overtaken = new TreeMap<>();
       items.forEach(
@@ -110,20 +113,39 @@ public final class Overtaking {
                   .ifPresent(item -> overtaken.put(application, item)));
       earlierItems = earlier;
     }
-    return overtaken;
+    // A commit that is held up may precede one that has been published during this rollout.
+    List<String> heldUp =
+        pending.stream()
+            .filter(
+                change ->
+                    change.obstacle() != null
+                        && change.obstacle().failsSync()
+                        && !changedApplications.isEmpty())
+            .flatMap(change -> change.items().stream())
+            .toList();
+    SortedMap<String, String> all = new TreeMap<>(overtaken);
+    PlanReaders.of(state, namespace, heldUp)
+        .forEach(
+            (item, readers) ->
+                readers.stream()
+                    .filter(changedApplications::contains)
+                    .forEach(name -> all.putIfAbsent(name, item)));
+    all.remove(LayerName.DEFAULTS);
+    return all;
+  }
+
+  private List<PendingChange> pending(State state) {
+    String source = origin.source();
+    Node stored = source == null ? null : state.tree().find(Path.of(source).child(Backlog.NODE));
+    return stored == null
+        ? List.of()
+        : new BacklogUpdate(state, namespace, origin.kind(), item -> true)
+            .applyTo(BACKLOGS.get(stored))
+            .changes();
   }
 
   /** Returns the unpublished items that the source changed before it last changed the rollout's. */
-  private Set<String> earlierItems(State state) {
-    String source = origin.source();
-    Node stored = source == null ? null : state.tree().find(Path.of(source).child(Backlog.NODE));
-    if (stored == null) {
-      return Set.of();
-    }
-    List<PendingChange> pending =
-        new BacklogUpdate(state, namespace, origin.kind(), item -> true)
-            .applyTo(BACKLOGS.get(stored))
-            .changes();
+  private Set<String> earlierItems(List<PendingChange> pending) {
     return pending.stream()
         .filter(change -> change.request() == rollout.first().request())
         .flatMap(
@@ -157,6 +179,7 @@ public final class Overtaking {
     }
     Set<String> applications = PlanReaders.names(PlanReaders.of(state, namespace, items));
     applications.retainAll(PlanReaders.of(state, rollout));
+    changedApplications.addAll(applications);
     return applications;
   }
 

@@ -105,7 +105,7 @@ public final class Reconciler {
   /** Goes through the groups until one has been written. Returns false if there was none. */
   private boolean step() {
     var plans = new BacklogPlan(new Planner(secrets), state, source, backlog.items());
-    backlog = backlog.withChanges(ChangeGroups.splitRollbacks(backlog.changes(), order(), plans));
+    backlog = backlog.withChanges(ChangeGroups.splitRollbacks(backlog.changes(), plans));
     for (Group group : ChangeGroups.of(backlog.changes(), order(), plans)) {
       if (handled.containsAll(group.items())) {
         continue;
