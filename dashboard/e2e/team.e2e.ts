@@ -337,6 +337,15 @@ describe("a team that may see only its own application", () => {
     await dialog.getByRole("button", { name: "Roll back" }).click();
     await dialog.getByText("Items changed after this preview").waitFor();
     expect(await production("GET", "/configs/cart.yaml")).toBe(CART);
+    await confirmDialog(page, "Cancel");
+
+    const shared: unknown = await production("GET", "/configs/application.yaml");
+    await entry("Prepare for the sale")
+      .getByRole("button", { name: "Roll back own files" })
+      .click();
+    await confirmDialog(page, "Roll back");
+    expect(await production("GET", "/configs/cart.yaml")).toBe(good);
+    expect(await production("GET", "/configs/application.yaml")).toBe(shared);
     expectNoDeadEnd();
   });
 

@@ -63,9 +63,10 @@ export function TimelineTab({
     // A later rollback may have undone the change of a forbidden item. Only the server can tell.
     const inTheWay = forbidden(later.filter((each) => stands(each) && !each.rollback));
     const since = later.filter(stands).flatMap(({ items }) => items.map(({ name }) => name));
-const own = since.filter((item) => !isShared(application, item));
-const offersOwn = own.length > 0 && own.length < since.length && !own.some((item) => inTheWay.includes(item));
-const button = (kind: Rollback, text: string, variant: "secondary" | "link") => (
+    const own = since.filter((item) => !isShared(application, item));
+    const offersOwn =
+      own.length > 0 && own.length < since.length && !own.some((item) => inTheWay.includes(item));
+    const button = (kind: Rollback, text: string, variant: "secondary" | "link") => (
       <Button size="sm" variant={variant} onClick={() => setDialog({ kind, change })}>
         {text}
       </Button>
@@ -74,13 +75,13 @@ const button = (kind: Rollback, text: string, variant: "secondary" | "link") => 
       <>
         {stands(change) && isOwn && button("one", "Roll back this change", "link")}
         {offersOwn && button("own", "Roll back own files to here", "secondary")}
-{later.some(isPublished) &&
+        {later.some(isPublished) &&
           (inTheWay.length === 0 ? (
             button("to", "Roll back to here", "secondary")
           ) : (
             <span className="muster-subtle">
-              Going back with all files needs permission to publish {formatList(inTheWay.slice(0, 3))}. Ask
-              its owner, or override the values.
+              Going back with all files needs permission to publish{" "}
+              {formatList(inTheWay.slice(0, 3))}. Ask its owner, or override the values.
             </span>
           ))}
       </>
@@ -138,7 +139,11 @@ const button = (kind: Rollback, text: string, variant: "secondary" | "link") => 
                 request={{
                   route: "namespaces/{namespace}/rollback",
                   path: { namespace },
-                  query: { to: String(dialog.change.revision), app: application.name, ...(dialog.kind === "own" && { shared: false }) },
+                  query: {
+                    to: String(dialog.change.revision),
+                    app: application.name,
+                    ...(dialog.kind === "own" && { shared: false }),
+                  },
                 }}
                 onClose={close}
               />

@@ -56,7 +56,9 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           description: fields.description,
           metadata: readMetadata(fields.metadata),
           // A threshold that is sent also applies to one or two failures, unlike the default.
-          ...(Number(fields.percent) !== 50 && { protectionThreshold: Number(fields.percent) / 100 }),
+          ...(Number(fields.percent) !== 50 && {
+            protectionThreshold: Number(fields.percent) / 100,
+          }),
           protectionMaxSeconds: Math.round(60 * Number(fields.minutes)),
           failoverBelow: Number(fields.failoverBelow),
           // The PUT replaces all settings, so omitting the weights would reset them.

@@ -54,6 +54,7 @@ export function SourceForm({
           {field("service", "Service that must stay healthy")}
         </>
       )}
+      {checkbox("overtaking", "Let a commit that has been tried overtake earlier ones")}
       {repositories.map((repository, index) => (
         <RepositoryFields
           key={index}

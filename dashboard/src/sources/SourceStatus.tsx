@@ -113,7 +113,7 @@ function Unpublished({ source: { namespace, changes } }: { source: Source }) {
     <>
       <Title headingLevel="h2">Unpublished changes</Title>
       <List isPlain aria-label="Unpublished changes">
-        {changes.map(({ state, items, itemCount, commits, request, reason }, index) => (
+        {changes.map(({ state, items, itemCount, commits, request, reason, overtakes }, index) => (
           <ListItem key={index}>
             <Label isCompact color={COLORS[state] ?? "blue"}>
               {state}
@@ -126,6 +126,7 @@ function Unpublished({ source: { namespace, changes } }: { source: Source }) {
             <div className="muster-subtle">
               {commits.map(({ id, author }) => `${id.slice(0, 10)} by ${author}`).join(", ")}
             </div>
+            {overtakes.length > 0 && <div>Overtakes the change to {overtakes.join(", ")}</div>}
             {reason}
           </ListItem>
         ))}

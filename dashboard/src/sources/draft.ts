@@ -41,7 +41,7 @@ export function draftOf(source: Source | null) {
     repositories: source?.repositories.map(repositoryOf) ?? [],
     webhookSecret: "",
     removesWebhookSecret: false,
-overtaking: source?.overtaking ?? true,
+    overtaking: source?.overtaking ?? true,
     steps: source?.rollout?.steps ?? "",
     where: source?.rollout?.where ?? "",
     failures: String(source?.rollout?.failures ?? 0),
@@ -86,7 +86,7 @@ export function bodyOf(draft: Draft): SourceBody {
     ...remoteBody(draft),
     into,
     intervalSeconds: Number(draft.intervalSeconds),
-overtaking: draft.overtaking,
+    overtaking: draft.overtaking,
     ...(labels.length > 0 && { labels, labelsMax: Number(draft.labelsMax) }),
     repositories: draft.repositories.map((repository) => ({
       ...remoteBody(repository),

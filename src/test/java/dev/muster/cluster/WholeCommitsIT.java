@@ -30,8 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Pushes random commits and reverts to a source with a canary, and promotes, halts, aborts and
- * rolls them back while leaders are killed. No client may ever see a state that was not a commit.
+ * Pushes random commits and reverts to a source with a canary and a strict order, and promotes,
+ * halts, aborts and rolls them back while leaders are killed. No client may ever see a state that
+ * was not a commit.
  */
 @Tag("extended")
 class WholeCommitsIT {
@@ -111,7 +112,9 @@ class WholeCommitsIT {
         FILES.stream()
             .collect(Collectors.toMap(file -> file, file -> CommitChecker.content(file, 0))));
     client.put(cluster.leader().uri(), API, null).expect(200, 201);
-    var settings = new HashMap<String, Object>(Map.of("url", url, "intervalSeconds", 86_400));
+    var settings =
+        new HashMap<String, Object>(
+            Map.of("url", url, "intervalSeconds", 86_400, "overtaking", false));
     client.putJson(cluster.leader().uri(), API + "/source", settings).expect(201);
     send("POST", "/source/sync", null).expect(200);
     settings.put("rollout", Map.of("steps", "50:1h,100"));

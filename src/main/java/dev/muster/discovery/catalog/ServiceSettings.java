@@ -178,7 +178,7 @@ public record ServiceSettings(
             protectionMaxMillis,
             rules,
             failoverBelow == FAILOVER_BELOW_DEFAULT ? null : failoverBelow,
-            isThresholdExplicit && protectionThreshold == DEFAULT.protectionThreshold
+            (isThresholdExplicit && protectionThreshold == DEFAULT.protectionThreshold)
                 ? true
                 : null));
   }

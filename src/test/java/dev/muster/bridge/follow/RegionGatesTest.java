@@ -7,6 +7,7 @@ import dev.muster.cluster.Await;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.ChangeReviews;
+import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
@@ -19,6 +20,7 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
 import dev.muster.store.leader.LeaderTerm;
 import java.util.Collections;
 import java.util.Comparator;
@@ -114,6 +116,23 @@ class RegionGatesTest extends RegionFixture {
 
     primary.publish("a", "2");
     assertStatus("rolling-out", fresh.poll());
+  }
+
+  @Test
+  void aTeamsChangeMustBeTriedBeforeItOvertakesASharedOne() {
+    primary.publish("application.yml", "a: 1", "till.yml", "b: 1");
+    standby.poll();
+    standby.follow(primary, CANARY);
+    primary.publish("application.yml", "a: 2");
+    standby.poll();
+    primary.publish("till.yml", "b: 2");
+    assertStatus("rolling-out", standby.poll());
+    State state = standby.store.local();
+    assertEquals(
+        List.of(Map.of(), Map.of("till", "application.yml")),
+        ChangeRollout.list(state, NS).stream()
+            .map(each -> new Overtaking(state, each).overtaken(state))
+            .toList());
   }
 
   @Test

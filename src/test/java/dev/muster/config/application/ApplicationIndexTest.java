@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.application.Application.Loader;
 import dev.muster.config.effective.Preview.Edit;
@@ -85,6 +86,19 @@ class ApplicationIndexTest {
     shop.observe("till", new ObservedRead.Effective(client));
 
     assertEquals(1, analyze("till.yml", "a: [").regressions().size());
+  }
+
+  @Test
+  void anAnalysisIsIncompleteOnceAnApplicationHasTooManyReads() {
+    shop.put("till.yml", "a: 1").put("gate.yml", "a: 1");
+    for (int i = 1; i < ObservedRead.PER_APPLICATION_MAX; i++) {
+      shop.observe("till", new ObservedRead.Item("key" + i));
+    }
+    assertTrue(analyze("till.yml", "a: 2").isComplete());
+    shop.observe("till", new ObservedRead.Item("last"));
+    assertFalse(analyze("till.yml", "a: 2").hasCheckedCandidates());
+    assertFalse(analyze("gate.yml", "a: 2").isComplete());
+    assertTrue(analyze("gate.yml", "a: 2").hasCheckedCandidates(), "other teams can still commit");
   }
 
   @Test

@@ -109,7 +109,8 @@ public final class Reconciler {
     for (Group group : ChangeGroups.of(backlog.changes(), order(), plans)) {
       if (handled.containsAll(group.items())) {
         continue;
-      } else if (group.starts()) {
+      }
+      if (group.starts()) {
         Plan plan = plans.of(group, backlog.commitsOf(PendingChange.merge(group.changes())));
         BacklogPlan.failureOf(() -> start(group, plan)).ifPresent(cause -> fail(group, cause));
         return true;
