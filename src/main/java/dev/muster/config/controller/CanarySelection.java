@@ -130,6 +130,7 @@ final class CanarySelection {
     List<Observed> candidates =
         pool.stream()
             .filter(each -> !each.member().isCanary() && !each.member().readsOnce())
+            .filter(each -> each.standing() != Standing.STARTING || each.member().isRegistered())
             .sorted(bestFirst)
             .toList();
     boolean hasSubstitute =
@@ -152,7 +153,11 @@ final class CanarySelection {
     }
     int freeSeats =
         quota - (int) chosen.stream().filter(each -> each.standing().isActive()).count();
-    if (cohort.needsStart() && freeSeats > 0 && hasRoom(chosen.size())) {
+    // If no running process takes the change, it may be the cure for starts that fail.
+    boolean isUntaken =
+        cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS
+            && (cohort.count(Observed::isWell) == 0 || cohort.count(each -> !each.isNew()) == 0);
+    if ((cohort.needsStart() || isUntaken) && freeSeats > 0 && hasRoom(chosen.size())) {
       seats.put(cohort.cohort(), freeSeats);
     }
     for (Observed candidate : candidates) {

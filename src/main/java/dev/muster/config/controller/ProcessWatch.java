@@ -250,7 +250,7 @@ final class ProcessWatch {
   private void end(Life life, Trial trial) {
     Member last = life.last;
     life.isGone = true;
-    returns = needsStart || last.isRegistered();
+    returns = needsStart || last.isRegistered() || !life.hadChange;
     if (!life.hadChange) {
       departures++;
       // It has come and gone like a job, or is in a crash loop of its own.
@@ -320,6 +320,7 @@ final class ProcessWatch {
       if (!life.startedWithChange) {
         unrelated.add(Cause.NOT_STARTED);
         unrelatedStartMillis = 0;
+        returns = true;
       } else if (!member.hasNewerChange()) {
         losses.add(life.failure(Cause.NOT_STARTED));
       }

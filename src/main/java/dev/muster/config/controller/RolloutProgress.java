@@ -253,7 +253,7 @@ public final class RolloutProgress implements LeaderTask {
         } else if (wait.reason().isEmpty()
             && pace == Pace.RUNNING
             && repeatMillis >= 0
-            && findings.stepMillis() >= Long.getLong("hold", 3) * plan.stepMillis() / 2) {
+            && findings.stepMillis() >= 3 * plan.stepMillis() / 2) {
           claims.reserve(applications); // Otherwise later changes could make it repeat for ever.
         }
         return updates.hold(

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two teams and a shared file, from the commits to the processes. */
@@ -191,6 +192,21 @@ class OvertakingTest {
       fleet.start(failed);
     }
     assertNotNull(rollout(TILL));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Style.class)
+  void aCorrectionReachesAnApplicationThatCannotStart(Style style) {
+    Pod pod = deploy(style, 1).get(0);
+    commit(TILL, Effect.GOOD, "typo: [");
+    fleet.publish(SHARED, Effect.CRASH_AT_START);
+    commit(SHARED, Effect.GOOD);
+    pod = fleet.redeploy(pod);
+    for (int i = 0; i < 8; i++) {
+      run(1);
+      pod = pod.isUp ? pod : fleet.redeploy(pod);
+    }
+    assertPending("[till.yml] failed");
   }
 
   @Test

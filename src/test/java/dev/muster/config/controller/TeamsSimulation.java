@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thirty teams that share one repository, in a {@link HostileWorld}. A working day has eight hours
  * and 100 commits, of which a tenth change the shared file. One in twenty is bad, and is corrected
- * one to four hours later. A team restarts an instance when its own rollout asks for that.
+ * one to four hours later. A team restarts an instance when its own rollout asks for that, unless
+ * one is down already.
  */
 final class TeamsSimulation implements AutoCloseable {
   private static final long HOUR = 60 * MINUTE;
@@ -200,6 +201,7 @@ final class TeamsSimulation implements AutoCloseable {
       }
     } else if (file.owner != null
         && idleMillis >= 2 * MINUTE
+        && fleet.pods.containsAll(file.owner.pods)
         && reason.matches(".*[Rr]estart [a-z ]+ of " + file.owner.name + "\\b.*")) {
       file.actedMillis = fleet.now();
       world.after(
