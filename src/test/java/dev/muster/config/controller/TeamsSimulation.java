@@ -180,20 +180,7 @@ final class TeamsSimulation implements AutoCloseable {
   private void attend(File file, PendingChange change, List<PendingChange> all) {
     String reason = reason(change);
     long idleMillis = fleet.now() - file.actedMillis;
-    if (Boolean.getBoolean("debug")
-        && !file.pending.isEmpty()
-        && fleet.now() - file.pending.get(0).getValue() > planMillis * 2
-        && change.stage() != PendingChange.Stage.NEW)
-      System.out.println(
-          "DBG "
-              + (file.owner == null ? "S" : file.owner.size == 1 ? "one" : "many")
-              + " "
-              + (file.isBad() ? "bad" : "")
-              + " "
-              + change.stage()
-              + change.items().size()
-              + " "
-              + reason); // DBG
+
     if (change.stage().isStopped()
         && change.items().stream().noneMatch(item -> files.get(item).isBad())) {
       if (idleMillis >= HOUR) {

@@ -140,7 +140,7 @@ class RequestPublicationTest extends ReviewFixture {
   }
 
   @Test
-  void endingAHaltedRolloutNeedsPermissionOnAllOfItsItems() {
+  void oneItemsPublisherMayEndAHaltedRolloutButNotResumeIt() {
     setReviewPolicy("{\"approvals\": 0}").statusCode(200);
     String item = namespace + "/configs/web/limits.yaml";
     as(ann).body("max: 5").put(item).then().statusCode(200);
@@ -154,25 +154,11 @@ class RequestPublicationTest extends ReviewFixture {
     String other = namespace + "/rollouts/pay/fee.yaml";
     as(admin).post(other + "?state=halted").then().statusCode(200);
 
-    String consul = namespace.replace(Http.API + "/namespaces", "/ns") + "/v1/kv/web/limits.yaml";
-    String rollback = namespace + "/rollback/web/limits.yaml?release=1";
-    as(ann).body("max: 3").put(item).then().statusCode(403);
-    as(ann).delete(item).then().statusCode(403);
-    as(ann).post(rollback).then().statusCode(403);
-    as(ann).post(rollback + "&review=auto").then().statusCode(403);
-    as(ann)
-        .body("max: 3")
-        .put(namespace + "/rollouts/web/limits.yaml?percent=5")
-        .then()
-        .statusCode(403);
-    as(ann).body("max: 3").put(consul).then().statusCode(403);
-    String request = createRequest(ann, CHANGES);
-    postAction(ann, request, "publish").statusCode(403);
-    postAction(ann, request, "publish&at=" + Instant.now().plusSeconds(3_600))
-        .body("code", equalTo("rollout-under-way"));
+    as(ann).post(namespace + "/rollouts/web/limits.yaml?state=running").then().statusCode(403);
+    as(ann).post(namespace + "/rollouts/web/limits.yaml?promote=true").then().statusCode(403);
     as(admin).get(other).then().statusCode(200);
 
-    postAction(admin, request, "publish").statusCode(200);
+    as(ann).body("max: 3").put(item).then().statusCode(200);
     as(admin).get(other).then().statusCode(404);
   }
 }
