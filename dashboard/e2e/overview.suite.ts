@@ -20,7 +20,7 @@ test("applications are not reported healthy while their data is loading or has f
   const { page } = browser;
   let release = () => {};
   const released = new Promise<void>((done) => (release = done));
-  await page.route("**/api/v1/rejections", async (route) => {
+  await page.route("**/api/v1/problems", async (route) => {
     await released;
     await route.fulfill({ status: 500, json: { detail: "The disk is broken" } });
   });
@@ -30,7 +30,8 @@ test("applications are not reported healthy while their data is loading or has f
   await page.getByText("muster.namespace=shop").waitFor();
   release();
   await page.getByRole("heading", { name: "Applications: status unknown" }).waitFor();
-  await page.getByText(/Failed to load rejected items.*The disk is broken/).waitFor();
+  await page.getByText("The disk is broken").waitFor();
+await page.getByRole("heading", { name: "Cluster: status unknown" }).waitFor();
 });
 
 test("unhealthy applications come first, and recent releases are listed", async () => {

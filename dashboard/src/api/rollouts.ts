@@ -10,15 +10,16 @@ export function rolloutsKey(namespace: string) {
   return ["configs", "rollouts", namespace] as const;
 }
 
+export async function getRollouts(namespace: string, signal?: AbortSignal) {
+      const options = { path: { namespace }, signal, max: ROLLOUTS_MAX };
+      const found = await getAll("namespaces/{namespace}/rollouts", "rollouts", options);
+      return new Map(found.entries.map((rollout) => [rollout.name, rollout]));}
+
 /** Returns the rollouts of a namespace by item name, or undefined while they load. */
 export function useRollouts(namespace: string): ReadonlyMap<string, RolloutSummary> | undefined {
   return useQuery({
     queryKey: rolloutsKey(namespace),
-    queryFn: async ({ signal }) => {
-      const options = { path: { namespace }, signal, max: ROLLOUTS_MAX };
-      const found = await getAll("namespaces/{namespace}/rollouts", "rollouts", options);
-      return new Map(found.entries.map((rollout) => [rollout.name, rollout]));
-    },
+    queryFn: ({ signal }) => getRollouts(namespace, signal),
     meta: { watches: [`/muster/rollouts/${namespace}`] },
     // Every row mounts this query, so a 403 must not be retried for each one.
     retryOnMount: ({ state }) => !(state.error instanceof ApiProblem && state.error.status === 403),

@@ -1,21 +1,19 @@
 import { useQuery } from "@tanstack/react-query";
 import { Navigate } from "react-router";
 import { applicationsQuery } from "../api/applications";
-import { quorumOf, useCluster, type ClusterStatus } from "../api/cluster";
+import { quorumOf, useCluster, useClusterStatus, type ClusterStatus } from "../api/cluster";
 import { useNamespaces } from "../api/namespaces";
 import { resourceIn, usePermissions } from "../api/permissions";
-import { Loaded } from "../ui/Loaded";
+import { ProblemAlert } from "../ui/Loaded";
 import { formatCount } from "../ui/numbers";
 import { Screen } from "../ui/Screen";
 import { useDefaultNamespace } from "../ui/useDefaultNamespace";
-import { AlertPanel } from "./AlertPanel";
-import { clusterAlerts, configAlerts, serviceAlerts } from "./alerts";
-import { useFailedSources, useFailingServices, useHosts, useMissedRequests, useZones } from "./api";
+import { useProblems } from "./api";
 import { Applications } from "./Applications";
-import { Attention } from "./Attention";
 import { Changes } from "./Changes";
 import { OverviewStats } from "./OverviewStats";
 import "./overview.css";
+import { ProblemPanel, SetupAdvice } from "./ProblemPanel";
 import { Welcome } from "./Welcome";
 
 /** The start page: the applications that need attention, and then the cluster. */
@@ -29,10 +27,9 @@ export function OverviewPage() {
   return (
     <Screen title="Overview">
       <div className="overview">
-        {isNew ? <Welcome /> : seesNamespaces && <Attention />}
-        {seesNamespaces && <OtherAlerts />}
-        {seesCluster && <ClusterAlerts />}
-        {seesNamespaces && !isNew && <Lists />}
+        {isNew && <Welcome />}
+<Problems showsApplications={seesNamespaces && !isNew} showsCluster={seesCluster} />
+{seesNamespaces && !isNew && <Lists />}
         {isAdmin && namespaces?.length === 1 && <UntilConnected />}
         {seesCluster && <ClusterStats />}
       </div>
@@ -49,52 +46,25 @@ function UntilConnected() {
   );
 }
 
-function ClusterAlerts() {
-  const cluster = useCluster();
-  return (
-    <Loaded query={cluster}>
-      {(status) =>
-        // A stale status must not be reported as healthy.
-        !cluster.isError && (
-          <AlertPanel
-            title="Cluster"
-            note={faultTolerance(status)}
-            detected={clusterAlerts(status)}
-          />
-        )
-      }
-    </Loaded>
-  );
+function Problems({showsApplications, showsCluster}: {showsApplications: boolean; showsCluster: boolean}) {
+const { data, error } = useProblems();
+const status = useClusterStatus();
+// A stale list must not be reported as healthy.
+const list = error ? undefined : data;
+const omitted = list ? list.total - list.problems.length : 0;
+return (<>
+{error && <ProblemAlert title="Failed to load the problems" problem={error} />}
+{showsApplications && <ProblemPanel area="Applications" list={list} hasFailed={error !== null} />}
+<ProblemPanel area="Operations" list={list} hasFailed={error !== null} />
+{showsCluster && <ProblemPanel area="Cluster" list={list} hasFailed={error !== null} note={status.isSuccess ? faultTolerance(status.data) : undefined} />}
+{omitted > 0 && <p>Not shown: {formatCount(omitted, "more problem")} of the same kinds.</p>}
+{list && <SetupAdvice list={list} />}
+</>);
 }
 
 function ClusterStats() {
   const status = useCluster().data;
   return status && <OverviewStats status={status} />;
-}
-
-function OtherAlerts() {
-  const services = useFailingServices();
-  const zones = useZones();
-  const hosts = useHosts();
-  const requests = useMissedRequests();
-  const gitSources = useFailedSources();
-  const namespace = useDefaultNamespace();
-  return (
-    <>
-      <AlertPanel
-        title="Zones and maintenance"
-        detected={serviceAlerts(services.data?.services, zones.data, hosts.data, namespace)}
-        sources={{ zones, hosts }}
-        hideIfEmpty
-      />
-      <AlertPanel
-        title="Configuration"
-        detected={configAlerts(requests.data, gitSources.data)}
-        sources={{ "change requests": requests, "Git sources": gitSources }}
-        hideIfEmpty
-      />
-    </>
-  );
 }
 
 function Lists() {

@@ -8,10 +8,10 @@ import type { PendingValue } from "./pendingValues";
 import { PropertyValue } from "./PropertyValue";
 import { SourceLink } from "./SourceLink";
 
-/** A value above its origin, or a pending value above the published one. */
+/** A value above its origin, or a pending or canary value above the published one. */
 export function ValueCell({
   name,
-  column: { namespace, title, unresolved },
+  column: { namespace, title, unresolved, canary },
   cell: { property, differs, other },
   pending,
   onEdit,
@@ -37,7 +37,10 @@ export function ValueCell({
             pending, now <PropertyValue property={property} column={title} />
           </small>
         </>
-      ) : (
+      ) : canary?.has(name) ? (<>
+<div><Label isCompact color="purple">canary</Label>{" "}<PropertyValue property={canary.get(name) ?? undefined} other={property} column={`the canary of ${title}`} /></div>
+<small>published: <PropertyValue property={property} column={title} /></small></>
+) : (
         <>
           <div className={differs ? "application-differs" : undefined}>
             <PropertyValue property={property} other={other} column={title} />

@@ -15,10 +15,11 @@ import { usePendingChange } from "../../ui/pending/store";
 import { useUrlState } from "../../ui/useUrlState";
 import { useApplication, type Application } from "../api";
 import { AddColumn } from "./AddColumn";
-import { useConfigurations, type Configuration } from "./api";
+import { useCanaryConfigurations, useConfigurations, type Configuration } from "./api";
 import { AppNamedLayers } from "./AppNamedLayers";
 import { encodeColumn, titleOf, useColumns } from "./columns";
 import { Layers } from "./Layers";
+import { canaryChanges } from "./matrix";
 import { PropertyMatrix } from "./PropertyMatrix";
 import { SourceLink } from "./SourceLink";
 import "./values.css";
@@ -57,9 +58,14 @@ export function ValuesTab({
     })),
   );
   const queries = useConfigurations(scopes);
+const hasRollout = [application, counterpart].some((each) => each?.rollouts.length);
+const canaries = useCanaryConfigurations(hasRollout ? scopes : []);
+const canaryError = canaries.find(({ error }) => error)?.error;
   const columns = scopes.flatMap((scope, index) => {
     const configuration = queries[index]?.data;
-    return configuration ? [{ ...configuration, ...scope }] : [];
+    if (!configuration) return [];
+const { properties } = (canaryError ? undefined : canaries[index]?.data) ?? configuration;
+return [{ ...configuration, ...scope, canary: canaryChanges(configuration.properties, properties) }];
   });
   const optIn = columns.find(({ ignored }) => ignored.some((each) => each.optIn));
   const isEmpty = columns.every(({ layers, ignored }) => layers.length + ignored.length === 0);
@@ -108,7 +114,8 @@ export function ValuesTab({
             />
           ),
       )}
-      {namespaces.map((each) => (
+      {canaryError && <ProblemAlert title="Could not load the canary’s values" problem={canaryError} />}
+{namespaces.map((each) => (
         <SkippedItems
           key={each}
           namespace={each}

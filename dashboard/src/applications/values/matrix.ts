@@ -51,3 +51,13 @@ export function matrixOf(
     return { key, cells };
   });
 }
+
+/** Returns the properties that a canary adds or changes, and null for each that it removes. */
+export function canaryChanges(published: readonly Property[], canary: readonly Property[]) {
+  const changes = new Map<string, Property | null>(canary.map((each) => [each.key, each]));
+  for (const { key, value } of published) {
+    if (!changes.has(key)) changes.set(key, null);
+    else if (changes.get(key)?.value === value) changes.delete(key);
+  }
+  return changes;
+}

@@ -12,11 +12,12 @@ import { FormDialog } from "../../ui/FormDialog";
 import { NameField } from "../../ui/NameField";
 import { notify } from "../../ui/notices";
 import { saveNamespace, type CountedNamespace } from "./api";
+import { DefaultRolloutFields, draftOf, rolloutOf } from "./DefaultRolloutFields";
 import { Freezes, freezesOf, isComplete, windowsOf } from "./Freezes";
 
 const DEFAULTS = { releasesMax: 100, days: null, deletedDays: 30 } as const;
 
-/** Creates a namespace, or edits its description, retention and change control. */
+/** Creates a namespace, or edits its description, default rollout, retention and change control. */
 export function NamespaceForm({
   namespace,
   onClose,
@@ -36,7 +37,9 @@ export function NamespaceForm({
   const [freezes, setFreezes] = useState(initialFreezes);
   const hadAppNamedLayers = namespace?.appNamedLayers ?? true;
   const [appNamedLayers, setAppNamedLayers] = useState(hadAppNamedLayers);
-  const isAdmin = useCan("admin", resourceIn(name));
+  const [initialRollout] = useState(() => draftOf(namespace?.rollout));
+const [rollout, setRollout] = useState(initialRollout);
+const isAdmin = useCan("admin", resourceIn(name));
   const client = useQueryClient();
   const saving = useMutation({
     mutationFn: () =>
@@ -51,6 +54,7 @@ export function NamespaceForm({
         approvals:
           Number(approvals) === (namespace?.approvals ?? 0) ? undefined : Number(approvals),
         freezes: freezes === initialFreezes ? undefined : freezesOf(freezes),
+rollout: rollout === initialRollout ? undefined : rolloutOf(rollout, namespace?.rollout),
         appNamedLayers: appNamedLayers === hadAppNamedLayers ? undefined : appNamedLayers,
       }),
     onSuccess: () => {
@@ -98,7 +102,8 @@ export function NamespaceForm({
         isChecked={appNamedLayers}
         onChange={(_, checked) => setAppNamedLayers(checked)}
       />
-      <FormFieldGroup
+      <DefaultRolloutFields draft={rollout} onChange={setRollout} />
+<FormFieldGroup
         header={<FormFieldGroupHeader titleText={{ text: "History", id: "namespace-history" }} />}
       >
         {numbers.map(([label, id, value, set, placeholder]) => (

@@ -22,14 +22,13 @@ test("rejects a file that is neither zip nor JSON without sending it", async () 
   expect(send).toHaveBeenCalledTimes(2);
 });
 
-test("a rollback is not applied if it has gained a warning since its preview", async () => {
-  const warnings: string[] = [];
-  const steps = [{ name: "a.yaml", base: 7 }];
-  vi.stubGlobal("fetch", () => Promise.resolve(Response.json({ steps, warnings })));
+test("a rollback is applied only on the condition of its preview", async () => {
+  const send = vi.fn((_: Request, { headers }: { headers: Headers }) =>
+    Promise.resolve(Response.json({}, { status: headers.get("If-Match") === '"7"' ? 412 : 200, headers: { ETag: '"7"' } })));
+  vi.stubGlobal("fetch", send);
   const preview = await transferOperation({
     route: "namespaces/{namespace}/rollback",
     path: { namespace: "shop" },
   }).preview({ review: false, canary: undefined });
-  warnings.push("The rollout of a.yaml is aborted.");
   await expect(preview.apply("")).rejects.toMatchObject({ status: 412 });
 });

@@ -97,15 +97,6 @@ export async function dryRun(request: PlanRequest) {
   return { transfer: data, tag: headers.get("ETag") ?? undefined };
 }
 
-/** The rollback of several items takes no precondition, so its plan is compared with a new one. */
-async function requireSamePlan(request: PlanRequest, transfer: Transfer): Promise<void> {
-  const summary = ({ steps, warnings }: Transfer) =>
-    JSON.stringify([steps.map((at) => [at.name, at.base]), warnings]);
-  if (summary((await dryRun(request)).transfer) !== summary(transfer)) {
-    throw new ApiProblem(412, "", "Items changed after this preview.");
-  }
-}
-
 /** Returns the operation of an import, copy, promotion or rollback. */
 export function transferOperation(base: PlanRequest): Operation {
   const preview = async ({ review, canary, bake }: Choices): Promise<Preview> => {
@@ -116,9 +107,6 @@ export function transferOperation(base: PlanRequest): Operation {
     });
     const { transfer, tag } = await dryRun(request);
     const apply = async (message: string): Promise<Outcome> => {
-      if (request.route === "namespaces/{namespace}/rollback") {
-        await requireSamePlan(request, transfer);
-      }
       const expected = request.revision === undefined ? tag : `"${request.revision}"`;
       const { data } = await send(request, { author: AUTHOR.get(), message }, expected);
       if (data.request !== undefined) return { request: { number: data.request, version: 1 } };

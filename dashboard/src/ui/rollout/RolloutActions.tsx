@@ -10,6 +10,7 @@ import { notify } from "../notices";
 import { CorrectButton } from "../pending/CorrectButton";
 import { AUTHOR } from "../stored";
 import { showWarnings } from "../warnings";
+import { PublishDialog } from "./PublishDialog";
 
 const ROLLOUT = "namespaces/{namespace}/rollouts/{item}";
 
@@ -30,7 +31,7 @@ function useRolloutWrites(namespace: string, item: string) {
 /** The buttons that control a rollout. They act on all items of its change. */
 export function RolloutActions({
   namespace,
-  rollout: { name, request, state, waiting, next },
+  rollout,
   canCorrect = false,
 }: {
   namespace: string;
@@ -38,7 +39,8 @@ export function RolloutActions({
   /** Whether its change request can become the pending change after a halt. */
   canCorrect?: boolean;
 }) {
-  const { change, drop } = useRolloutWrites(namespace, name);
+  const { name, request, state, waiting, next } = rollout;
+const { change, drop } = useRolloutWrites(namespace, name);
   const [dialog, setDialog] = useState<"abort" | "promote">();
   const update = useMutation({ mutationFn: (work: () => Promise<void>) => work() });
   const subject = request === undefined ? name : `change request ${request}`;
@@ -48,11 +50,6 @@ export function RolloutActions({
       notify(`Aborted the rollout of ${subject}`);
     },
   });
-  const promote = async () => {
-    await change({ promote: true });
-    notify(`Published ${subject}`);
-  };
-  const override = useMutation({ mutationFn: promote });
   const isRunning = state === "running";
   const isHalted = state === "halted";
   // Approvals cover the planned steps, so a reviewed rollout cannot be promoted before the last.
@@ -65,14 +62,8 @@ export function RolloutActions({
   return (
     <>
       {canPromote &&
-        (isHalted ? (
-          <Button variant="link" onClick={() => setDialog("promote")}>
-            Publish to all
-          </Button>
-        ) : (
-          button("Publish to all", promote)
-        ))}
-      {button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", () =>
+        <Button variant={isHalted ? "link" : "secondary"} onClick={() => setDialog("promote")}>Publish to all</Button>}
+{button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", () =>
         change({ state: isRunning ? "paused" : "running" }),
       )}
       <Button
@@ -87,19 +78,8 @@ export function RolloutActions({
       )}
       {update.isError && <ProblemAlert problem={update.error} />}
       {dialog === "promote" && (
-        <FormDialog
-          title={`Publish ${subject} although it has halted?`}
-          description="All clients get the change at once, including those that failed to apply it."
-          action="Publish to all"
-          isDanger
-          mutation={override}
-          onSubmit={override.mutate}
-          onClose={() => setDialog(undefined)}
-        >
-          {null}
-        </FormDialog>
-      )}
-      {dialog === "abort" && (
+        <PublishDialog namespace={namespace} rollout={rollout} subject={subject} onClose={() => setDialog(undefined)} />)}
+{dialog === "abort" && (
         <FormDialog
           title={`Abort the rollout of ${subject}?`}
           description="All clients get the published configuration. A change request keeps its content."

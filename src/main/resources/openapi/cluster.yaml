@@ -173,3 +173,24 @@ NodeWritten:
   path: The node's absolute path, including the suffix of a sequential node
   revision: The node's revision after the write
   stat: The node's metadata after the write
+
+ProblemList:
+  problems: The problems that the caller may see, the most severe first; at most 100 of each kind
+  total: The number of problems that the caller may see
+  checks: Every check, whether or not it has found a problem
+
+ProblemCheck:
+  name: The check's name, as `muster doctor` prints it
+  complete: False if a missing permission, or a member that is silent or older, may hide a problem
+
+ListedProblem:
+  kind: What is wrong, such as `application-denied`. See docs/reference/problems.md
+  check: The check that has found it
+  severity: "`critical`, `warning`, `advice` about the setup, or a `notice` that needs no action"
+  scope: "What the subject is: `cluster`, `member`, `token`, `zone`, `host`, `namespace`, `application`, `item`, `request`, `service`, `source`, `bridge` or `webhook`"
+  namespace: The subject's namespace; absent if it has none
+  subject: The name of what has the problem; empty for the whole cluster
+  request: The number of the change request, if the problem concerns one that the caller may read
+  applications: The affected applications that the caller may see
+  summary: The problem as plain text
+  remedy: What an operator can do

@@ -292,7 +292,7 @@ ItemChange:
 
 Application, ApplicationDetail:
   name: The application's name
-  status: "The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes"
+  status: "The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out`, `rejecting` or `denied`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes"
   loader: "The rules by which it finds its files: `spring`, `muster`, `items` if it reads single items, or `unknown`"
   profiles: The profiles that its files distinguish or its processes request
   items: The names of the application's own items
@@ -316,9 +316,10 @@ ProcessCounts:
   behind: Those that have not loaded what is published
   rollingOut: Those that run a canary
   rejecting: Those that have reported that they cannot use what they are served
+  denied: Those whose credential is no longer valid, or lacks a grant that they need
 
 ApplicationProcess, ProcessItem:
-  status: "`current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting`"
+  status: "`current`, `unknown`, `needs-restart`, `behind`, `rolling-out`, `rejecting` or `denied`"
 
 ApplicationProcess:
   client: The name of its configuration client; absent for an instance without a known client

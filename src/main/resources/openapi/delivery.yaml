@@ -83,6 +83,9 @@ RequestSummary, RequestWritten:
   number: The change request's number in its namespace
   revision: The revision of the latest change to the request
 
+RequestWritten:
+  warnings: The applications that a publication breaks or locks out; absent if there are none
+
 RequestSummary:
   state: One of `open`, `scheduled`, `published`, `rejected` and `withdrawn`
   outcome: "What became of the published request: `rolling-out` (perhaps paused or halted), `promoted`, `untried` (published before every affected application had received it), `aborted` or `rolled-back`; absent without a rollout or rollback"
@@ -187,6 +190,7 @@ RolloutSummary:
   request: The change request whose items all share this rollout; absent if the item has its own
   delete: Whether the item does not exist for targeted clients; absent otherwise
   revision: The revision of the canary content, as targeted clients receive it
+  version: The rollout's ETag, for `If-Match`. It changes with the content, the state and each step
   state: One of `running`, `paused` and `halted`; a halted rollout serves the published content to all clients
   why: Why the rollout is paused or halted, or what it waits for; absent if there is no reason
   waiting: Whether the rollout runs but lacks what `why` names, such as a restart. It then goes on by itself; absent otherwise

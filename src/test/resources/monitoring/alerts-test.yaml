@@ -3,20 +3,14 @@ rule_files: [rules.yaml]
 tests:
   - interval: 1m
     input_series:
-      - series: 'muster_ready{job="muster"}'
-        values: 1x10 0x60
       - series: 'up{job="muster"}'
         values: 1x10 0x60
-      - series: 'muster_member_lag{job="muster", member="n2"}'
-        values: 5x10 20000x60
       - series: 'muster_leader{job="muster"}'
         values: 1x10 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1
       - series: 'muster_commands_unavailable_total{job="muster"}'
         values: 0x10 1+5x60
       - series: 'muster_fsync_seconds{job="muster", quantile="0.99"}'
         values: 0.005x10 0.5x60
-      - series: 'muster_tree_bytes{job="muster"}'
-        values: 10x10 90x60
       - series: 'muster_leader_task_rejections_total{job="muster", reason="conflict"}'
         values: 0+5x70
       - series: 'muster_leader_task_rejections_total{job="muster", reason="capacity"}'
@@ -25,44 +19,61 @@ tests:
         values: 0x10 1+5x60
       - series: 'muster_clients_rejected_total{job="muster", use="http_connections"}'
         values: 0x10 1+5x60
-      - series: 'muster_services_protected{job="muster"}'
-        values: 0x10 1x60
-      - series: 'muster_rollouts_halted{job="muster"}'
-        values: 0x10 1x60
-      - series: 'muster_rollouts_waiting{job="muster"}'
-        values: 0x10 1x60
-      - series: 'muster_rollouts_rollbacks_total{job="muster", result="refused"}'
-        values: 0x10 1x60
-      - series: 'muster_config_rejected{job="muster"}'
-        values: 0x10 1x60
-      - series: 'muster_sources_failed{job="muster"}'
-        values: 0x10 1x60
-      - series: 'muster_webhook_oldest_pending_seconds{job="muster"}'
-        values: 2x10 60+60x60
-      - series: 'muster_webhook_dropped{job="muster"}'
-        values: 3x10 4x60
-      - series: 'muster_bridges{job="muster",state="failing"}'
-        values: 0x10 1x60
-      - series: 'muster_bridge_problems{job="muster"}'
-        values: 0x10 2x60
-      - series: 'muster_bridge_cleanups{job="muster"}'
-        values: 0x70
-      - series: 'muster_bridge_config_unsynced{job="muster"}'
-        values: 0x10 1x60
-      - series: 'muster_bridge_lag_seconds{job="muster"}'
-        values: 0x10 400x60
       - series: 'muster_clock_behind_seconds{job="muster"}'
         values: 0x10 90x60
-      - series: 'muster_clock_skew_seconds{job="muster"}'
-        values: 0x10 -90x60
-      - series: 'muster_backup_failures_total{job="muster"}'
+      - series: 'muster_problems_age_seconds{job="muster"}'
+        values: 9x10 70x60
+      - series: 'muster_problems{job="muster", kind="quorum-lost", severity="critical"}'
         values: 0x10 1x60
-      - series: 'muster_tree_capacity_bytes{job="muster"}'
-        values: 100x70
-      - series: 'muster_zones_protected{job="muster"}'
-        values: 0x70
-      - series: 'muster_backup_last_success_timestamp_seconds{job="muster"}'
-        values: 0x10 -200000x60
+      - series: 'muster_problems{job="muster", kind="member-not-ready", severity="critical"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="member-lagging", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="data-near-limit", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="service-protected", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="zone-protected", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="rollout-halted", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="rollout-waiting", severity="notice"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="rollout-stalled", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="bake-failed", severity="critical"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="config-rejected", severity="critical"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="source-failing", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="webhook-failing", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="webhook-dropping", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="bridge-failing", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="bridge-incomplete", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="bridge-unsynced", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="region-lagging", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="clock-skew", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="backup-failing", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="backup-stale", severity="warning"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="application-denied", severity="critical"}'
+        values: 0x10 1x60
+      - series: 'muster_problems{job="muster", kind="certificate-expiring", severity="warning"}'
+        values: 0x10 1x60
+      # Advice and notices raise no alert.
+      - series: 'muster_problems{job="muster", kind="no-https", severity="advice"}'
+        values: 1x70
+      - series: 'muster_problems{job="muster", kind="service-drained", severity="notice"}'
+        values: 1x70
     promql_expr_test:
       - expr: ALERTS
         eval_time: 10m
@@ -97,3 +108,5 @@ tests:
           - {labels: '{alertname="MusterClockSkew"}', value: 1}
           - {labels: '{alertname="MusterBackupFailing"}', value: 1}
           - {labels: '{alertname="MusterBackupStale"}', value: 1}
+          - {labels: '{alertname="MusterProblem"}', value: 2}
+          - {labels: '{alertname="MusterProblemsUnchecked"}', value: 1}

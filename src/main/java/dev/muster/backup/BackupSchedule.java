@@ -57,6 +57,7 @@ public final class BackupSchedule {
   private final Pattern ownFile;
   private final AtomicLong failures = new AtomicLong();
   private volatile Instant lastSuccess;
+  private volatile boolean isFailing;
   private Instant due;
 
   /**
@@ -100,7 +101,9 @@ public final class BackupSchedule {
       while (saved.size() > options.keep) {
         Files.deleteIfExists(saved.pollFirstEntry().getValue());
       }
+      isFailing = false;
     } catch (IOException | RuntimeException e) {
+      isFailing = true;
       failures.incrementAndGet();
       LOG.errorf("Scheduled backup to %s failed: %s", file, e);
       if (!due.isAfter(now)) {
@@ -119,6 +122,11 @@ public final class BackupSchedule {
     return !clock
         .instant()
         .isAfter(lastSuccess.plus(options.interval.multipliedBy(2)).plus(RETRY_AFTER));
+  }
+
+  /** Returns whether the last attempt has failed. */
+  public boolean isFailing() {
+    return isFailing;
   }
 
   public long failures() {

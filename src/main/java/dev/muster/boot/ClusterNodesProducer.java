@@ -40,7 +40,7 @@ class ClusterNodesProducer {
                     .thenApply(
                         digest -> new NodeReport.Digest(digest.state().applied(), digest.sha256())),
             () -> keyCheck.findUnusableKeys(store.local()),
-            production::findGaps,
+            production::run,
             Infrastructure.getDefaultWorkerPool());
     nodes.listen();
     return nodes;

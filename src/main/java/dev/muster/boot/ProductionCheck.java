@@ -3,7 +3,9 @@ package dev.muster.boot;
 import dev.muster.access.identity.AuthenticationMode;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.SecretException;
+import dev.muster.service.problem.ProblemKind;
 import dev.muster.store.raft.tls.Certificates;
+import dev.muster.store.replicated.peer.ClusterNodes;
 import io.vertx.ext.web.Router;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -16,31 +18,20 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what this node lacks of docs/operations/production.md, for {@code muster doctor}. */
+/**
+ * Finds out what this node lacks of docs/operations/production.md, and which of its certificates
+ * expire.
+ */
 @Singleton
 class ProductionCheck {
   private static final Duration SCRAPED_WITHIN = Duration.ofMinutes(5);
-
-  /** What a node in production needs. The API shows the names of those that it lacks. */
-  private enum Gap {
-    AUTHENTICATION,
-    HTTPS,
-    MEMBER_TLS,
-    CERTIFICATE_RENEWAL,
-    MASTER_KEY,
-    BACKUPS,
-    MONITORING;
-
-    String text() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-  }
 
   private final Config config;
   private final MusterConfig muster;
@@ -76,28 +67,33 @@ class ProductionCheck {
             });
   }
 
-  /** Returns the names of this node's gaps. Reads files, and so may block. */
-  List<String> findGaps() {
-    return Stream.of(Gap.values()).filter(gap -> !isMet(gap)).map(Gap::text).toList();
-  }
+  /** Runs the checks. Reads files, and so may block. */
+  ClusterNodes.OwnChecks run() {
+    String plain =
+        config.getOptionalValue("quarkus.http.insecure-requests", String.class).orElse("enabled");
+    Long scraped = scrapedNanos;
+    Map<ProblemKind, Boolean> lacks = new LinkedHashMap<>();
+    lacks.put(ProblemKind.NO_AUTHENTICATION, authentication != AuthenticationMode.TOKENS);
+    lacks.put(ProblemKind.NO_HTTPS, plain.equalsIgnoreCase("enabled"));
+    lacks.put(ProblemKind.NO_MEMBER_TLS, muster.cluster().tls().certificate().isEmpty());
+    lacks.put(ProblemKind.NO_MASTER_KEY, !hasMasterKey());
+    lacks.put(
+        muster.backup().dir().isEmpty() ? ProblemKind.NO_BACKUPS : ProblemKind.BACKUP_STALE,
+        !backups.isUpToDate());
+    lacks.put(
+        ProblemKind.NO_MONITORING,
+        scraped == null || System.nanoTime() - scraped > SCRAPED_WITHIN.toNanos());
+    lacks.values().removeIf(isLacking -> !isLacking);
 
-  private boolean isMet(Gap gap) {
-    return switch (gap) {
-      case AUTHENTICATION -> authentication == AuthenticationMode.TOKENS;
-      case HTTPS ->
-          !config
-              .getOptionalValue("quarkus.http.insecure-requests", String.class)
-              .orElse("enabled")
-              .equalsIgnoreCase("enabled");
-      case MEMBER_TLS -> muster.cluster().tls().certificate().isPresent();
-      case CERTIFICATE_RENEWAL -> areCertificatesFresh();
-      case MASTER_KEY -> hasMasterKey();
-      case BACKUPS -> backups.isUpToDate();
-      case MONITORING -> {
-        Long scraped = scrapedNanos;
-        yield scraped != null && System.nanoTime() - scraped < SCRAPED_WITHIN.toNanos();
-      }
-    };
+    Map<String, String> found = new LinkedHashMap<>();
+    lacks.keySet().forEach(kind -> found.put(kind.name(), ""));
+    checkCertificates(found);
+    List<String> gaps =
+        found.keySet().stream().map(kind -> ProblemKind.valueOf(kind).check).distinct().toList();
+    if (backups.isFailing()) {
+      found.put(ProblemKind.BACKUP_FAILING.name(), "");
+    }
+    return new ClusterNodes.OwnChecks(gaps, found);
   }
 
   private boolean hasMasterKey() {
@@ -108,20 +104,29 @@ class ProductionCheck {
     }
   }
 
-  private boolean areCertificatesFresh() {
-    Instant now = Instant.now();
-    Path member = muster.cluster().tls().certificate().orElse(null);
+  private void checkCertificates(Map<String, String> found) {
+    var tls = muster.cluster().tls();
     try {
-      return https.certificates().stream().noneMatch(each -> Certificates.expiresSoon(each, now))
-          && (member == null || !Certificates.expiresSoon(read(member), now));
+      https.certificates().forEach(each -> check("HTTPS", each, found));
+      for (Path file : Stream.concat(tls.certificate().stream(), tls.ca().stream()).toList()) {
+        try (InputStream pem = Files.newInputStream(file)) {
+          for (var each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+            check(file.getFileName().toString(), (X509Certificate) each, found);
+          }
+        }
+      }
     } catch (IOException | GeneralSecurityException unreadable) {
-      return false;
+      found.putIfAbsent(ProblemKind.CERTIFICATE_EXPIRING.name(), "its file cannot be read");
     }
   }
 
-  private static X509Certificate read(Path file) throws IOException, GeneralSecurityException {
-    try (InputStream pem = Files.newInputStream(file)) {
-      return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem);
+  private static void check(String name, X509Certificate certificate, Map<String, String> found) {
+    Instant now = Instant.now();
+    Instant end = certificate.getNotAfter().toInstant();
+    if (Certificates.expiresSoon(certificate, now)) {
+      var kind =
+          end.isBefore(now) ? ProblemKind.CERTIFICATE_EXPIRED : ProblemKind.CERTIFICATE_EXPIRING;
+      found.putIfAbsent(kind.name(), name + ", valid until " + end);
     }
   }
 }

@@ -46,6 +46,11 @@ class ScheduledBackups {
     return schedule != null && schedule.isUpToDate();
   }
 
+  boolean isFailing() {
+    BackupSchedule schedule = running;
+    return schedule != null && schedule.isFailing();
+  }
+
   private static BackupSchedule open(Path directory, MusterConfig config, ReplicatedStore store) {
     String name = config.cluster().name() + "-" + config.node().name();
     try {

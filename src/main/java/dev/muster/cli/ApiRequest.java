@@ -45,6 +45,10 @@ final class ApiRequest {
   }
 
   /** Sets a header, unless the value is null. */
+  ApiRequest ifMatch(@Nullable Long revision) {
+    return header("If-Match", revision == null ? null : "\"" + revision + "\"");
+  }
+
   ApiRequest header(String name, @Nullable String value) {
     if (value != null) {
       builder.setHeader(name, value);

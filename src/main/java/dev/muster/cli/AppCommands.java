@@ -24,7 +24,11 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
 
   @Command(
       description = "Show an application's files and processes. Exits with 3 unless it is current.")
-  int status(@Parameters(paramLabel = "APP") String app) throws IOException {
+  int status(
+      @Parameters(paramLabel = "APP") String app,
+      @Option(names = "--healthy", description = "Also require a healthy instance.")
+          boolean healthy)
+      throws IOException {
     JsonNode detail =
         connection.open().json(connection.itemRequest("GET", "applications", app).linearizable());
     JsonNode processes = detail.path("processes");
@@ -55,6 +59,10 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
       terminal.note("Showing %d of %d processes, worst first.".formatted(processes.size(), total));
     }
     noteOmissions(detail);
+    if (healthy && !processes.findValuesAsText("health").contains("passing")) {
+      terminal.note("No healthy instance of " + app + " was found.");
+      return Cli.EXIT_CHECK_FAILED;
+    }
     return detail.path("status").asText().equals("current") ? 0 : Cli.EXIT_CHECK_FAILED;
   }
 

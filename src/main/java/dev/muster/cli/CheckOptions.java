@@ -1,5 +1,6 @@
 package dev.muster.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,5 +57,21 @@ final class CheckOptions {
         .param("metricMax", metricMax)
         .param("bake", bake)
         .param("retest", retest);
+  }
+
+  /** Changes the given fields of a namespace's setting {@code rollout}. */
+  void applyTo(ObjectNode rollout) {
+    ObjectNode metric = rollout.objectNode().put("url", metricUrl).put("query", metricQuery);
+    try {
+      metric.put("max", metricMax == null ? null : Double.valueOf(metricMax)).removeNulls();
+    } catch (NumberFormatException malformed) {
+      throw new CliException("--metric-max must be a number.");
+    }
+    if (!metric.isEmpty()) {
+      rollout.withObjectProperty("metric").setAll(metric);
+    }
+    ObjectNode given = rollout.objectNode().put("failures", failures).put("service", service);
+    rollout.setAll(
+        given.put("untried", untried).put("bake", bake).put("retest", retest).removeNulls());
   }
 }

@@ -88,7 +88,7 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
             .applyTo(request("PUT", "configs", item))
             .param("secret", secret ? true : null)
             .header("Content-Type", type)
-            .header("If-Match", revision == null ? null : "\"" + revision + "\"")
+            .ifMatch(revision)
             .body(read(file)));
   }
 
@@ -251,6 +251,18 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
                     .param("bake", bake.time)
                     .json(Map.of("changes", List.of(change))));
     terminal.result(opened, PlanText.opened(opened.path("number").asLong()));
+    try {
+      JsonNode plan =
+          connection
+              .open()
+              .json(
+                  connection
+                      .request("GET", "change-requests", opened.path("number").asText())
+                      .linearizable());
+      plan.path("warnings").forEach(warning -> terminal.note("Warning: " + warning.asText()));
+    } catch (CliException unreadable) {
+      terminal.note("Its consequences were not checked: " + unreadable.getMessage());
+    }
     return bake.waits
         ? new ChangeWait(connection, terminal, null)
             .withBake(true)

@@ -1,16 +1,16 @@
 package dev.muster.cli;
 
-import static dev.muster.cli.Checks.FAIL;
-import static dev.muster.cli.Checks.WARN;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,9 +19,10 @@ import picocli.CommandLine.Option;
     description =
         "Check the cluster's health, and what it lacks for production. Exits with 3 if a check fails.")
 final class DoctorCommand implements Callable<Integer> {
-  private static final long LAG_ENTRIES_MAX = 10_000;
-  private static final long CLOCK_SKEW_MILLIS_MAX = 30_000;
-  private static final long DISK_FREE_BYTES_MIN = 1L << 30;
+  /** The checks that {@code --production} requires. */
+  private static final Set<String> STEPS =
+      Set.of(
+          "voters", "authentication", "https", "member-tls", "master-key", "backups", "monitoring");
 
   @Option(
       names = "--production",
@@ -40,159 +41,72 @@ final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     ApiClient api = connection.open();
-    JsonNode cluster = api.json(new ApiRequest("GET", "cluster"));
-    JsonNode members =
-        api.json(
-            new ApiRequest("GET", "cluster", "nodes")
-                .param("digest", true)
-                .timeout(Duration.ofMinutes(1)));
-    Checks checks = diagnose(cluster, members);
-    checkSources(api, checks);
-    checkRejections(api, checks);
 
-    var setup = new ProductionChecks(checks, production ? FAIL : WARN);
+    ArrayNode rows = ApiClient.JSON.createArrayNode();
+    JsonNode list = api.json(new ApiRequest("GET", "problems"));
+    list.path("checks").forEach(check -> addCheck(rows, check, list.path("problems")));
+    try {
+      // Hashing the whole state is too expensive for the list, which the nodes compute all the
+      // time.
+      var request = new ApiRequest("GET", "cluster", "nodes").param("digest", true);
+      addConsistency(rows, api.json(request.timeout(Duration.ofMinutes(1))));
+    } finally {
+      // A caller who may not read the cluster still gets the own problems, before the error.
+      terminal.result(rows, Terminal.table(rows, "check", "status", "advice"));
+    }
+    int omitted = list.path("total").asInt() - list.path("problems").size();
+    if (omitted > 0) {
+      terminal.note(omitted + " more problems of the same kinds are not shown.");
+    }
+    return rows.findValuesAsText("status").contains("fail") ? Cli.EXIT_CHECK_FAILED : 0;
+  }
+
+  private void addCheck(ArrayNode rows, JsonNode check, JsonNode problems) {
+    String name = check.path("name").asText();
+    ArrayNode own = rows.arrayNode();
+    problems.valueStream().filter(at -> at.path("check").asText().equals(name)).forEach(own::add);
+    List<String> severities = own.findValuesAsText("severity");
+    boolean isComplete = check.path("complete").asBoolean();
+    String status = "ok";
+    if (!isComplete || !severities.stream().allMatch("notice"::equals)) {
+      status = severities.contains("critical") || isRequired(name) ? "fail" : "warn";
+    }
+    Map<String, String> byRemedy = new LinkedHashMap<>();
+    for (JsonNode at : own) {
+      byRemedy.merge(at.path("remedy").asText(), at.path("summary").asText() + " ", String::concat);
+    }
+    StringJoiner advice = new StringJoiner(" ");
+    byRemedy.forEach((remedy, summaries) -> advice.add(summaries + remedy));
+    if (!isComplete && own.isEmpty()) {
+      advice.add("Not checked completely: you lack a permission, or a member is down or older.");
+    }
+    add(rows, name, status, advice.toString()).set("problems", own);
+  }
+
+  private boolean isRequired(String check) {
+    // If a node serves plain HTTP although this command has used HTTPS, a proxy provides it.
     boolean isEncrypted =
         connection.servers().stream().allMatch(server -> server.getScheme().equals("https"));
-    setup.checkNodes(cluster, members.path("nodes"), isEncrypted);
-    setup.checkTokens(api, Instant.now());
-    setup.checkNamespaces(api);
-
-    terminal.result(checks.rows(), Terminal.table(checks.rows(), "check", "status", "advice"));
-    return checks.hasFailure() ? Cli.EXIT_CHECK_FAILED : 0;
+    return production && STEPS.contains(check) && !(check.equals("https") && isEncrypted);
   }
 
-  static Checks diagnose(JsonNode cluster, JsonNode members) {
-    var checks = new Checks();
-    JsonNode nodes = members.path("nodes");
-    JsonNode silent = members.path("silentNodes");
-    checks.add(
-        "quorum",
-        cluster.path("ready").asBoolean(),
-        FAIL,
-        "This node has no leader or has not caught up. Start a majority of the members.");
-    checks.add(
-        "members",
-        silent.isEmpty(),
-        FAIL,
-        "No response from " + silent + ". Check their logs and the network.");
-    checks.add(
-        "redundancy",
-        cluster.path("failuresTolerated").asInt() > 0,
-        WARN,
-        "One more failure stops writes. Run at least three members.");
-    checks.add(
-        "versions",
-        Set.copyOf(nodes.findValuesAsText("version")).size() <= 1,
-        WARN,
-        "Members run different versions. Finish the upgrade.");
-    List<String> lagging = names(nodes, node -> node.path("lag").asLong() > LAG_ENTRIES_MAX);
-    checks.add(
-        "replication",
-        lagging.isEmpty(),
-        WARN,
-        "Far behind the leader: " + lagging + ". Check their disks and the network.");
-    List<String> skewed =
-        nodes
-            .valueStream()
-            .filter(node -> Math.abs(node.path("clockSkewMillis").asLong()) > CLOCK_SKEW_MILLIS_MAX)
-            .map(
-                node ->
-                    "%s %+d s"
-                        .formatted(
-                            node.path("name").asText(),
-                            Math.round(node.path("clockSkewMillis").asLong() / 1_000.0)))
-            .toList();
-    checks.add(
-        "clocks",
-        skewed.isEmpty(),
-        WARN,
-        "Clocks differ from the cluster's time: " + skewed + ". Synchronize them.");
-
-    // Digests are comparable only at the same log position.
-    boolean consistent =
-        Set.copyOf(nodes.findValues("digest")).size()
-            == Set.copyOf(nodes.findValuesAsText("applied")).size();
-    checks.add(
-        "consistency",
-        consistent,
-        FAIL,
-        "Members hold different data at the same log position. See docs/operations/cluster.md.");
-    List<String> full =
-        names(
-            nodes,
-            node ->
-                node.path("diskFreeBytes").asLong(Long.MAX_VALUE)
-                    < DISK_FREE_BYTES_MIN + node.path("snapshotBytes").asLong());
-    checks.add(
-        "disk",
-        full.isEmpty(),
-        FAIL,
-        "Less than 1 GiB free after the next snapshot: " + full + ". Free or add disk space.");
-    checks.add(
-        "data",
-        cluster.path("dataBytes").asDouble()
-            < 0.8
-                * cluster
-                    .path("dataCapacityBytes")
-                    .asDouble(cluster.path("dataBudgetBytes").asDouble()),
-        WARN,
-        "Over 80% of the data capacity is used. Delete data, or raise the budget and the heap.");
-    List<String> keyless =
-        nodes
-            .valueStream()
-            .filter(node -> !node.path("missingMasterKeys").isEmpty())
-            .map(node -> node.path("name").asText() + " " + node.path("missingMasterKeys"))
-            .toList();
-    checks.add(
-        "secrets",
-        keyless.isEmpty(),
-        FAIL,
-        "Missing or wrong master keys: "
-            + String.join(", ", keyless)
-            + ". See docs/guides/secrets.md.");
-    return checks;
-  }
-
-  /** Warns also if the sources cannot be listed, as with an older server or a narrow token. */
-  private static void checkSources(ApiClient api, Checks checks) {
-    try {
-      List<String> failed =
-          api.list("sources", () -> new ApiRequest("GET", "sources").param("failed", true))
-              .findValuesAsText("namespace");
-      checks.add(
-          "sources",
-          failed.isEmpty(),
-          WARN,
-          "The Git sync fails in " + failed + ". GET /api/v1/sources?failed=true shows why.");
-    } catch (CliException unlisted) {
-      checks.addUnchecked("sources", WARN, unlisted);
+  /** Digests are comparable only at the same log position. */
+  static void addConsistency(ArrayNode rows, JsonNode members) {
+    if (Set.copyOf(members.findValues("digest")).size()
+        != Set.copyOf(members.findValuesAsText("applied")).size()) {
+      add(
+          rows,
+          "consistency",
+          "fail",
+          "Members hold different data at the same log position. See docs/operations/cluster.md.");
+    } else if (members.path("silentNodes").isEmpty()) {
+      add(rows, "consistency", "ok", "");
+    } else {
+      add(rows, "consistency", "warn", "Not checked on " + members.path("silentNodes") + ".");
     }
   }
 
-  /** Warns if the list is unavailable or incomplete, as with an older server or a narrow token. */
-  private static void checkRejections(ApiClient api, Checks checks) {
-    try {
-      JsonNode list = api.json(new ApiRequest("GET", "rejections"));
-      List<String> items =
-          list.path("rejections")
-              .valueStream()
-              .map(each -> each.path("namespace").asText() + "/" + each.path("item").asText())
-              .toList();
-      if (items.isEmpty() && list.path("filtered").asBoolean()) {
-        checks.add("applications", false, WARN, "Checked only the items that you may read.");
-      } else {
-        checks.add(
-            "applications",
-            items.isEmpty(),
-            FAIL,
-            "Processes reject the published " + items + ". GET /api/v1/rejections shows why.");
-      }
-    } catch (CliException unlisted) {
-      checks.addUnchecked("applications", WARN, unlisted);
-    }
-  }
-
-  static List<String> names(JsonNode nodes, Predicate<JsonNode> matches) {
-    return nodes.valueStream().filter(matches).map(node -> node.path("name").asText()).toList();
+  private static ObjectNode add(ArrayNode rows, String check, String status, String advice) {
+    return rows.addObject().put("check", check).put("status", status).put("advice", advice);
   }
 }

@@ -1,10 +1,16 @@
 package dev.muster.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "namespace", description = "List and create namespaces.")
+@Command(name = "namespace", description = "Manage namespaces and their default rollouts.")
 record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
   @Command(description = "List namespaces.")
   void list() throws IOException {
@@ -23,5 +29,53 @@ record NamespaceCommands(ConnectionOptions connection, Terminal terminal) {
             .open()
             .json(new ApiRequest("PUT", "namespaces", name).header("If-None-Match", "*")),
         "Created namespace " + name + ".");
+  }
+
+  @Command(description = "Show a namespace's default rollout.")
+  void show(@Parameters(paramLabel = "NAME") String name) throws IOException {
+    JsonNode namespace =
+        connection.open().json(new ApiRequest("GET", "namespaces", name).linearizable());
+    JsonNode rollout = namespace.path("rollout");
+    terminal.result(
+        namespace,
+        rollout.isObject() ? rollout.toPrettyString() : name + " has no default rollout.");
+  }
+
+  @Command(description = "Change a namespace's default rollout, bake time and metric check.")
+  void set(
+      @Parameters(paramLabel = "NAME") String name,
+      @Option(names = "--steps", description = "Such as 10:5m,50:10m,100, or 'none'.")
+          @Nullable String steps,
+      @Option(names = "--where", description = "Limit canaries to client labels, as in zone=a.")
+          @Nullable String where,
+      @Option(names = "--reset", description = "Drop what is not given, instead of keeping it.")
+          boolean reset,
+      @Mixin CheckOptions checks)
+      throws IOException {
+    ApiClient api = connection.open();
+    JsonNode current = api.json(new ApiRequest("GET", "namespaces", name).linearizable());
+    ObjectNode rollout =
+        !reset && current.get("rollout") instanceof ObjectNode kept
+            ? kept
+            : ApiClient.JSON.createObjectNode().put("steps", "none");
+    rollout.setAll(rollout.objectNode().put("steps", steps).put("where", where).removeNulls());
+    checks.applyTo(rollout);
+    ApiRequest request = new ApiRequest("PUT", "namespaces", name).json(Map.of("rollout", rollout));
+    api.json(request.ifMatch(current.path("revision").asLong()));
+    show(name);
+  }
+
+  @Command(
+      description = "Set the credential, tenant or CA with which metric checks reach Prometheus.")
+  void prometheus(
+      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(
+              paramLabel = "FILE",
+              description = "The settings as JSON, or - for standard input.")
+          String file)
+      throws IOException {
+    var request = new ApiRequest("PUT", "namespaces", name, "prometheus");
+    request.header("Content-Type", "application/json").body(ConfigCommands.read(file));
+    terminal.result(connection.open().json(request), "Saved the connection to Prometheus.");
   }
 }

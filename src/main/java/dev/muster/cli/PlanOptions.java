@@ -36,6 +36,9 @@ final class PlanOptions {
   @Option(names = "--where", description = "Limit the canary to client labels, as in zone=a.")
   @Nullable String where;
 
+  @Option(names = "--if-revision", description = "Require the revision that a dry run printed.")
+  @Nullable Long revision;
+
   @Mixin CheckOptions checks = new CheckOptions();
 
   @Mixin WaitOptions wait = new WaitOptions();
@@ -58,6 +61,7 @@ final class PlanOptions {
         .param("review", review ? "always" : reviewIfRequired ? "auto" : null)
         .param("steps", steps)
         .param("where", where)
+        .ifMatch(revision)
         .timeout(Duration.ofMinutes(10));
   }
 
@@ -74,6 +78,14 @@ final class PlanOptions {
     var response = exchange(connection.open(), applyTo(request, dryRun));
     JsonNode transfer = ApiClient.json(response);
     int exitCode = PlanText.print(terminal, transfer);
+    if (dryRun && exitCode == 0 && !terminal.json) {
+      response
+          .headers()
+          .firstValue("ETag")
+          .map(tag -> tag.replaceAll("\\D", ""))
+          .ifPresent(
+              tag -> terminal.note("To apply only this plan, add --if-revision " + tag + "."));
+    }
     boolean hasPublished =
         !dryRun
             && !transfer.hasNonNull("request")

@@ -29,9 +29,7 @@ final class PlanText {
           "skip %s: %s".formatted(skipped.path("file").asText(), skipped.path("why").asText()));
     }
     boolean isDryRun = transfer.path("dryRun").asBoolean();
-    if (isDryRun || transfer.hasNonNull("request")) {
-      lines.addAll(applications(transfer));
-    }
+    lines.addAll(applications(transfer));
     String counts =
         Stream.of("created", "replaced", "deleted", "unchanged")
             .map(count -> transfer.path(count) + " " + count)

@@ -78,7 +78,8 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
                 "bake",
                 "retest")
             + "\n"
-            + Terminal.details(status, "received", "applied", "needsRestart", "failed"));
+            + Terminal.details(
+                status, "received", "applied", "needsRestart", "failed", "revision"));
     return rollout.path("state").asText().equals("halted") ? Cli.EXIT_CHECK_FAILED : 0;
   }
 
@@ -132,9 +133,16 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
   }
 
   @Command(description = "Publish the canary to all clients now.")
-  void promote(@Parameters(paramLabel = "ITEM") String item, @Mixin AttributionOptions attribution)
+  void promote(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Option(names = "--if-revision", description = "Require the revision that 'status' printed.")
+          @Nullable Long revision,
+      @Mixin AttributionOptions attribution)
       throws IOException {
-    send(request("POST", item, attribution).param("promote", true), "Published", item);
+    send(
+        request("POST", item, attribution).param("promote", true).ifMatch(revision),
+        "Published",
+        item);
   }
 
   @Command(description = "Discard the canary.")

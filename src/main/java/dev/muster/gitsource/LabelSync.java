@@ -203,6 +203,7 @@ final class LabelSync {
       throw new SyncException(
           "Nothing was published. " + ChangeAnalysis.INCOMPLETE, List.of(), false);
     }
+    warnings.addAll(CommitProblem.requireNoLockout(state, plan, analysis));
     edits.stream()
         .filter(edit -> edit.content() != null)
         .map(edit -> LayerName.misspelling(edit.item()))

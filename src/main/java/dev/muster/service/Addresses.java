@@ -45,7 +45,7 @@ public final class Addresses {
     return namespace(namespace, TreeAddresses.SERVICES, service);
   }
 
-  static @Nullable String namespaceOf(Address address) {
+  public static @Nullable String namespaceOf(Address address) {
     List<String> segments = address.segments();
     return segments.size() > 1 && segments.get(0).equals(TreeAddresses.NAMESPACES)
         ? segments.get(1)

@@ -12,6 +12,7 @@ import dev.muster.error.MusterException;
 import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public class Policy {
   private final Authorizer authorizer;
   private final RateLimits rateLimits;
   private final AuditLog auditLog;
+  private volatile BiConsumer<Call, Permission> refusals = (call, needed) -> {};
 
   public Policy(
       ReplicatedStore store, Authorizer authorizer, RateLimits rateLimits, AuditLog auditLog) {
@@ -31,6 +33,15 @@ public class Policy {
     this.authorizer = authorizer;
     this.rateLimits = rateLimits;
     this.auditLog = auditLog;
+  }
+
+  /** Sets the listener for calls that end with 401 or 403. It must not block. */
+  public void onRefusal(BiConsumer<Call, Permission> listener) {
+    refusals = listener;
+  }
+
+  void refused(Call call, Permission needed) {
+    refusals.accept(call, needed);
   }
 
   boolean allows(Identity identity, Permission permission) {

@@ -143,6 +143,13 @@ public final class ServiceOperation {
     AuditOutcome outcome = outcome(error);
     // Every browser sends a request without credentials before it signs in.
     boolean denied = outcome == AuditOutcome.REFUSED && error.code() != ErrorCode.TOKEN_NEEDED;
+    if (denied) {
+      policy.refused(
+          call,
+          permissions.isEmpty()
+              ? new Permission(null, call.auditAddressOr(Address.ALL))
+              : permissions.get(0));
+    }
     return denied || action.isAlwaysAudited()
         ? audit(action, outcome, error, 0)
         : Uni.createFrom().voidItem();

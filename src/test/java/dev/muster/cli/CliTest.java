@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cli.CliFixture.Run;
 import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.ByteArrayOutputStream;
@@ -184,16 +185,14 @@ class CliTest extends CliFixture {
   }
 
   @Test
-  void doctorFindsEachFault() throws IOException {
+  void doctorFindsDivergedMembers() throws IOException {
     JsonNode broken =
         ApiClient.JSON.readTree(
             """
-    {"ready": false, "failuresTolerated": 0, "dataBytes": 9, "dataBudgetBytes": 10, "silentNodes": ["n3"], "nodes": [
-      {"name": "n1", "version": "1", "diskFreeBytes": 5, "clockSkewMillis": -31000, "digest": {"applied": 7, "sha256": "a"}},
-      {"name": "n2", "version": "2", "lag": 20000, "missingMasterKeys": ["k"], "digest": {"applied": 7, "sha256": "b"}}]}
+    {"nodes": [{"digest": {"applied": 7, "sha256": "a"}}, {"digest": {"applied": 7, "sha256": "b"}}]}
     """);
-    assertEquals(
-        List.of("fail", "fail", "warn", "warn", "warn", "warn", "fail", "fail", "warn", "fail"),
-        DoctorCommand.diagnose(broken, broken).rows().findValuesAsText("status"));
+    var rows = ApiClient.JSON.createArrayNode();
+    DoctorCommand.addConsistency(rows, broken);
+    assertEquals(List.of("fail"), rows.findValuesAsText("status"));
   }
 }

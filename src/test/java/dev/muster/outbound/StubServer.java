@@ -19,6 +19,8 @@ public final class StubServer implements AutoCloseable {
   /** Returns the status for a request. A 429 asks for a pause of 30 seconds. */
   public volatile ToIntFunction<String> status = request -> 200;
 
+  public volatile String lastBody = "";
+
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpServer server;
 
@@ -35,6 +37,7 @@ public final class StubServer implements AutoCloseable {
         exchange -> {
           try (exchange) {
             String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+            lastBody = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             String body = handler.respond(request);
             int code = status.applyAsInt(request);
             if (code == 429) {

@@ -63,7 +63,7 @@ class ProductionIT {
     shell.run(
         block("export MUSTER_URL")
             + block("token revoke admin")
-            + block("\"rollout\"").replace("curl ", "curl --fail ")
+            + block("namespace set")
             + block("role put")
             + block("backup save")
             + "env | grep ^MUSTER_ > variables");

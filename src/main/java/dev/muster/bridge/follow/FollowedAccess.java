@@ -46,8 +46,8 @@ final class FollowedAccess {
   /**
    * The roles and tokens that are followed.
    *
-   * @param roles a hash of each as it was last written. One that has been edited since is no longer
-   *     followed
+   * @param roles a hash of each as it was last written. An edit in this cluster is overwritten, so
+   *     that the role's tokens neither gain rights nor stop working
    * @param tokens the digest of each
    * @param ownRoles the roles that this cluster had before, which stay when the following ends
    * @param ownTokens likewise the tokens
@@ -189,7 +189,7 @@ final class FollowedAccess {
             sent.grants().stream().map(this::inNamespace).toList(),
             sent.holders().stream().map(Principal::parse).toList());
     Role local = localRoles.get(name);
-    boolean isFollowed = local != null && hash(local).equals(before.roles.get(name));
+    boolean isFollowed = before.roles.containsKey(name);
     if (local != null && !isFollowed && !hash(local).equals(hash(role))) {
       gaps.add(AccessReader.gap("role", name, "This cluster has a different role of that name."));
       return;

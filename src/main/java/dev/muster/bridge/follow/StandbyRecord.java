@@ -31,8 +31,8 @@ record StandbyRecord(State state, String namespace) {
   static final String SOURCE = "source";
   static final String FINGERPRINTS = "fingerprints";
   static final String LABELS = "labels";
-  static final String ACCESS = "access";
-  static final String REPORT = "report";
+  static final String ACCESS = StandbyNodes.ACCESS;
+  static final String REPORT = StandbyNodes.REPORT;
   static final String PROMOTED = "promoted";
   static final String INHERITED = "inherited";
   static final String INHERITED_ROLES = "inherited-roles";

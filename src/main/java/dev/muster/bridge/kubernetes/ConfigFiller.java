@@ -12,7 +12,9 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.EffectiveConfig;
+import dev.muster.config.effective.search.EncryptedValues;
 import dev.muster.config.history.Releases;
+import dev.muster.config.secret.TextCipher;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.edit.PropertyForm;
@@ -50,6 +52,7 @@ final class ConfigFiller {
   private final Supplier<RemoteServer> server;
   private final String namespacePath;
   private final EffectiveConfigs configs;
+  private final TextCipher cipher;
   private final Consumer<AuditEntry> audit;
   private final Ownership ownership = new Ownership();
   private @Nullable CompletableFuture<Round> running;
@@ -59,10 +62,12 @@ final class ConfigFiller {
       Supplier<RemoteServer> server,
       String namespacePath,
       EffectiveConfigs configs,
+      TextCipher cipher,
       Consumer<AuditEntry> audit) {
     this.server = server;
     this.namespacePath = namespacePath;
     this.configs = configs;
+    this.cipher = cipher;
     this.audit = audit;
   }
 
@@ -218,6 +223,10 @@ final class ConfigFiller {
       String application = object.application();
       PropertyForm form = object.form();
       Layers layers = configs.layers(state, object.client(bridge.namespace()), viewer);
+      if (object.kind() == ConfigObject.Kind.SECRET) {
+        layers = EncryptedValues.decrypt(layers, cipher, viewer);
+      }
+      Set<String> items = layers.revisions().keySet();
       if (layers.layers().isEmpty() && layers.withheld().isEmpty()) {
         throw new RejectedCopyException("No item applies to the application " + application + ".");
       }
@@ -225,7 +234,7 @@ final class ConfigFiller {
       // With the profile "admin", the application "cart" reads the files of "cart-admin".
       index.applications().stream()
           .filter(other -> other.name().startsWith(application + "-"))
-          .filter(other -> !Collections.disjoint(other.items(), layers.revisions().keySet()))
+          .filter(other -> !Collections.disjoint(other.items(), items))
           .forEach(other -> requireAllowed(other.name()));
 
       // Spring and Quarkus resolve references in their own formats, also from the pod's

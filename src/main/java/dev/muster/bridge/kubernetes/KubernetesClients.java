@@ -5,6 +5,7 @@ import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.RemoteRegistry;
 import dev.muster.bridge.remote.ClientFactory;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.secret.TextCipher;
 import dev.muster.outbound.OutboundHttp;
 import dev.muster.outbound.OutboundPolicy;
 import dev.muster.outbound.RemoteServer;
@@ -21,6 +22,7 @@ final class KubernetesClients implements ClientFactory {
   private final OutboundHttp http;
   private final ServiceAccount account;
   private final EffectiveConfigs configs;
+  private final TextCipher cipher;
   private final AuditLog auditLog;
   private final ClusterClock clock;
 
@@ -34,11 +36,13 @@ final class KubernetesClients implements ClientFactory {
       OutboundHttp http,
       ServiceAccount account,
       EffectiveConfigs configs,
+      TextCipher cipher,
       AuditLog auditLog,
       ReplicatedStore store) {
     this.http = http;
     this.account = account;
     this.configs = configs;
+    this.cipher = cipher;
     this.auditLog = auditLog;
     this.clock = store.clock();
   }
@@ -54,6 +58,7 @@ final class KubernetesClients implements ClientFactory {
         server(settings, credential),
         settings,
         configs,
+        cipher,
         entry -> auditLog.record(entry).join(),
         clock);
   }

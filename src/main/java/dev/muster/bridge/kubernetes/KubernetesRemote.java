@@ -8,11 +8,15 @@ import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.KubernetesSettings;
 import dev.muster.bridge.engine.RemoteInstance;
 import dev.muster.bridge.engine.RemotePlatform;
+import dev.muster.bridge.engine.RemotePlatform.Reconciled;
 import dev.muster.bridge.engine.SyncContext;
 import dev.muster.bridge.kubernetes.PodRegistrations.ServicePod;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.secret.TextCipher;
+import dev.muster.format.Problem;
 import dev.muster.outbound.RemoteException;
 import dev.muster.outbound.RemoteServer;
+import dev.muster.service.Listing;
 import dev.muster.store.memory.FetchMemory;
 import dev.muster.store.memory.Heap;
 import dev.muster.store.replicated.ClusterClock;
@@ -85,6 +89,7 @@ final class KubernetesRemote implements RemotePlatform {
       Supplier<RemoteServer> server,
       BridgeSettings settings,
       EffectiveConfigs configs,
+      TextCipher cipher,
       Consumer<AuditEntry> audit,
       ClusterClock clock) {
     this.clock = clock;
@@ -115,7 +120,7 @@ final class KubernetesRemote implements RemotePlatform {
       }
     }
     registrations = new PodRegistrations(settings.remoteNamespace());
-    filler = new ConfigFiller(server, core, configs, audit);
+    filler = new ConfigFiller(server, core, configs, cipher, audit);
   }
 
   @Override

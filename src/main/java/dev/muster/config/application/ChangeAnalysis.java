@@ -184,7 +184,9 @@ public final class ChangeAnalysis {
   public List<String> encodingWarnings() {
     Set<String> items = new TreeSet<>();
     for (IndexedApplication entry : candidates) {
-      if (entry.application().loader() == Loader.SPRING) {
+      // A Spring application has no known loader before its first read, or a week after its last.
+      Loader loader = entry.application().loader();
+      if (loader == Loader.SPRING || loader == Loader.UNKNOWN) {
         entry.application().files().stream().filter(change.items()::contains).forEach(items::add);
       }
     }

@@ -9,9 +9,11 @@ import dev.muster.config.effective.parse.SpringItems;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.secret.TextCipher;
 import dev.muster.format.Format;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 
 /**
  * Recognizes the writes that obviously break nothing, so that most need no {@link ChangeAnalysis}.
@@ -45,6 +47,19 @@ public final class HarmlessWrites {
     } catch (ParsedItemCache.NeedsWorkerException e) {
       return false;
     }
+  }
+
+  /** Returns whether a process may need another grant because of an otherwise harmless write. */
+  public static boolean mayNeedGrant(State state, String namespace, String item, boolean isNew) {
+    Node node = Configs.find(state, namespace, item);
+    if (node == null || state.tree().find(NamespaceNodes.processes(namespace)) == null) {
+      return false;
+    }
+    Content content = Content.of(node);
+    // The labels of a variant, whose name has a plus sign, decide who reads it.
+    return content.isEncrypted()
+        || (content.format(item).isStructured()
+            && (isNew || item.contains("+") || content.data().utf8().contains(TextCipher.MARKER)));
   }
 
   private static boolean isHarmless(Section section) {

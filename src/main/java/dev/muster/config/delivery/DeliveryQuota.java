@@ -59,6 +59,11 @@ public final class DeliveryQuota {
     return hasReached(state, capacityBytes, CANARIES);
   }
 
+  /** Returns whether the rejection of a published item can go unrecorded. */
+  public static boolean dropsFailures(State state, long capacityBytes) {
+    return hasReached(state, capacityBytes, FAILURES);
+  }
+
   private static boolean hasReached(State state, long capacityBytes, int sixteenths) {
     Node all = state.tree().find(Deliveries.ALL);
     return (all == null ? 0 : all.subtreeBytes())

@@ -55,6 +55,19 @@ public record SharedLabel(String owner, String namespace, Node node) {
     return NAMESPACE.matcher(name).matches();
   }
 
+  /** Returns the owner of a label's namespace, shared or not. Any other namespace is its own. */
+  public static String ownerOf(State state, String namespace) {
+    SharedLabel shared = find(state, namespace);
+    Node sources = state.tree().find(NamespaceNodes.SOURCES);
+    if (shared != null || sources == null || !isPossibleNamespace(namespace)) {
+      return shared == null ? namespace : shared.owner;
+    }
+    return sources.children().descendingKeySet().stream()
+        .filter(name -> !isPossibleNamespace(name) && namespace.startsWith(namespacePrefix(name)))
+        .findFirst()
+        .orElse(namespace);
+  }
+
   public static Path names(String owner) {
     return NamespaceNodes.labels(owner).child("names");
   }

@@ -15,8 +15,10 @@ import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -92,6 +94,25 @@ public record Bake(
         ? null
         : new Bake(
             namespace, revision, release.millis(), plan, Outcome.BAKING, "", Roster.EMPTY, null);
+  }
+
+  /** Returns the bake times that have failed recently, or whose processes do not recover. */
+  public static List<Bake> failed(State state, String namespace, LongPredicate isRecent) {
+    Node all = state.tree().find(path(namespace));
+    List<Bake> failed = new ArrayList<>();
+    for (var stored : (all == null ? Map.<String, Node>of() : all.children()).entrySet()) {
+      Node node = stored.getValue();
+      boolean hasFailed = Outcome.FAILED.name().equals(node.attributes().get(OUTCOME));
+      if (hasFailed
+          ? isRecent.test(node.stat().modifiedMillis())
+          : Roster.decode(node).has(Phase.UNRESOLVED)) {
+        Releases.createdBy(state, namespace, Long.parseLong(stored.getKey())).values().stream()
+            .findFirst()
+            .map(release -> find(state, namespace, release))
+            .ifPresent(failed::add);
+      }
+    }
+    return failed;
   }
 
   /** Returns the releases of the change that no later write has replaced, by item. */

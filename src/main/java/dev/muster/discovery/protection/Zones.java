@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists the zones of the registered instances. */
 public final class Zones {
   /** Has a child for each protected zone, whose data is the {@link Protection}. */
-  static final Path PROTECTED = Path.of("/muster/zones");
+  public static final Path PROTECTED = Path.of("/muster/zones");
 
   private final ZoneCounter counter = new ZoneCounter();
 

@@ -10,6 +10,7 @@ import dev.muster.service.Errors;
 import dev.muster.service.Policy;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.cluster.ReplicaStatus;
+import dev.muster.subscription.ClientIdentity;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.vertx.http.runtime.filters.Filters;
@@ -25,6 +26,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -229,6 +231,11 @@ public class RequestGate {
 
   private void reject(RoutingContext context, Throwable failure) {
     countAsRejected();
+    Call call = HttpCalls.find(context);
+    String client = context.request().getHeader(ClientHeaders.NAME);
+    if (call != null && client != null && ClientIdentity.isName(client)) {
+      call.fromClient(client, Map.of()); // A process whose token has expired is still running.
+    }
     HttpResultWriter.write(context, encode(context, Errors.of(failure)));
   }
 

@@ -62,8 +62,8 @@ public class DeliveryTracker {
   }
 
   /** Notes that a client is still waiting for an effective configuration that cannot be served. */
-  public void refused(Call call, ClientSpec client) {
-    processes.heardFrom(call, client);
+  public void refused(Call call, ClientSpec client, boolean isDenied) {
+    processes.heardFrom(call, client, isDenied);
   }
 
   private void recordSent(Call call, String namespace, String item, long previous, long revision) {

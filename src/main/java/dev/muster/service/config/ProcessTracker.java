@@ -1,37 +1,62 @@
 package dev.muster.service.config;
 
 import dev.muster.access.permission.Verb;
+import dev.muster.config.application.process.Credential;
 import dev.muster.config.application.process.ProcessLimits;
+import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.ProcessRecorder;
+import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.controller.CanarySeats;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.item.Configs;
+import dev.muster.config.secret.TextCipher;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.Permission;
+import dev.muster.service.Policy;
+import dev.muster.service.config.denial.ProcessCredentials;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.subscription.Protocols;
 import dev.muster.subscription.WatchTargets;
+import io.quarkus.runtime.Startup;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Records the processes that authorized requests come from, and what they read. */
 @Singleton
+@Startup
 public class ProcessTracker {
   /** The name of {@code muster compare}, which reads like any application without running it. */
   private static final String COMPARISON = "muster-compare";
 
   private final ProcessRecorder recorder;
   private final CanarySeats seats;
+  private final ReplicatedStore store;
+  private final TextCipher cipher;
 
-  ProcessTracker(ProcessRecorder recorder, CanarySeats seats) {
+  ProcessTracker(
+      ProcessRecorder recorder,
+      CanarySeats seats,
+      ReplicatedStore store,
+      TextCipher cipher,
+      Policy policy) {
     this.recorder = recorder;
     this.seats = seats;
+    this.store = store;
+    this.cipher = cipher;
+    policy.onRefusal(this::refused);
   }
 
   /** Makes a caller that is starting a canary, if a rollout waits for one. Never fails. */
@@ -66,12 +91,73 @@ public class ProcessTracker {
     }
   }
 
-  /** Notes that a process of an application still runs, although its request has failed. */
-  void heardFrom(Call call, ClientSpec client) {
+  /**
+   * Notes that a process of an application still runs, although its request has failed.
+   *
+   * @param isDenied whether it may not read what is published. If it may register the application,
+   *     it then gets a record, so that a process that cannot start is listed as denied
+   */
+  void heardFrom(Call call, ClientSpec client, boolean isDenied) {
     Identity identity = identify(call, client.namespace(), client.app());
-    if (identity != null) {
-      recorder.markHeard(identity);
+    if (identity == null) {
+      return;
     }
+    recorder.markHeard(identity);
+    if (!identity.isRegistrar()) {
+      return; // Another team could be using the process's name.
+    }
+    if (recorder.isKnown(client.namespace(), identity.client())) {
+      recorder.recordCredential(client.namespace(), identity);
+    } else if (isDenied) {
+      recorder.record(
+          client.namespace(), identity, Reading.ofEffective(client, new TreeMap<>()), false);
+    }
+  }
+
+  /**
+   * Keeps a process that gets 401 or 403 from looking ended, and records a refused registration.
+   * Anybody can send a client's name, so the request counts only if it has the recorded credential,
+   * or if that credential is really invalid.
+   */
+  private void refused(Call call, Permission needed) {
+    String client = call.caller().clientId();
+
+    List<String> path = needed.resource().segments();
+    String service = needed.verb() == Verb.REGISTER && path.size() > 3 ? path.get(3) : "";
+    // Other products' registrations name no client, and their processes are named like this.
+    String name = client != null ? client : service + "@" + call.caller().address();
+    String addressed = Addresses.namespaceOf(needed.resource());
+    // A batch poll is refused before its namespaces are known.
+    for (String namespace : Processes.children(store.local(), NamespaceNodes.PROCESSES).keySet()) {
+      if (addressed == null ? client != null : addressed.equals(namespace)) {
+        refused(call, namespace, name, service);
+      }
+    }
+  }
+
+  private void refused(Call call, String namespace, String name, String service) {
+    State state = store.local();
+    for (Node node : ProcessRecord.nodesOf(state, namespace, name).toList()) {
+      Identity known = ProcessRecord.of(node).identity();
+      Credential credential = known.credential();
+      if (credential == null) {
+        continue;
+      }
+      if (ProcessCredentials.identity(state, credential, store.clock().millis()) == null) {
+        recorder.markHeard(known);
+      } else if (!credential.name().isEmpty()
+          && credential.name().equals(call.caller().identity().name())) {
+        recorder.markHeard(known);
+        recorder.recordCredential(
+            namespace,
+            known.with(credential(call, ProcessLimits.isApplicationName(service) ? service : "")));
+      }
+    }
+  }
+
+  private Credential credential(Call call, String refusedService) {
+    return ProcessCredentials.of(
+        store.local(), call.caller().identity(), cipher.hasKey(), refusedService);
   }
 
   /**
@@ -89,6 +175,7 @@ public class ProcessTracker {
     }
     recorder.markHeard(identity);
     if (recorder.isKnown(namespace, identity.client())) {
+      recorder.recordCredential(namespace, identity);
       return;
     }
     // One more than fit, so that the record shows that it is partial.
@@ -129,6 +216,7 @@ public class ProcessTracker {
         call.protocol(),
         isOwn ? Kind.OWN : foreign,
         call.caller().labels(),
-        recorder.recordsRights() ? mayRegister : null);
+        recorder.recordsRights() ? mayRegister : null,
+        recorder.recordsRights() ? credential(call, "") : null);
   }
 }

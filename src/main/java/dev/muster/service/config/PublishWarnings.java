@@ -1,17 +1,21 @@
 package dev.muster.service.config;
 
+import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.application.HarmlessWrites;
 import dev.muster.config.change.PastStates;
+import dev.muster.config.change.Plan;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.LayerName;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.TextCipher;
@@ -22,8 +26,11 @@ import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.config.denial.Denials;
+import dev.muster.service.config.denial.Lockouts;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -34,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +59,7 @@ public class PublishWarnings {
   }
 
   public Uni<Versioned<ItemWritten>> written(Call call, ItemKey key, WriteResult writeResult) {
-    return written(call, key, writeResult, false);
+    return written(call, key, writeResult, false, gitWarning(key, false));
   }
 
   public Uni<Versioned<ItemWritten>> rolledBack(Call call, ItemKey key, WriteResult writeResult) {
@@ -66,14 +74,34 @@ public class PublishWarnings {
   private List<String> gitWarning(ItemKey key, boolean isRollback) {
     State state = store.local();
     List<String> warning =
-        SourceWarnings.ofGit(state, key.namespace(), List.of(key.name()), isRollback);
+        concat(
+            SourceWarnings.ofGit(state, key.namespace(), List.of(key.name()), isRollback),
+            standbyWarning(state, key.namespace()));
     Release latest = warning.isEmpty() ? null : Releases.latest(state, key.namespace(), key.name());
     return latest != null && latest.kind().isSource() ? List.of() : warning;
   }
 
   Uni<Versioned<ItemWritten>> written(
       Call call, ItemKey key, WriteResult writeResult, boolean patch) {
-    return written(call, key, writeResult, patch, gitWarning(key, false));
+    boolean isUnchanged =
+        WriteResults.written(writeResult).effect() == WriteResult.Effect.UNCHANGED;
+    return written(
+        call, key, writeResult, patch, isUnchanged ? gitWarning(key, false) : directWarnings(key));
+  }
+
+  private List<String> directWarnings(ItemKey key) {
+    String skipped =
+        "This write went to all clients at once, without the namespace's default canary. To take"
+            + " the canary, use 'muster rollout start ITEM FILE', or open a change request with --review.";
+    boolean hasCanary = DefaultRollout.of(store.local(), key.namespace()) != null;
+    return concat(gitWarning(key, false), hasCanary ? List.of(skipped) : List.of());
+  }
+
+  private static List<String> standbyWarning(State state, String namespace) {
+    String warning =
+        "This namespace is a standby. An edit here does not reach the primary, and its item is not"
+            + " followed until 'muster bridge sync --force' overwrites it. Make the change in the primary.";
+    return StandbyNodes.isStandby(state, namespace) ? List.of(warning) : List.of();
   }
 
   private Uni<Versioned<ItemWritten>> written(
@@ -82,6 +110,7 @@ public class PublishWarnings {
     return withWarnings(
         call,
         key,
+        written.effect() == WriteResult.Effect.CREATED,
         notes,
         warnings ->
             WriteResults.versioned(
@@ -101,26 +130,30 @@ public class PublishWarnings {
     return withWarnings(
         call,
         key,
-        gitWarning(key, false),
+        false,
+        directWarnings(key),
         warnings -> Versioned.at(revision, new Deleted(key.name(), revision, "deleted", warnings)));
   }
 
   private <T> Uni<T> withWarnings(
-      Call call, ItemKey key, List<String> notes, Function<@Nullable List<String>, T> result) {
+      Call call,
+      ItemKey key,
+      boolean isNew,
+      List<String> notes,
+      Function<@Nullable List<String>, T> result) {
     State state = store.local();
     Set<String> items = Set.of(key.name());
-    boolean needed = !HarmlessWrites.isHarmless(state, key.namespace(), key.name());
+    boolean needed =
+        !HarmlessWrites.isHarmless(state, key.namespace(), key.name())
+            || (call.caller().identity() != Identity.ANYONE
+                && HarmlessWrites.mayNeedGrant(state, key.namespace(), key.name(), isNew));
     Map<String, Content> contents = contents(state, key.namespace(), items);
     long bytes = contents.values().stream().mapToLong(content -> content.data().length()).sum();
     // The current thread also wakes long polls, so it must not parse a large item.
     return Workers.run(
         needed || ParseExecutor.isLarge(bytes),
         () -> {
-          List<String> broken =
-              needed
-                  ? AnalysisPermits.run(
-                      () -> describe(call, ChangeAnalysis.ofWritten(state, key.namespace(), items)))
-                  : List.of();
+          List<String> broken = needed ? ofWritten(call, state, key.namespace(), items) : List.of();
           List<String> warnings = concat(notes, concat(broken, ofContents(contents)));
           return result.apply(warnings.isEmpty() ? null : warnings);
         });
@@ -131,9 +164,28 @@ public class PublishWarnings {
    * worker.
    */
   public List<String> find(
-      Call call, ChangeAnalysis analysis, String namespace, Set<String> items) {
+      Call call, ChangeAnalysis analysis, Plan plan, List<Preview.Edit> edits) {
+    String namespace = plan.namespace();
+    Set<String> items = plan.steps().stream().map(Plan.Step::item).collect(Collectors.toSet());
+    boolean isOwnEdit = !edits.isEmpty() && !plan.changeSet().origin().kind().isSource();
     return concat(
-        describe(call, analysis), ofContents(contents(analysis.after(), namespace, items)));
+        describe(call, analysis, plan.state(), namespace, edits),
+        concat(
+            ofContents(contents(analysis.after(), namespace, items)),
+            isOwnEdit ? standbyWarning(plan.state(), namespace) : List.of()));
+  }
+
+  /** Returns what written items, or their canaries, do to applications. Call it on a worker. */
+  public List<String> ofWritten(Call call, State state, String namespace, Set<String> items) {
+    List<Preview.Edit> written = items.stream().map(item -> new Preview.Edit(item, null)).toList();
+    return AnalysisPermits.run(
+        () ->
+            describe(
+                call,
+                ChangeAnalysis.ofWritten(state, namespace, items),
+                state,
+                namespace,
+                written));
   }
 
   /** Parses contents, keyed by item name, and returns the warnings that each causes alone. */
@@ -189,7 +241,12 @@ public class PublishWarnings {
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 
-  private List<String> describe(Call call, ChangeAnalysis analysis) {
+  private List<String> describe(
+      Call call,
+      ChangeAnalysis analysis,
+      State before,
+      String namespace,
+      List<Preview.Edit> edits) {
     ChangeAnalysis.SecretReader secrets =
         (client, item, node) ->
             call.isAllowed(Verb.REVEAL, Addresses.item(client.namespace(), item))
@@ -197,9 +254,12 @@ public class PublishWarnings {
                 : null;
     List<String> failures =
         analysis.failures(secrets).stream().map(at -> describe(call, at)).distinct().toList();
+    List<String> lockouts =
+        Lockouts.of(before, namespace, analysis, edits, secrets)
+            .warnings(name -> Denials.isVisible(call, before, namespace, name));
     return concat(
         analysis.isComplete() ? failures : concat(failures, List.of(ChangeAnalysis.INCOMPLETE)),
-        analysis.encodingWarnings());
+        concat(lockouts, analysis.encodingWarnings()));
   }
 
   private static String describe(Call call, ChangeAnalysis.Failure failure) {

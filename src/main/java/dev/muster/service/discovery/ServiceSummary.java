@@ -41,7 +41,7 @@ public record ServiceSummary(
 
   private record HealthCounts(long own, long passing, long kept, long drained) {}
 
-  static ServiceSummary of(String name, Node service) {
+  public static ServiceSummary of(String name, Node service) {
     var settings = ServiceSettings.SettingsSummary.of(service);
     HealthCounts counts = COUNTS.get(service, ServiceSummary::count);
     long remote = InstanceKey.count(service) - counts.own;

@@ -18,7 +18,17 @@ public final class StandbyNodes {
   /** The namespace's attribute that is set once its standby has been promoted. */
   public static final String SUPERSEDED = "superseded";
 
+  /** The child that exists while the namespace follows all of another region. */
+  public static final String REPORT = "report";
+
+  /** The child whose JSON has a key in {@code roles} for each followed role. */
+  public static final String ACCESS = "access";
+
   private StandbyNodes() {}
+
+  public static boolean isStandby(State state, String namespace) {
+    return state.tree().find(path(namespace).child(REPORT)) != null;
+  }
 
   public static Path path(String namespace) {
     return ALL.child(namespace);

@@ -1,7 +1,9 @@
 package dev.muster.bridge.follow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.access.permission.Grant;
 import dev.muster.access.role.Authorizer;
@@ -14,6 +16,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.write.OptimisticWriter;
 import dev.muster.store.replicated.write.WriteQueues;
 import java.util.List;
@@ -132,11 +135,18 @@ class StandbyAccessTest {
     assertEquals(List.of("admin /cluster"), grants(west, own));
     assertInvalid(west, theirs);
     assertInvalid(west, operator);
+  }
 
-    // A role that is widened here is no longer followed, so the primary's tokens do not gain by it.
+  @Test
+  void anEditOfAFollowedRoleCostsNoTokenAndWidensNone() {
+    west.follow(east, true, true);
+    assertTrue(StandbyNodes.isStandby(west.store.local(), "copy"));
     putRole(west, "app", "admin /");
     west.poll();
-    assertInvalid(west, token);
+    assertEquals(READS_COPY, grants(west, token));
+    assertEquals(List.of(), west.gaps());
+    west.promote();
+    assertFalse(StandbyNodes.isStandby(west.store.local(), "copy"));
   }
 
   @Test

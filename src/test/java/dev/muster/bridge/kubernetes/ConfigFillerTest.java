@@ -1,7 +1,9 @@
 package dev.muster.bridge.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,6 +20,7 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
+import dev.muster.config.secret.TextCipher;
 import dev.muster.discovery.instance.InstanceLimits;
 import dev.muster.outbound.RemoteServer;
 import dev.muster.outbound.StubServer;
@@ -26,7 +29,9 @@ import dev.muster.store.hash.Sha256;
 import dev.muster.store.leader.LeaderTerm;
 import dev.muster.store.replicated.write.Precondition;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -44,14 +49,17 @@ class ConfigFillerTest extends BridgeFixture {
             requests.add(request);
             return "{}";
           });
+  private final TextCipher cipher = TextCipher.ofKey("key", "deadbeef");
+  private ConfigObject.Kind kind = ConfigObject.Kind.CONFIG_MAP;
   private final ConfigFiller filler =
       new ConfigFiller(
           () -> RemoteServer.withToken(api.http, api.url(), ""),
           "",
           new EffectiveConfigs(secrets),
+          cipher,
           audited::add);
 
-  ConfigFillerTest() throws IOException {}
+  ConfigFillerTest() throws IOException, GeneralSecurityException {}
 
   @AfterEach
   void stopServer() {
@@ -85,6 +93,21 @@ class ConfigFillerTest extends BridgeFixture {
     assertEquals("PATCH /configmaps/b returned HTTP 500", outcome.error());
     assertEquals(
         List.of("bridge.fill shop/b unknown", "bridge.fill shop/c done"), auditedObjects());
+  }
+
+  @Test
+  void onlyASecretGetsDecryptedValues() {
+    allow("*");
+    publish("cart.yaml", "a: '{cipher}" + cipher.encrypt("hunter2").orElseThrow() + "'", false);
+    round(object("cart"));
+    assertTrue(api.lastBody.contains("{cipher}"), api.lastBody);
+    kind = ConfigObject.Kind.SECRET;
+    ObjectNode secret = object("cart");
+    secret.withObject("/metadata").put("uid", "another");
+    round(secret);
+    assertTrue(
+        api.lastBody.contains(Base64.getEncoder().encodeToString("a=hunter2\n".getBytes(UTF_8))),
+        api.lastBody);
   }
 
   private List<String> auditedObjects() {
@@ -163,11 +186,7 @@ class ConfigFillerTest extends BridgeFixture {
         new SyncContext(
             store, term, connector, InstanceLimits.DEFAULT, store.clock(), Runnable::run);
     return filler.update(
-        context,
-        bridge(),
-        Stream.of(objects)
-            .map(json -> ConfigObject.read(ConfigObject.Kind.CONFIG_MAP, json))
-            .toList());
+        context, bridge(), Stream.of(objects).map(json -> ConfigObject.read(kind, json)).toList());
   }
 
   private void allow(String... applications) {

@@ -17,6 +17,7 @@ import dev.muster.bridge.engine.SyncContext;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.secret.TestMasterKeys;
+import dev.muster.config.secret.TextCipher;
 import dev.muster.discovery.catalog.StoredInstance;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.Instance;
@@ -79,7 +80,12 @@ class PodRegistrationsTest extends BridgeFixture {
         (state, bridge, target) ->
             withoutWatches(
                 new KubernetesRemote(
-                    () -> server, target.settings(), configs, entry -> {}, () -> elapsedMillis));
+                    () -> server,
+                    target.settings(),
+                    configs,
+                    TextCipher.NONE,
+                    entry -> {},
+                    () -> elapsedMillis));
     elect();
     select("*", "");
   }

@@ -290,6 +290,9 @@ class BakeTest {
 
     assertOnlyEvent("rollout.rollback_failed");
     assertEquals(Bake.Outcome.FAILED, fleet.bake("cart.yml").outcome());
+    Bake bake = fleet.bake("cart.yml");
+    assertEquals(List.of(bake), Bake.failed(fleet.store.local(), bake.namespace(), at -> true));
+    assertEquals(List.of(), Bake.failed(fleet.store.local(), bake.namespace(), at -> false));
     assertEquals(List.of(), fleet.canaries());
   }
 

@@ -344,7 +344,7 @@ class RaftStoreTest {
             new ClusterNodes.ProcessInfo("1.0", 0),
             CompletableFuture::new,
             CompletableFuture::new,
-            List::of,
+            () -> new ClusterNodes.OwnChecks(List.of(), Map.of()),
             Runnable::run);
     clusterNodes.listen();
     return clusterNodes;

@@ -24,6 +24,11 @@ public record ClientProcess(
     return records.get(0).identity();
   }
 
+  /** Returns whether its credential and all of its reads are recorded. */
+  public boolean hasKnownRights() {
+    return identity().credential() != null && records.stream().noneMatch(ProcessRecord::isPartial);
+  }
+
   public String client() {
     return identity().client();
   }

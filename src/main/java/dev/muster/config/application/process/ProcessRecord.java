@@ -44,6 +44,9 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
   /** Is stored like a label. No label has an empty name. */
   private static final String MAY_REGISTER = "";
 
+  /** Is stored like a label too. */
+  private static final String CREDENTIAL = " credential";
+
   private static final NodeCache<ProcessRecord> DECODED =
       new NodeCache<>(Heap.scaled(ProcessLimits.PENDING_MAX), ProcessRecord::decode);
 
@@ -65,6 +68,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
    * @param labels what it reports about itself, for the selection of canaries
    * @param mayRegister whether its caller may register its application; null if that is not
    *     recorded
+   * @param credential null if that is not recorded
    */
   public record Identity(
       String client,
@@ -73,9 +77,32 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
       String protocol,
       Kind kind,
       Map<String, String> labels,
-      @Nullable Boolean mayRegister) {
+      @Nullable Boolean mayRegister,
+      @Nullable Credential credential) {
     public Identity(String client, String application, String address, String protocol, Kind kind) {
       this(client, application, address, protocol, kind, Map.of(), null);
+    }
+
+    public Identity(
+        String client,
+        String application,
+        String address,
+        String protocol,
+        Kind kind,
+        Map<String, String> labels,
+        @Nullable Boolean mayRegister) {
+      this(client, application, address, protocol, kind, labels, mayRegister, null);
+    }
+
+    /** Returns a copy with the credential of a later request, if that is known. */
+    public Identity with(@Nullable Credential later) {
+      Credential next = later == null ? credential : later.after(credential);
+      return new Identity(client, application, address, protocol, kind, labels, mayRegister, next);
+    }
+
+    /** Returns whether one of its registrations was refused. */
+    public boolean triesToRegister() {
+      return credential != null && !credential.refusedService().isEmpty();
     }
 
     /** Returns whether it is known to lack the right to register, as on a developer's laptop. */
@@ -93,11 +120,11 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
     }
   }
 
-  static Path path(String namespace, Identity identity) {
+  public static Path path(String namespace, Identity identity) {
     return NamespaceNodes.processes(namespace).trustedChild(identity.nodeName());
   }
 
-  static ProcessRecord of(Node node) {
+  public static ProcessRecord of(Node node) {
     return DECODED.get(node);
   }
 
@@ -106,7 +133,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
   }
 
   /** Returns the nodes of a client's records. */
-  static Stream<Node> nodesOf(State state, String namespace, String client) {
+  public static Stream<Node> nodesOf(State state, String namespace, String client) {
     Node all = state.tree().find(NamespaceNodes.processes(namespace));
     return all == null
         ? Stream.empty()
@@ -163,8 +190,13 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
             identity.protocol,
             identity.kind,
             other.labels,
-            other.mayRegister);
+            other.mayRegister,
+            identity.credential);
     return new ProcessRecord(relabelled, readings, isPartial);
+  }
+
+  ProcessRecord withCredentialOf(Identity other) {
+    return new ProcessRecord(identity.with(other.credential), readings, isPartial);
   }
 
   /** Encodes as many readings as fit. */
@@ -192,7 +224,12 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
                 identity.protocol,
                 identity.kind.name(),
                 Boolean.toString(isCut)));
-    new TreeMap<>(identity.labels).forEach((name, value) -> head.addAll(List.of(name, value)));
+    Map<String, String> labels = new TreeMap<>(identity.labels);
+    // This also drops a label of that name, with which a client could forge its credential.
+    labels.compute(
+        CREDENTIAL,
+        (name, forged) -> identity.credential == null ? null : identity.credential.encode());
+    labels.forEach((name, value) -> head.addAll(List.of(name, value)));
     if (identity.mayRegister != null) {
       head.addAll(List.of(MAY_REGISTER, identity.mayRegister.toString()));
     }
@@ -222,6 +259,7 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
       ownLabels.put(head.get(i), head.get(i + 1));
     }
     String mayRegister = ownLabels.remove(MAY_REGISTER);
+    String credential = ownLabels.remove(CREDENTIAL);
     return new ProcessRecord(
         new Identity(
             head.get(0),
@@ -230,7 +268,8 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
             head.get(3),
             Kind.valueOf(head.get(4)),
             ownLabels,
-            mayRegister == null ? null : Boolean.valueOf(mayRegister)),
+            mayRegister == null ? null : Boolean.valueOf(mayRegister),
+            credential == null ? null : Credential.decode(credential)),
         readings,
         Boolean.parseBoolean(head.get(5)));
   }

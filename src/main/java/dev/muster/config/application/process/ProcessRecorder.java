@@ -97,6 +97,7 @@ public final class ProcessRecorder implements AutoCloseable {
     if (node == null
         || ProcessRecord.isEnded(node)
         || !ProcessRecord.of(node).covers(reading)
+        || hasNewCredential(ProcessRecord.of(node).identity(), identity)
         || (isStart && !hasSameTraits(ProcessRecord.of(node).identity(), identity))) {
       enqueue(List.of(new Sighting(namespace, identity, reading, isStart)));
     }
@@ -119,12 +120,27 @@ public final class ProcessRecorder implements AutoCloseable {
     }
   }
 
+  /** Updates the credential of a process that has a record, after a request that read nothing. */
+  public void recordCredential(String namespace, Identity identity) {
+    Node node = store.local().tree().find(ProcessRecord.path(namespace, identity));
+    if (node != null && hasNewCredential(ProcessRecord.of(node).identity(), identity)) {
+      ProcessRecord.of(node).readings().values().stream()
+          .findFirst()
+          .ifPresent(known -> enqueue(List.of(new Sighting(namespace, identity, known, false))));
+    }
+  }
+
+  private static boolean hasNewCredential(Identity known, Identity now) {
+    Credential credential = now.credential();
+    return credential != null && !credential.after(known.credential()).equals(known.credential());
+  }
+
   private static boolean hasSameTraits(Identity known, Identity now) {
     return known.labels().equals(now.labels())
         && Objects.equals(known.mayRegister(), now.mayRegister());
   }
 
-  /** Returns whether all members can read {@link Identity#mayRegister}. */
+  /** Returns whether all members can read {@link Identity#mayRegister} and credentials. */
   public boolean recordsRights() {
     return store.local().settings().has(Feature.RETESTS);
   }
@@ -282,6 +298,7 @@ public final class ProcessRecorder implements AutoCloseable {
     for (Sighting each : sightings) {
       record =
           (each.isStart ? record.withLabelsOf(each.identity) : record)
+              .withCredentialOf(each.identity)
               .with(each.reading, each.isStart);
     }
     return record;

@@ -70,7 +70,11 @@ public final class ProcessStatuses {
       @Nullable RegisteredInstance instance,
       List<String> profiles,
       List<ItemStatus> items,
-      Status status) {}
+      Status status) {
+    public ProcessStatus with(Status other) {
+      return new ProcessStatus(process, instance, profiles, items, other);
+    }
+  }
 
   public ProcessStatuses(
       State state, String namespace, Processes processes, EffectiveConfigs configs) {

@@ -94,7 +94,7 @@ public final class Processes {
     return Objects.requireNonNull(state.tree().find(parent)).stat().childrenRevision();
   }
 
-  static Map<String, Node> children(State state, Path path) {
+  public static Map<String, Node> children(State state, Path path) {
     Node node = state.tree().find(path);
     return node == null ? Map.of() : node.children();
   }

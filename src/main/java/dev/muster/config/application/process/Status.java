@@ -15,7 +15,10 @@ public enum Status {
   /** A process runs a canary, or one of an application's files has a rollout. */
   ROLLING_OUT,
   /** It has reported that it cannot use what it is served. */
-  REJECTING;
+  REJECTING,
+
+  /** Its credential is no longer valid, or lacks a grant that it needs. */
+  DENIED;
 
   public String text() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

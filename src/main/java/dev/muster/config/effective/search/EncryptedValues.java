@@ -79,7 +79,8 @@ public final class EncryptedValues {
     return properties;
   }
 
-  private static long count(Layer layer) {
+  /** Returns the number of encrypted values in a layer. */
+  public static long count(Layer layer) {
     return layer.properties().values().stream().filter(EncryptedValues::isEncrypted).count();
   }
 

@@ -2,6 +2,8 @@ package dev.muster.service.config.application;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.access.role.Roles;
+import dev.muster.access.token.Tokens;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.effective.EffectiveConfigs;
@@ -21,6 +23,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.hash.Sha256;
 import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -33,8 +36,10 @@ import org.jspecify.annotations.Nullable;
 public class ApplicationService {
   private final EffectiveConfigs configs;
   private final BlockingQueries queries;
+  private final ReplicatedStore store;
 
-  ApplicationService(EffectiveConfigs configs, BlockingQueries queries) {
+  ApplicationService(EffectiveConfigs configs, BlockingQueries queries, ReplicatedStore store) {
+    this.store = store;
     this.configs = configs;
     this.queries = queries;
   }
@@ -120,7 +125,9 @@ public class ApplicationService {
             NamespaceNodes.reads(namespace),
             NamespaceNodes.processes(namespace),
             Deliveries.of(namespace),
-            Rollouts.path(namespace));
+            Rollouts.path(namespace),
+            Roles.PATH,
+            Tokens.PATH);
     StateQuery<T> query =
         new StateQuery<>() {
           @Override
@@ -136,7 +143,9 @@ public class ApplicationService {
                     .mapToLong(path -> Processes.lastChange(state, path))
                     .reduce(0, Math::max);
             return observer
-                .apply(new ApplicationView(call, state, namespace, configs), version)
+                .apply(
+                    new ApplicationView(call, state, namespace, configs, store.clock().millis()),
+                    version)
                 .slowIf(true);
           }
 

@@ -6,6 +6,7 @@ import dev.muster.config.application.process.ProcessLimits;
 import dev.muster.config.application.process.ProcessStatuses;
 import dev.muster.config.application.process.ProcessStatuses.ProcessStatus;
 import dev.muster.config.application.process.Processes;
+import dev.muster.config.application.process.Status;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.rollout.ChangeRollout;
@@ -14,6 +15,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Visibility;
 import dev.muster.service.config.application.ApplicationService.ApplicationDetail;
 import dev.muster.service.config.application.ApplicationService.ApplicationList;
+import dev.muster.service.config.denial.Denials;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,7 @@ final class ApplicationView {
   private final Visibility services;
   private final ApplicationIndex index;
   private final ProcessStatuses statuses;
+  private final Denials denials;
 
   /**
    * One visible item of each rollout, by the applications that the rollout affects. The list is
@@ -42,7 +46,9 @@ final class ApplicationView {
    */
   private final Map<String, List<String>> rollouts = new HashMap<>();
 
-  ApplicationView(Call call, State state, String namespace, EffectiveConfigs configs) {
+  ApplicationView(
+      Call call, State state, String namespace, EffectiveConfigs configs, long nowMillis) {
+    this.denials = new Denials(state, namespace, configs, nowMillis);
     this.namespace = namespace;
     this.items = call.visibility(Addresses.configs(namespace));
     this.services = call.visibility(Addresses.services(namespace));
@@ -60,6 +66,15 @@ final class ApplicationView {
     }
   }
 
+  private List<ProcessStatus> rows(Application application) {
+    List<ProcessStatus> rows = statuses.of(application.name(), application.items());
+    var denied =
+        denials.of(rows.stream().map(ProcessStatus::process).filter(Objects::nonNull).toList());
+    return rows.stream()
+        .map(row -> denied.containsKey(row.process()) ? row.with(Status.DENIED) : row)
+        .toList();
+  }
+
   private String status(Application application, List<ProcessStatus> rows) {
     return ProcessStatuses.overall(rows, rollouts.containsKey(application.name())).text();
   }
@@ -73,7 +88,7 @@ final class ApplicationView {
   }
 
   private ApplicationService.Application summarize(Application application) {
-    List<ProcessStatus> rows = statuses.of(application.name(), application.items());
+    List<ProcessStatus> rows = rows(application);
     List<ProcessStatus> visible = visible(rows);
     return new ApplicationService.Application(
         application.name(),
@@ -91,7 +106,7 @@ final class ApplicationView {
     if (application == null || !isVisible(application)) {
       return null;
     }
-    List<ProcessStatus> rows = statuses.of(name, application.items());
+    List<ProcessStatus> rows = rows(application);
     List<ProcessStatus> visible = visible(rows);
     return new ApplicationDetail(
         name,

@@ -13,7 +13,8 @@ public record ProcessCounts(
     int needsRestart,
     int behind,
     int rollingOut,
-    int rejecting) {
+    int rejecting,
+    int denied) {
   static ProcessCounts of(List<ProcessStatus> processes) {
     List<Status> all = processes.stream().map(ProcessStatus::status).toList();
     return new ProcessCounts(
@@ -23,6 +24,7 @@ public record ProcessCounts(
         Collections.frequency(all, Status.NEEDS_RESTART),
         Collections.frequency(all, Status.BEHIND),
         Collections.frequency(all, Status.ROLLING_OUT),
-        Collections.frequency(all, Status.REJECTING));
+        Collections.frequency(all, Status.REJECTING),
+        Collections.frequency(all, Status.DENIED));
   }
 }

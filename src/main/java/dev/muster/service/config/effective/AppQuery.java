@@ -12,8 +12,13 @@ import dev.muster.service.NamespaceChecks;
  *
  * @param resolve whether references are resolved
  * @param partial whether secrets that the caller may not reveal are left out, instead of failing
+ * @param allCanaries whether every canary counts as published, as an operator's preview
  */
-public record AppQuery(ClientSpec client, boolean resolve, boolean partial) {
+public record AppQuery(ClientSpec client, boolean resolve, boolean partial, boolean allCanaries) {
+  public AppQuery(ClientSpec client, boolean resolve, boolean partial) {
+    this(client, resolve, partial, false);
+  }
+
   public AppQuery {
     NamespaceChecks.requireName(client.namespace());
   }
@@ -40,6 +45,6 @@ public record AppQuery(ClientSpec client, boolean resolve, boolean partial) {
     if (client.configServer() != null) {
       key.append(client.configServer().searchPaths());
     }
-    return key.append('\n').append(resolve).toString();
+    return key.append('\n').append(resolve).append(allCanaries).toString();
   }
 }

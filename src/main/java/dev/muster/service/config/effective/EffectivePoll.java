@@ -89,8 +89,9 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     this.view = tracking.view();
     this.renderer = renderer;
     this.namespace = query.client().namespace();
-    this.acceptsCanaries = withCanaries && call.caller().recipient().isIdentified();
-    this.tracked = tracking.delivers() && call.caller().clientId() != null;
+    this.acceptsCanaries =
+        query.allCanaries() || (withCanaries && call.caller().recipient().isIdentified());
+    this.tracked = !query.allCanaries() && tracking.delivers() && call.caller().clientId() != null;
   }
 
   @Override
@@ -124,7 +125,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   @Override
   public boolean receives(Rollout rollout) {
-    return acceptsCanaries && rollout.evaluate(call.caller().recipient()).isTargeted();
+    return query.allCanaries()
+        || (acceptsCanaries && rollout.evaluate(call.caller().recipient()).isTargeted());
   }
 
   @Override
@@ -216,7 +218,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   private MusterException failure(State state, MusterException problem) {
     if (tracked) {
-      tracker.refused(call, query.client());
+      tracker.refused(
+          call, query.client(), problem.code() == ErrorCode.NOT_ALLOWED && canaries.isEmpty());
     }
     reportFailingCanaries(
         state,

@@ -12,6 +12,7 @@ import dev.muster.config.change.request.ChangeReviews;
 import dev.muster.config.change.request.Proposal;
 import dev.muster.config.change.request.Submission;
 import dev.muster.config.item.Configs;
+import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.DefaultRollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.error.MusterException;
@@ -20,6 +21,8 @@ import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.config.ReviewIdentity;
 import dev.muster.service.config.WriteResults;
 import dev.muster.service.config.transfer.ChangeOptions;
@@ -34,9 +37,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Creates, reviews and publishes change requests. Permissions are checked on each item. */
 @Singleton
@@ -47,16 +52,19 @@ public class ChangeRequestService {
   private final ChangeRequests requests;
   private final ChangeReviews reviews;
   private final ChangeService previews;
+  private final PublishWarnings warnings;
 
   ChangeRequestService(
       ReplicatedStore store,
       ChangeRequests requests,
       ChangeReviews reviews,
-      ChangeService previews) {
+      ChangeService previews,
+      PublishWarnings warnings) {
     this.store = store;
     this.requests = requests;
     this.reviews = reviews;
     this.previews = previews;
+    this.warnings = warnings;
   }
 
   /** Identifies a request and the version that it must have, or 0 for any version. */
@@ -66,7 +74,8 @@ public class ChangeRequestService {
     }
   }
 
-  public record RequestWritten(String namespace, long number, long revision) {}
+  public record RequestWritten(
+      String namespace, long number, long revision, @Nullable List<String> warnings) {}
 
   public enum Review {
     APPROVE(Action.CHANGE_REQUEST_APPROVE),
@@ -167,7 +176,16 @@ public class ChangeRequestService {
                   force ? call.recordAuditDetails(action, subject(ref), Map.of()) : null;
               return requests.publish(ref.namespace, ref.number, publisher(call, ref), override);
             },
-            writeResult -> written(ref.namespace, writeResult));
+            writeResult -> written(ref.namespace, writeResult))
+        .flatMap(result -> Workers.offload(() -> result.map(at -> withWarnings(call, at))));
+  }
+
+  private RequestWritten withWarnings(Call call, RequestWritten at) {
+    State state = store.local();
+    ChangeRequest request = ChangeRequest.find(state, at.namespace, at.number);
+    List<String> items = request == null ? List.of() : request.itemNames().toList();
+    List<String> found = warnings.ofWritten(call, state, at.namespace, Set.copyOf(items));
+    return new RequestWritten(at.namespace, at.number, at.revision, found.isEmpty() ? null : found);
   }
 
   public Uni<Versioned<RequestWritten>> schedule(Call call, RequestRef ref, Instant at) {
@@ -226,7 +244,8 @@ public class ChangeRequestService {
   private static Versioned<RequestWritten> written(String namespace, WriteResult writeResult) {
     var request = (WriteResult.RequestUpdated) WriteResults.accepted(writeResult);
     return Versioned.at(
-        request.revision(), new RequestWritten(namespace, request.number(), request.revision()));
+        request.revision(),
+        new RequestWritten(namespace, request.number(), request.revision(), null));
   }
 
   private static String subject(RequestRef ref) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param canary the rollout for changed contents; null to publish to all clients at once
  * @param allowsDefault whether the namespace's default rollout applies if there is no canary
  * @param skipsBake whether the change declines the bake time
+ * @param seenRevision the revision of the dry run that the caller has approved, or null
  */
 public record ChangeOptions(
     boolean dryRun,
@@ -20,10 +21,11 @@ public record ChangeOptions(
     ReviewMode review,
     @Nullable RolloutPlan canary,
     boolean allowsDefault,
-    boolean skipsBake) {
+    boolean skipsBake,
+    @Nullable Long seenRevision) {
   public ChangeOptions(
       boolean dryRun, boolean diff, ReviewMode review, @Nullable RolloutPlan canary) {
-    this(dryRun, diff, review, canary, false, false);
+    this(dryRun, diff, review, canary, false, false, null);
   }
 
   /** Publishes directly. */
@@ -36,8 +38,18 @@ public record ChangeOptions(
   public ChangeOptions withDefaultRollout(State state, String namespace) {
     return allowsDefault && canary == null
         ? new ChangeOptions(
-            dryRun, diff, review, DefaultRollout.of(state, namespace), true, skipsBake)
+            dryRun,
+            diff,
+            review,
+            DefaultRollout.of(state, namespace),
+            true,
+            skipsBake,
+            seenRevision)
         : this;
+  }
+
+  public ChangeOptions withSeenRevision(long revision) {
+    return new ChangeOptions(dryRun, diff, review, canary, allowsDefault, skipsBake, revision);
   }
 
   /** Returns whether only the default rollout keeps these changes from being published at once. */

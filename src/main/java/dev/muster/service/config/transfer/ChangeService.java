@@ -5,6 +5,7 @@ import dev.muster.config.change.Blocker;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.ItemChange;
 import dev.muster.config.change.Plan;
+import dev.muster.config.change.SeenRevision;
 import dev.muster.config.change.request.ChangePipeline;
 import dev.muster.config.change.request.ChangeRequests;
 import dev.muster.config.change.request.Submission;
@@ -102,6 +103,9 @@ public class ChangeService {
   public Uni<Versioned<Transfer>> submit(
       Call call, Submission submission, Transfer.Source source, ChangeOptions options) {
     Plan plan = submission.plan();
+    if (options.seenRevision() != null) {
+      SeenRevision.check(plan, options.seenRevision());
+    }
     Blocker.throwFirstWithItem(plan.problems());
     if (options.dryRun()) {
       Transfer preview = describe(call, submission, source, options, null);

@@ -3,7 +3,6 @@ package dev.muster.service.config.transfer;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.application.ChangeAnalysis;
 import dev.muster.config.change.Plan;
-import dev.muster.config.change.Plan.Step;
 import dev.muster.config.change.PlanReaders;
 import dev.muster.config.effective.Preview;
 import dev.muster.service.Call;
@@ -15,8 +14,6 @@ import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Finds what a plan means for the applications that read its namespace. */
 @Singleton
@@ -41,12 +38,11 @@ public class PlanEffects {
     }
     List<Preview.Edit> edits =
         plan.pinnedChanges().steps().stream().map(PlanReaders::edit).toList();
-    Set<String> items = plan.steps().stream().map(Step::item).collect(Collectors.toSet());
     return AnalysisPermits.run(
         () -> {
           ChangeAnalysis analysis = ChangeAnalysis.of(state, namespace, edits);
           return new Effects(
-              warnings.find(call, analysis, namespace, items),
+              warnings.find(call, analysis, plan, edits),
               new ImpactSearch(state, namespace, analysis, at -> call.isAllowed(Verb.READ, at))
                   .run());
         });

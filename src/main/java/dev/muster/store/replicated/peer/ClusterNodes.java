@@ -4,11 +4,13 @@ import dev.muster.store.replicated.ClusterStatus;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +26,25 @@ public final class ClusterNodes {
   /** A digest takes longer, because the node reads its whole state. */
   private static final long DIGEST_TIMEOUT_MILLIS = 30_000;
 
+  private static final long KEY_CHECK_INTERVAL_MILLIS = 20_000;
+
   private final ReplicatedStore store;
   private final Peers peers;
   private final PeerBroadcast broadcast;
   private final ProcessInfo process;
   private final Supplier<CompletableFuture<NodeReport.Digest>> digests;
   private final Supplier<CompletableFuture<List<String>>> missingMasterKeys;
-  private final Supplier<List<String>> productionGaps;
+  private final Supplier<OwnChecks> ownChecks;
   private final Executor executor;
+
+  /** The latest check of the master keys, when it started, and the last result. */
+  private @Nullable CompletableFuture<List<String>> keyCheck;
+
+  private long keyCheckMillis;
+  private volatile List<String> missingKeys = List.of();
+
+  /** The last two fields of a {@link NodeReport}. */
+  public record OwnChecks(@Nullable List<String> gaps, Map<String, String> findings) {}
 
   public record ProcessInfo(String version, long startedMillis) {}
 
@@ -39,7 +52,7 @@ public final class ClusterNodes {
    * Creates the collector.
    *
    * @param digests supplies the digest of this node's current state, or of a later one
-   * @param executor runs the disk usage query and {@code productionGaps}, which may block
+   * @param executor runs the disk usage query and {@code ownChecks}, which may block
    */
   public ClusterNodes(
       ReplicatedStore store,
@@ -47,7 +60,7 @@ public final class ClusterNodes {
       ProcessInfo process,
       Supplier<CompletableFuture<NodeReport.Digest>> digests,
       Supplier<CompletableFuture<List<String>>> missingMasterKeys,
-      Supplier<List<String>> productionGaps,
+      Supplier<OwnChecks> ownChecks,
       Executor executor) {
     this.store = store;
     this.peers = peers;
@@ -55,7 +68,7 @@ public final class ClusterNodes {
     this.process = process;
     this.digests = digests;
     this.missingMasterKeys = missingMasterKeys;
-    this.productionGaps = productionGaps;
+    this.ownChecks = ownChecks;
     this.executor = executor;
   }
 
@@ -66,8 +79,13 @@ public final class ClusterNodes {
 
   private CompletableFuture<byte[]> respond(byte[] request) {
     boolean withDigest = PeerCodec.read(VERSION, request, in -> in.readBoolean());
+    // Older nodes neither send nor read the second flag.
+    boolean withChecks = PeerCodec.read(VERSION, request, in -> in.readBoolean() || in.read() == 1);
     CompletableFuture<NodeReport> report =
-        CompletableFuture.supplyAsync(() -> localReport(withDigest), executor);
+        CompletableFuture.supplyAsync(() -> localReport(withChecks), executor);
+    if (withChecks && !withDigest) {
+      report = report.thenCombine(recentlyMissingKeys(), (own, keys) -> own.with(null, keys));
+    }
     return (withDigest ? report.thenCompose(this::withDigestAndMissingKeys) : report)
         .thenApply(result -> PeerCodec.write(VERSION, result::write));
   }
@@ -76,7 +94,20 @@ public final class ClusterNodes {
     return digests.get().thenCombine(missingMasterKeys.get(), report::with);
   }
 
-  private NodeReport localReport(boolean withGaps) {
+  /** A key service may be slow or charge for each call, so the frequent reports share a check. */
+  private synchronized CompletableFuture<List<String>> recentlyMissingKeys() {
+    long now = store.clock().monotonicMillis();
+    if (keyCheck == null || now - keyCheckMillis > KEY_CHECK_INTERVAL_MILLIS) {
+      keyCheckMillis = now;
+      keyCheck = missingMasterKeys.get().thenApply(keys -> missingKeys = keys);
+    }
+    return keyCheck
+        .copy()
+        .completeOnTimeout(missingKeys, TIMEOUT_MILLIS / 2, TimeUnit.MILLISECONDS);
+  }
+
+  private NodeReport localReport(boolean withChecks) {
+    OwnChecks checks = withChecks ? ownChecks.get() : new OwnChecks(null, Map.of());
     ClusterStatus status = store.status();
     return new NodeReport(
         process.version,
@@ -89,7 +120,8 @@ public final class ClusterNodes {
         store.disk(),
         null,
         List.of(),
-        withGaps ? productionGaps.get() : null);
+        checks.gaps,
+        checks.findings);
   }
 
   /**
@@ -124,10 +156,19 @@ public final class ClusterNodes {
    * @param withDigest whether each node also hashes its whole state, which can be slow
    */
   public CompletableFuture<ClusterReport> collect(boolean withDigest) {
+    return collect(withDigest, out -> out.writeBoolean(withDigest));
+  }
+
+  /** Requests reports that have the nodes' own checks, but no digests. */
+  public CompletableFuture<ClusterReport> collectChecks() {
+    return collect(false, out -> out.write(new byte[] {0, 1}));
+  }
+
+  private CompletableFuture<ClusterReport> collect(boolean withDigest, PeerCodec.Writer flags) {
     return broadcast
         .send(
             broadcast.allNodes(),
-            PeerCodec.write(VERSION, out -> out.writeBoolean(withDigest)),
+            PeerCodec.write(VERSION, flags),
             withDigest ? DIGEST_TIMEOUT_MILLIS : TIMEOUT_MILLIS)
         .thenApply(
             responses -> {

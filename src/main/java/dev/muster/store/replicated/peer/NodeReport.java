@@ -4,7 +4,9 @@ import dev.muster.store.replicated.DiskUsage;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param commitPosition the last log position that the node knows to be committed
  * @param disk null if the node has no data disk
  * @param digest null unless it was requested
- * @param missingMasterKeys ids of keys that secrets need and the node cannot use; checked only with
- *     the digest
- * @param productionGaps what the node lacks for production; null without the digest, and from older
+ * @param missingMasterKeys ids of keys that secrets need and the node cannot use; checked only on
+ *     request
+ * @param productionGaps what the node lacks for production; null unless requested, and from older
  *     nodes
+ * @param findings the details of the problems that only the node can see, by kind; sent with the
+ *     gaps
  */
 public record NodeReport(
     String version,
@@ -30,7 +34,8 @@ public record NodeReport(
     @Nullable DiskUsage disk,
     @Nullable Digest digest,
     List<String> missingMasterKeys,
-    @Nullable List<String> productionGaps) {
+    @Nullable List<String> productionGaps,
+    Map<String, String> findings) {
 
   /**
    * The hexadecimal SHA-256 of a state, which is equal on all nodes at the same log position.
@@ -39,7 +44,7 @@ public record NodeReport(
    */
   public record Digest(long applied, String sha256) {}
 
-  NodeReport with(Digest newDigest, List<String> missingKeys) {
+  NodeReport with(@Nullable Digest newDigest, List<String> missingKeys) {
     return new NodeReport(
         version,
         startedMillis,
@@ -51,7 +56,8 @@ public record NodeReport(
         disk,
         newDigest,
         missingKeys,
-        productionGaps);
+        productionGaps,
+        findings);
   }
 
   void write(DataOutputStream out) throws IOException {
@@ -75,6 +81,11 @@ public record NodeReport(
     out.writeUTF(String.join(",", missingMasterKeys));
     if (productionGaps != null) {
       out.writeUTF(String.join(",", productionGaps));
+      out.writeShort(findings.size());
+      for (var finding : findings.entrySet()) {
+        out.writeUTF(finding.getKey());
+        out.writeUTF(finding.getValue());
+      }
     }
   }
 
@@ -91,11 +102,20 @@ public record NodeReport(
         in.readBoolean() ? new Digest(in.readLong(), in.readUTF()) : null,
         // Older nodes end their report before one of these fields.
         in.available() > 0 ? readNames(in) : List.of(),
-        in.available() > 0 ? readNames(in) : null);
+        in.available() > 0 ? readNames(in) : null,
+        readFindings(in));
   }
 
   private static List<String> readNames(DataInputStream in) throws IOException {
     String names = in.readUTF();
     return names.isEmpty() ? List.of() : List.of(names.split(","));
+  }
+
+  private static Map<String, String> readFindings(DataInputStream in) throws IOException {
+    Map<String, String> findings = new HashMap<>();
+    for (int left = in.available() > 0 ? in.readShort() : 0; left > 0; left--) {
+      findings.put(in.readUTF(), in.readUTF());
+    }
+    return findings;
   }
 }

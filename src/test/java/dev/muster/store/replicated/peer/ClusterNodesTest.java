@@ -12,6 +12,7 @@ import dev.muster.store.replicated.peer.ClusterNodes.ProcessInfo;
 import dev.muster.store.replicated.peer.NodeReport.Digest;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +53,7 @@ class ClusterNodesTest {
             () ->
                 CompletableFuture.completedFuture(new Digest(nodeStore.local().applied(), version)),
             () -> CompletableFuture.completedFuture(List.of("a", "b")),
-            () -> List.of("https"),
+            () -> new ClusterNodes.OwnChecks(List.of("https"), Map.of("A", "b, c")),
             Runnable::run);
     node.listen();
     return node;
@@ -95,7 +96,7 @@ class ClusterNodesTest {
     assertEquals(Set.of(), reports.unresponsive());
     assertEquals(
         new NodeReport(
-            "1.9", 7, true, 1, 1, 0, 0, new DiskUsage(1_000, 400), null, List.of(), null),
+            "1.9", 7, true, 1, 1, 0, 0, new DiskUsage(1_000, 400), null, List.of(), null, Map.of()),
         reportOf(reports, "n2"));
     assertEquals(0, reports.lag(reportOf(reports, "local")));
     assertEquals(2, reports.lag(reportOf(reports, "n2")));
@@ -122,5 +123,13 @@ class ClusterNodesTest {
     store.stall();
     ClusterReport reports = collect(false);
     assertNull(reports.lag(reportOf(reports, "n2")));
+  }
+
+  @Test
+  void checksComeWithoutADigest() {
+    NodeReport report = reportOf(nodes.collectChecks().join(), "n2");
+    assertNull(report.digest());
+    assertEquals(Map.of("A", "b, c"), report.findings());
+    assertEquals(List.of("a", "b"), report.missingMasterKeys());
   }
 }

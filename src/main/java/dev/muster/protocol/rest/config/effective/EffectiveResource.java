@@ -112,6 +112,9 @@ public class EffectiveResource {
                   "`true` shows what the application gets: it uses the loader and the items with which its processes read")
           @RestQuery
           boolean asApplication,
+      @Parameter(description = "`true` previews the configuration with all canaries published")
+          @RestQuery
+          boolean canaries,
       @BeanParam PollParams poll) {
     if (asApplication && params.hasOwnRules()) {
       throw MusterException.invalidParameter(
@@ -139,7 +142,14 @@ public class EffectiveResource {
     ReadOptions options = poll.options();
     var tracking = ConfigHttp.tracking(poll);
     Function<AppQuery, Uni<Versioned<Resolved<byte[]>>>> resolve =
-        own -> configs.resolve(call, own, rollouts, options, tracking, renderer);
+        own ->
+            configs.resolve(
+                call,
+                new AppQuery(own.client(), own.resolve(), own.partial(), canaries),
+                rollouts && !canaries,
+                options,
+                tracking,
+                renderer);
     return (asApplication
             ? applicationRules.apply(call, query, options).flatMap(resolve::apply)
             : resolve.apply(query))

@@ -15,12 +15,15 @@ import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.history.HistoryService;
+import dev.muster.service.config.transfer.ChangeOptions;
 import dev.muster.service.config.transfer.Transfer;
+import dev.muster.store.replicated.write.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -43,11 +46,12 @@ public class RollbackResource {
       summary = "Go back to a point, or roll back one revision, or preview that",
       description =
           "Rolls the items back in one transaction, deletes those that did not exist, and aborts the rollouts of"
-              + " their applications. It is complete or refused. Requires `read` and `publish` permission on each of these items.")
+              + " their applications. It is complete or refused. Requires `read` and `publish` permission on each of these items."
+              + " With the ETag of a dry run in `If-Match`, it fails if it would undo anything newer.")
   @Performs(
       value = Action.CONFIG_RESTORE,
       unless = @Variant(query = "dryRun", action = Action.IMPORT_OR_COPY_DRY_RUN))
-  @Accepts(ApiHeader.FENCE)
+  @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH})
   @Statuses({202, 422})
   public Uni<Versioned<Transfer>> rollBackChange(
       @RestPath String namespace,
@@ -68,9 +72,16 @@ public class RollbackResource {
           @Nullable String app,
       @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
+    ChangeOptions options =
+        precondition() instanceof Precondition.Modified seen
+            ? change.options().withSeenRevision(seen.revision())
+            : change.options();
+    UnaryOperator<Versioned<Transfer>> tag =
+        result -> options.dryRun() ? result.withVersion(result.revision()) : result;
     if (to != null && revision == null) {
-      return history.rollBack(
-          attribution.call(), namespace, Point.parse("to", to), app, change.options());
+      return history
+          .rollBack(attribution.call(), namespace, Point.parse("to", to), app, options)
+          .map(tag);
     }
     if (revision == null) {
       throw MusterException.invalidParameter(
@@ -81,7 +92,7 @@ public class RollbackResource {
       throw MusterException.invalidParameter(
           to != null ? "to" : "app", "cannot be combined with 'revision'");
     }
-    return history.rollBack(attribution.call(), namespace, revision, change.options());
+    return history.rollBack(attribution.call(), namespace, revision, options).map(tag);
   }
 
   @POST
@@ -106,7 +117,14 @@ public class RollbackResource {
       throw MusterException.invalidParameter(
           "release", "is required. Send the release number to roll back to");
     }
-    return history.rollBack(
-        attribution.call(), path.key(), release, precondition(), change.options());
+    return history
+        .rollBack(attribution.call(), path.key(), release, precondition(), change.options())
+        .map(RollbackResource::withItemTag);
+  }
+
+  /** Gives a dry run the item's revision as its ETag, which is what {@code If-Match} compares. */
+  private static Versioned<Transfer> withItemTag(Versioned<Transfer> result) {
+    Long base = result.get().steps().get(0).base();
+    return result.get().dryRun() ? result.withVersion(base == null ? 0 : base) : result;
   }
 }

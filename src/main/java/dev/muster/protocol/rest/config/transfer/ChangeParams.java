@@ -62,7 +62,7 @@ public record ChangeParams(
     RolloutPlan canary = canary();
     boolean allowsDefault = steps == null && !"never".equals(review);
     return new ChangeOptions(
-        dryRun, diff, mode, canary, allowsDefault, checks.toUpdate().onlySkipsBake());
+        dryRun, diff, mode, canary, allowsDefault, checks.toUpdate().onlySkipsBake(), null);
   }
 
   private @Nullable RolloutPlan canary() {

@@ -1,0 +1,74 @@
+import type { Schemas } from "../api/http";
+import { itemAddress, requestAddress, rolloutAddress, serviceAddress, sourceAddress } from "../ui/addresses";
+import { formatCount } from "../ui/numbers";
+
+export type Problem = Schemas["ListedProblem"];
+export type Area = "Applications" | "Cluster" | "Operations" | "Setup";
+
+/** Returns the panel that shows a problem. A scope of a newer server belongs to the operations. */
+export function areaOf({ severity, scope }: Problem): Area {
+  if (severity === "advice") return "Setup";
+  if (["application", "item", "service"].includes(scope)) return "Applications";
+  return ["cluster", "member"].includes(scope) ? "Cluster" : "Operations";
+}
+
+/** Summarizes the problems of an area. Notices are counted apart. */
+export function headline(area: Area, problems: readonly Problem[]): string {
+  const count = problems.filter(({ severity }) => severity !== "notice").length;
+  const notices = problems.length - count;
+  const [none, some] = area === "Applications"
+      ? ["none needs attention", `${formatCount(count, "problem needs", "problems need")} attention`]
+      : ["no alerts", formatCount(count, "alert")];
+  return (count === 0 ? none : some) + (notices === 0 ? "" : `, ${formatCount(notices, "notice")}`);
+}
+
+/** The status label of some kinds, and the tab of an application's page that has their remedy. */
+export const APPLICATION_KINDS: Readonly<Record<string, { status: string; tab?: string }>> = {
+  "application-denied": { status: "denied", tab: "instances" },
+  "config-rejected": { status: "rejecting", tab: "timeline" },
+  "bake-failed": { status: "unhealthy", tab: "timeline" },
+  "no-healthy-instance": { status: "unhealthy", tab: "instances" },
+  "instances-unhealthy": { status: "unhealthy", tab: "instances" },
+  "service-protected": { status: "unhealthy", tab: "instances" },
+  "rollout-halted": { status: "halted" },
+  "rollout-paused": { status: "paused" },
+  "rollout-stalled": { status: "waiting" },
+  "rollout-waiting": { status: "waiting" },
+};
+
+/**
+ * Returns the page of a problem's subject, if the user can open one.
+ *
+ * @param fallback the namespace whose Services page shows zones and hosts; empty if there is none
+ */
+export function linkOf(problem: Problem, fallback: string, managesAccess: boolean): { name: string; to: string } | undefined {
+  const { kind, scope, namespace = fallback, subject, request } = problem;
+  const page = (name: string, path: string) => namespace === "" ? undefined : { name, to: `/ns/${encodeURIComponent(namespace)}/${path}` };
+  if (request !== undefined) return { name: `Request ${request}`, to: requestAddress(namespace, request) };
+  switch (scope) {
+    case "cluster":
+    case "member":
+      return { name: "Members", to: "/cluster" };
+    case "token":
+    case "application":
+      return managesAccess ? { name: "Tokens and roles", to: "/access" } : undefined;
+    case "namespace":
+      return { name: "Settings", to: "/namespaces" };
+    case "item":
+      return { name: subject, to: kind.startsWith("rollout") ? rolloutAddress(namespace, subject) : `${itemAddress(namespace, subject)}?tab=delivery` };
+    case "service":
+      return { name: `Service ${subject}`, to: serviceAddress(namespace, subject) };
+    case "source":
+      return { name: "Git source", to: sourceAddress(namespace) };
+    case "bridge":
+      return kind === "region-lagging" ? page("Regions", "regions") : undefined;
+    case "webhook":
+      return page("Deliveries", `webhooks/${encodeURIComponent(subject)}`);
+    case "zone":
+      return page("Zones", "services?tab=zones");
+    case "host":
+      return page("Hosts", "services?tab=hosts");
+    default:
+      return undefined;
+  }
+}

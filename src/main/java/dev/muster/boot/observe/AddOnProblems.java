@@ -1,0 +1,111 @@
+package dev.muster.boot.observe;
+
+import dev.muster.bridge.engine.Bridge;
+import dev.muster.bridge.engine.BridgeStatus.Phase;
+import dev.muster.bridge.follow.FollowedServers;
+import dev.muster.bridge.follow.RegionLag;
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.label.SharedLabel;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.DefaultRollout;
+import dev.muster.gitsource.Source;
+import dev.muster.gitsource.SourceProgress;
+import dev.muster.outbox.Delivery;
+import dev.muster.outbox.Outbox;
+import dev.muster.outbox.Webhook;
+import dev.muster.service.problem.Finding;
+import dev.muster.service.problem.ProblemKind;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.StandbyNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the problems that depend on Git sources, bridges and webhooks. */
+@Singleton
+record AddOnProblems(ReplicatedStore store, RegionLag lag) implements Finding.AddOns {
+  private static final long LAG_MILLIS_MAX = Duration.ofMinutes(5).toMillis();
+  private static final long QUEUED_MILLIS_MAX = Duration.ofMinutes(15).toMillis();
+
+  @Override
+  public List<Finding> find(State state) {
+    List<Finding> found = new ArrayList<>();
+    for (String name : Processes.children(state, NamespaceNodes.ALL).keySet()) {
+      if (needsDefaultRollout(state, name)) {
+        found.add(ProblemKind.NO_DEFAULT_ROLLOUT.at(name, name, ""));
+      }
+    }
+    Source.list(state).forEach(source -> addSource(state, source, found));
+    Bridge.list(state).forEach(bridge -> addBridge(state, bridge, found));
+    Webhook.listAll(state).forEach(webhook -> addWebhook(state, webhook, found));
+    return found;
+  }
+
+  /** A label is read-only, and the changes of a standby have passed the primary's rollouts. */
+  private static boolean needsDefaultRollout(State state, String namespace) {
+    return DefaultRollout.setting(NamespaceNodes.find(state, namespace)) == null
+        && !Processes.children(state, NamespaceNodes.configs(namespace)).isEmpty()
+        && !SharedLabel.isPossibleNamespace(namespace)
+        && Bridge.list(state, namespace).stream().noneMatch(AddOnProblems::followsRegion);
+  }
+
+  private static boolean followsRegion(Bridge bridge) {
+    return FollowedServers.follows(bridge) && FollowedServers.region(bridge.settings()) != null;
+  }
+
+  private static void addSource(State state, Source source, List<Finding> found) {
+    String name = source.namespace();
+    String failure = source.status().failureMessage();
+    if (StandbyNodes.isSourceDormant(state, name)) {
+      return;
+    }
+    var phase = SourceProgress.of(state, source).phase();
+    if (failure != null) {
+      found.add(ProblemKind.SOURCE_FAILING.at(name, name, failure));
+    } else if ((phase == SourceProgress.Phase.HALTED || phase == SourceProgress.Phase.REJECTED)
+        // A halted rollout is a problem of its own.
+        && ChangeRollout.list(state, name).stream().noneMatch(at -> at.first().isHalted())) {
+      found.add(ProblemKind.SOURCE_STOPPED.at(name, name, ""));
+    }
+  }
+
+  private void addBridge(State state, Bridge bridge, List<Finding> found) {
+    Phase phase = Phase.of(state, bridge);
+    if (phase == Phase.FAILING || phase == Phase.PAUSED) {
+      found.add(ProblemKind.BRIDGE_FAILING.at(bridge.namespace(), bridge.name(), phase.text()));
+    }
+    if (bridge.status().problemsTotal() > 0 || !bridge.retired().isEmpty()) {
+      found.add(ProblemKind.BRIDGE_INCOMPLETE.at(bridge.namespace(), bridge.name(), ""));
+    }
+    var follow = FollowedServers.status(state, bridge);
+    if (follow != null && follow.needsAttention()) {
+      found.add(ProblemKind.BRIDGE_UNSYNCED.at(bridge.namespace(), bridge.name(), ""));
+    }
+    Long lagMillis = lag.millis(state, bridge);
+    if (followsRegion(bridge) && (lagMillis == null || lagMillis > LAG_MILLIS_MAX)) {
+      found.add(ProblemKind.REGION_LAGGING.at(bridge.namespace(), bridge.name(), ""));
+    }
+  }
+
+  private void addWebhook(State state, Webhook webhook, List<Finding> found) {
+    var outbox = new Outbox(state, webhook);
+    Delivery next = outbox.next();
+    Delivery.Attempt last = outbox.lastAttempt();
+    // The outcome of an event that was given up counts until the webhook is saved again.
+    boolean hasFailed =
+        last != null
+            && !last.succeeded()
+            && (next != null || last.webhookRevision() == webhook.revision());
+    if (hasFailed
+        || (next != null && store.clock().ageMillis(next.eventMillis()) > QUEUED_MILLIS_MAX)) {
+      String error = last == null ? "" : last.error();
+      found.add(ProblemKind.WEBHOOK_FAILING.at(webhook.namespace(), webhook.name(), error));
+    }
+    if (outbox.isFull()) {
+      found.add(ProblemKind.WEBHOOK_DROPPING.at(webhook.namespace(), webhook.name(), ""));
+    }
+  }
+}

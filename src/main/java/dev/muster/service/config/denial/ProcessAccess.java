@@ -1,0 +1,190 @@
+package dev.muster.service.config.denial;
+
+import dev.muster.access.identity.Identity;
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.access.role.Authorizer;
+import dev.muster.config.application.ChangeAnalysis.SecretReader;
+import dev.muster.config.application.process.ClientProcess;
+import dev.muster.config.application.process.Credential;
+import dev.muster.config.application.process.ProcessRecord;
+import dev.muster.config.application.process.Reading;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.layer.ClientSpec;
+import dev.muster.config.effective.layer.ConfigSize;
+import dev.muster.config.effective.layer.Layer;
+import dev.muster.config.effective.layer.Viewer;
+import dev.muster.config.effective.parse.ParsedItem;
+import dev.muster.config.effective.parse.ParsedItemCache;
+import dev.muster.config.effective.parse.Section;
+import dev.muster.config.effective.search.EncryptedValues;
+import dev.muster.config.effective.search.LayerSearch;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.label.SharedLabel;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.error.MusterException;
+import dev.muster.service.Addresses;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Finds the grants that processes lack in one state, by running their layer searches with their own
+ * rights. Processes with the same roles and the same request share one search. For one worker.
+ */
+final class ProcessAccess {
+  private static final Authorizer AUTHORIZER = new Authorizer();
+
+  private final State state;
+  private final String namespace;
+  private final SecretReader secrets;
+  private final Map<String, Preview.Edit> edits;
+
+  /** The namespace whose grants count. For a Git label, that is the one with the source. */
+  private final String owner;
+
+  private final Map<List<?>, Set<String>> searched = new HashMap<>();
+
+  /**
+   * Prepares the checks.
+   *
+   * @param secrets a secret that it does not read counts as empty
+   * @param edits a change by item. The processes get the canaries of these items, and an edit's
+   *     content, if any, replaces the stored one
+   */
+  ProcessAccess(
+      State state, String namespace, SecretReader secrets, Map<String, Preview.Edit> edits) {
+    this.state = state;
+    this.namespace = namespace;
+    this.secrets = secrets;
+    this.edits = edits;
+    this.owner = SharedLabel.ownerOf(state, namespace);
+  }
+
+  /** Returns the grants that a process lacks to read its configuration, as {@code verb:address}. */
+  Set<String> missing(ClientProcess process, Credential credential, Identity caller) {
+    Set<String> missing = new TreeSet<>();
+    if (allows(caller, Verb.READ, Addresses::configs)
+        && allows(caller, Verb.REVEAL, Addresses::configs)) {
+      return missing;
+    }
+    for (ProcessRecord record : process.records()) {
+      // Several processes on a host can share the record of the reads that name no application.
+      Credential own = record.identity().credential();
+      if (own != null && own.name().equals(credential.name())) {
+        record
+            .readings()
+            .forEach(
+                (key, reading) ->
+                    missing.addAll(
+                        searched.computeIfAbsent(
+                            List.of(caller.roles(), key),
+                            any -> new Search(caller).run(reading, own.decrypts()))));
+      }
+    }
+    return missing;
+  }
+
+  boolean allows(Identity caller, Verb verb, Function<String, Address> inNamespace) {
+    return AUTHORIZER.isAllowed(state, caller, verb, inNamespace.apply(owner))
+        || AUTHORIZER.isAllowed(state, caller, verb, inNamespace.apply(namespace));
+  }
+
+  /** One read, which notes each missing grant instead of failing at the first. */
+  private final class Search implements Viewer {
+    private final Identity caller;
+    private final Set<String> missing = new HashSet<>();
+    private boolean hasReadSecret;
+
+    Search(Identity caller) {
+      this.caller = caller;
+    }
+
+    Set<String> run(Reading reading, boolean decrypts) {
+      ClientSpec client = reading.spec(namespace);
+      if (client == null) {
+        String item = reading.revisions().firstKey();
+        Node node = Configs.find(state, namespace, item);
+        if (node != null) {
+          checkRead(item);
+          checkSecret(item, node);
+        }
+        return missing;
+      }
+      try {
+        for (Layer layer :
+            LayerSearch.find(state, client, this, (item, node) -> read(client, item, node))
+                .layers()) {
+          if (decrypts && client.configServer() != null && EncryptedValues.count(layer) > 0) {
+            check(Verb.REVEAL, layer.item());
+          }
+        }
+      } catch (MusterException broken) {
+        // The process's own search ends here too, and no grant would help it.
+      }
+      return missing;
+    }
+
+    private ParsedItem read(ClientSpec client, String item, Node node) {
+      checkSecret(item, node);
+      ParsedItemCache parser = ParsedItemCache.SHARED.forClient(client);
+      Preview.Edit edit = edits.get(item);
+      Content planned = edit == null ? null : edit.content();
+      if (planned != null && !planned.isEncrypted() && node.data().length() == 0) {
+        return parser.parse(item, planned); // A preview stores a secret as an empty item.
+      }
+      if (!Content.of(node).isEncrypted()) {
+        return parser.get(item, node);
+      }
+      ParsedItem secret = secrets.read(client, item, node);
+      hasReadSecret |= secret != null;
+      return secret != null
+          ? secret
+          : new ParsedItem(List.of(Section.EMPTY), null, ConfigSize.NONE);
+    }
+
+    private void checkSecret(String item, Node node) {
+      Preview.Edit edit = edits.get(item);
+      ItemMetadata planned = edit == null ? null : edit.metadata();
+      if (planned != null ? planned.isSecret() : Content.of(node).isEncrypted()) {
+        check(Verb.REVEAL, item);
+      }
+    }
+
+    private void check(Verb verb, String item) {
+      if (!allows(caller, verb, name -> Addresses.item(name, item))) {
+        // A placeholder can put a secret's value into the name of an import.
+        boolean mayQuoteSecret = hasReadSecret && Configs.find(state, namespace, item) == null;
+        missing.add(
+            verb.text()
+                + (mayQuoteSecret
+                    ? " on an import that does not exist"
+                    : ":" + Addresses.item(owner, item)));
+      }
+    }
+
+    @Override
+    public void checkRead(String item) {
+      check(Verb.READ, item);
+    }
+
+    @Override
+    public boolean mayReveal(String item) {
+      return true; // The reader checks.
+    }
+
+    @Override
+    public boolean receives(Rollout rollout) {
+      Preview.Edit edit = edits.get(rollout.item());
+      return edit != null && edit.content() == null && !rollout.isHalted();
+    }
+  }
+}

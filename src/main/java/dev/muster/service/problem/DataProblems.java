@@ -1,0 +1,150 @@
+package dev.muster.service.problem;
+
+import static dev.muster.config.application.process.Processes.children;
+
+import dev.muster.config.application.process.Processes;
+import dev.muster.config.application.process.Rejections;
+import dev.muster.config.change.NamespaceQuota;
+import dev.muster.config.change.PlanReaders;
+import dev.muster.config.delivery.DeliveryQuota;
+import dev.muster.config.item.Configs;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.Bake;
+import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
+import dev.muster.discovery.instance.InstanceKey;
+import dev.muster.discovery.protection.Zones;
+import dev.muster.discovery.registration.HostMaintenance;
+import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.service.discovery.ServiceSummary;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.StandbyNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Finds the problems of quotas, services and changes in one state. Single-use. */
+final class DataProblems {
+  private static final double USED_SHARE_MAX = 0.8;
+  private static final long WAIT_MILLIS_MAX = Duration.ofMinutes(15).toMillis();
+
+  /** How long a failed bake time is listed, because an operator may decide to keep the change. */
+  private static final long FAILED_BAKE_MILLIS = Duration.ofHours(1).toMillis();
+
+  private final ReplicatedStore store;
+  private final State state;
+  private final List<Finding> found = new ArrayList<>();
+
+  DataProblems(ReplicatedStore store, State state) {
+    this.store = store;
+    this.state = state;
+  }
+
+  List<Finding> find() {
+    long capacity = store.capacityBytes();
+    long used = state.tree().root().subtreeBytes();
+    if (used >= USED_SHARE_MAX * capacity) {
+      found.add(ProblemKind.DATA_NEAR_LIMIT.at("", "", 100 * used / capacity));
+    }
+    if (Processes.freeBytes(state, capacity) <= 0 || DeliveryQuota.dropsFailures(state, capacity)) {
+      found.add(ProblemKind.RECORDS_DROPPED.at("", "", ""));
+    }
+    for (String zone : children(state, Zones.PROTECTED).keySet()) {
+      found.add(ProblemKind.ZONE_PROTECTED.at("", zone, ""));
+    }
+    for (String host : children(state, HostMaintenance.ALL).keySet()) {
+      String reason = Objects.toString(HostMaintenance.maintenanceReason(state, host), "");
+      found.add(ProblemKind.HOST_MAINTENANCE.at("", host, reason));
+    }
+    children(state, NamespaceNodes.ALL).forEach(this::addNamespace);
+    ChangeRollout.listAll(state).forEach(this::addRollout);
+    for (var rejection : Rejections.find(store, state, new RegisteredInstances())) {
+      var first = rejection.failures().get(0);
+      String detail = first.client() + ": " + first.failure();
+      Finding problem = ProblemKind.CONFIG_REJECTED.at(rejection.namespace(), "", detail);
+      found.add(problem.ofChange(List.of(rejection.item()), 0).affecting(rejection.applications()));
+    }
+    return found;
+  }
+
+  private void addNamespace(String name, Node node) {
+    Node configs = state.tree().find(NamespaceNodes.configs(name));
+    int items = configs == null ? 0 : Configs.count(configs);
+    var services = children(state, NamespaceNodes.services(name));
+    long instances = services.values().stream().mapToLong(InstanceKey::count).sum();
+    NamespaceQuota quota = NamespaceQuota.of(node);
+    addQuota(name, "itemsMax", items, quota.itemsMax());
+    addQuota(name, "bytesMax", NamespaceQuota.usedBytes(state, name), quota.bytesMax());
+    addQuota(name, "instancesMax", instances, NamespaceNodes.instancesMax(node));
+    if (StandbyNodes.isSuperseded(state, name)) {
+      found.add(ProblemKind.SUPERSEDED.at(name, name, ""));
+    }
+    services.forEach((service, own) -> addService(name, ServiceSummary.of(service, own)));
+    children(state, ChangeRequest.path(name))
+        .forEach((number, stored) -> addRequest(name, ChangeRequest.read(number, stored)));
+    for (Bake bake :
+        Bake.failed(state, name, at -> store.clock().ageMillis(at) < FAILED_BAKE_MILLIS)) {
+      var standing = bake.standing(state).keySet();
+      if (!standing.isEmpty()) {
+        var readers = PlanReaders.names(PlanReaders.of(state, name, standing));
+        Finding problem =
+            ProblemKind.BAKE_FAILED.at(name, "", "It is revision " + bake.revision() + ".");
+        found.add(problem.ofChange(standing, 0).affecting(readers));
+      }
+    }
+  }
+
+  private void addQuota(String namespace, String quota, long used, long max) {
+    // A quota of 0 turns a feature off.
+    if (max > 0 && used >= USED_SHARE_MAX * max) {
+      found.add(ProblemKind.QUOTA_NEAR_LIMIT.at(namespace, quota, 100 * used / max + "%"));
+    }
+  }
+
+  private void addService(String namespace, ServiceSummary service) {
+    long inService = service.instances() - Objects.requireNonNullElse(service.drained(), 0L);
+    long unhealthy = inService - service.passing() + Objects.requireNonNullElse(service.kept(), 0L);
+    ProblemKind kind;
+    if (service.instances() > 0 && service.passing() == 0) {
+      kind = inService == 0 ? ProblemKind.SERVICE_DRAINED : ProblemKind.NO_HEALTHY_INSTANCE;
+    } else if (service.protection() != null) {
+      kind = ProblemKind.SERVICE_PROTECTED;
+    } else if (unhealthy > 0) {
+      kind = ProblemKind.INSTANCES_UNHEALTHY;
+    } else {
+      return;
+    }
+    String share = unhealthy + " of " + service.instances();
+    found.add(kind.at(namespace, service.name(), share).affecting(List.of(service.name())));
+  }
+
+  private void addRequest(String namespace, ChangeRequest request) {
+    if (request.resolution() == null && !request.scheduleFailure().isEmpty()) {
+      String number = Long.toString(request.number());
+      Finding problem =
+          ProblemKind.SCHEDULE_MISSED.at(namespace, number, request.scheduleFailure());
+      found.add(problem.ofChange(request.itemNames().toList(), request.number()));
+    }
+  }
+
+  private void addRollout(ChangeRollout rollout) {
+    var plan = rollout.plan();
+    ProblemKind kind;
+    if (plan.isWaiting()) {
+      long waited = store.clock().ageMillis(rollout.first().node().stat().modifiedMillis());
+      kind = waited > WAIT_MILLIS_MAX ? ProblemKind.ROLLOUT_STALLED : ProblemKind.ROLLOUT_WAITING;
+    } else if (plan.status() != RolloutStatus.RUNNING) {
+      kind = rollout.first().isHalted() ? ProblemKind.ROLLOUT_HALTED : ProblemKind.ROLLOUT_PAUSED;
+    } else {
+      return;
+    }
+    found.add(
+        kind.at(rollout.namespace(), "", plan.reason())
+            .ofChange(rollout.itemNames(), rollout.first().request())
+            .affecting(PlanReaders.of(state, rollout)));
+  }
+}

@@ -1,0 +1,108 @@
+package dev.muster.service.problem;
+
+import java.util.List;
+import java.util.Locale;
+
+/** What can be wrong. The names are public, and {@code messages.properties} has the texts. */
+public enum ProblemKind {
+  QUORUM_LOST("quorum", Severity.CRITICAL, Scope.CLUSTER),
+  MEMBER_UNREACHABLE("members", Severity.CRITICAL, Scope.MEMBER),
+  MEMBER_NOT_READY("quorum", Severity.CRITICAL, Scope.MEMBER),
+  NO_REDUNDANCY("redundancy", Severity.ADVICE, Scope.CLUSTER),
+  VERSIONS_DIFFER("versions", Severity.ADVICE, Scope.MEMBER),
+  MEMBER_LAGGING("replication", Severity.WARNING, Scope.MEMBER),
+  CLOCK_SKEW("clocks", Severity.WARNING, Scope.MEMBER),
+  DISK_FULL("disk", Severity.CRITICAL, Scope.MEMBER),
+  DISK_LOW("disk", Severity.WARNING, Scope.MEMBER),
+  DATA_NEAR_LIMIT("data", Severity.WARNING, Scope.CLUSTER),
+  RECORDS_DROPPED("applications", Severity.WARNING, Scope.CLUSTER),
+  MASTER_KEY_UNUSABLE("secrets", Severity.CRITICAL, Scope.MEMBER),
+  CERTIFICATE_EXPIRED("certificate-renewal", Severity.CRITICAL, Scope.MEMBER),
+  CERTIFICATE_EXPIRING("certificate-renewal", Severity.WARNING, Scope.MEMBER),
+  BACKUP_FAILING("backups", Severity.WARNING, Scope.MEMBER),
+  BACKUP_STALE("backups", Severity.WARNING, Scope.CLUSTER),
+  NO_BACKUPS("backups", Severity.ADVICE, Scope.CLUSTER),
+  FEW_VOTERS("voters", Severity.ADVICE, Scope.CLUSTER),
+  NO_AUTHENTICATION("authentication", Severity.ADVICE, Scope.MEMBER),
+  NO_HTTPS("https", Severity.ADVICE, Scope.MEMBER),
+  NO_MEMBER_TLS("member-tls", Severity.ADVICE, Scope.MEMBER),
+  NO_MASTER_KEY("master-key", Severity.ADVICE, Scope.MEMBER),
+  NO_MONITORING("monitoring", Severity.ADVICE, Scope.MEMBER),
+  FIRST_TOKEN("first-token", Severity.ADVICE, Scope.TOKEN),
+  TOKEN_EXPIRED("token-expiry", Severity.WARNING, Scope.TOKEN),
+  TOKEN_EXPIRING("token-expiry", Severity.WARNING, Scope.TOKEN),
+  IDLE_TOKEN_EXPIRING("token-expiry", Severity.ADVICE, Scope.TOKEN),
+  QUOTA_NEAR_LIMIT("quotas", Severity.WARNING, Scope.NAMESPACE),
+  SUPERSEDED("superseded", Severity.WARNING, Scope.NAMESPACE),
+  NO_DEFAULT_ROLLOUT("default-rollout", Severity.ADVICE, Scope.NAMESPACE),
+  APPLICATION_DENIED("applications", Severity.CRITICAL, Scope.APPLICATION),
+  ACCESS_UNKNOWN("applications", Severity.ADVICE, Scope.APPLICATION),
+  CONFIG_REJECTED("applications", Severity.CRITICAL, Scope.ITEM),
+  NO_HEALTHY_INSTANCE("instances", Severity.CRITICAL, Scope.SERVICE),
+  INSTANCES_UNHEALTHY("instances", Severity.NOTICE, Scope.SERVICE),
+  SERVICE_DRAINED("instances", Severity.NOTICE, Scope.SERVICE),
+  SERVICE_PROTECTED("instances", Severity.WARNING, Scope.SERVICE),
+  ZONE_PROTECTED("zones", Severity.WARNING, Scope.ZONE),
+  HOST_MAINTENANCE("zones", Severity.NOTICE, Scope.HOST),
+  ROLLOUT_HALTED("changes", Severity.WARNING, Scope.ITEM),
+  ROLLOUT_PAUSED("changes", Severity.WARNING, Scope.ITEM),
+  ROLLOUT_STALLED("changes", Severity.WARNING, Scope.ITEM),
+  ROLLOUT_WAITING("changes", Severity.NOTICE, Scope.ITEM),
+  BAKE_FAILED("changes", Severity.CRITICAL, Scope.ITEM),
+  SCHEDULE_MISSED("changes", Severity.WARNING, Scope.REQUEST),
+  SOURCE_FAILING("sources", Severity.WARNING, Scope.SOURCE),
+  SOURCE_STOPPED("sources", Severity.WARNING, Scope.SOURCE),
+  BRIDGE_FAILING("bridges", Severity.WARNING, Scope.BRIDGE),
+  BRIDGE_INCOMPLETE("bridges", Severity.WARNING, Scope.BRIDGE),
+  BRIDGE_UNSYNCED("bridges", Severity.WARNING, Scope.BRIDGE),
+  REGION_LAGGING("bridges", Severity.WARNING, Scope.BRIDGE),
+  WEBHOOK_FAILING("webhooks", Severity.WARNING, Scope.WEBHOOK),
+  WEBHOOK_DROPPING("webhooks", Severity.WARNING, Scope.WEBHOOK);
+
+  /** The worst comes first. Advice is about the setup, and a notice needs no action. */
+  public enum Severity {
+    CRITICAL,
+    WARNING,
+    ADVICE,
+    NOTICE
+  }
+
+  /** What a problem's subject is, which decides who may see it. */
+  public enum Scope {
+    CLUSTER,
+    MEMBER,
+    TOKEN,
+    ZONE,
+    HOST,
+    NAMESPACE,
+    APPLICATION,
+    ITEM,
+    REQUEST,
+    SERVICE,
+    SOURCE,
+    BRIDGE,
+    WEBHOOK
+  }
+
+  /** The line of {@code muster doctor} that shows it. */
+  public final String check;
+
+  public final Severity severity;
+  public final Scope scope;
+
+  ProblemKind(String check, Severity severity, Scope scope) {
+    this.check = check;
+    this.severity = severity;
+    this.scope = scope;
+  }
+
+  /** Returns a problem of this kind. Each argument is empty if it does not apply. */
+  public Finding at(String namespace, String subject, Object detail) {
+    return new Finding(this, namespace, subject, detail.toString(), List.of(), List.of(), 0);
+  }
+
+  /** Returns the public name of a kind, a severity or a scope. */
+  public static String text(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

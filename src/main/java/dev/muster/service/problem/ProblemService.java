@@ -1,0 +1,113 @@
+package dev.muster.service.problem;
+
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.concurrent.Scheduler;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.cluster.ClusterService;
+import dev.muster.service.problem.ProblemView.ProblemList;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.peer.ClusterNodes;
+import io.smallrye.mutiny.Uni;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Computes what is wrong now or soon. Any node can, also without a quorum. */
+@Singleton
+public class ProblemService {
+  /** How long the findings of an unchanged state are used again. Some depend on the time. */
+  private static final long REUSE_MILLIS = 2_000;
+
+  private final ReplicatedStore store;
+  private final BlockingQueries queries;
+  private final ClusterNodes nodes;
+  private final EffectiveConfigs configs;
+  private final Finding.AddOns addOns;
+
+  /** Scans one state at a time, however many callers ask. Only it uses {@link #latest}. */
+  private final Scheduler scanner = new Scheduler("muster-problems");
+
+  private @Nullable Scan latest;
+
+  private record Scan(long revision, long millis, List<Finding> found) {}
+
+  /** All problems, and whether every member has run its own checks. */
+  public record Findings(List<Finding> all, boolean coversMembers) {}
+
+  ProblemService(
+      ReplicatedStore store,
+      BlockingQueries queries,
+      ClusterNodes nodes,
+      EffectiveConfigs configs,
+      Finding.AddOns addOns) {
+    this.store = store;
+    this.queries = queries;
+    this.nodes = nodes;
+    this.configs = configs;
+    this.addOns = addOns;
+  }
+
+  @PreDestroy
+  void stop() {
+    scanner.shutdownNow();
+  }
+
+  /** Lists the problems that the caller may see. */
+  public Uni<Versioned<ProblemList>> list(Call call, ReadOptions options) {
+    return call.perform(Action.BROWSE, Address.ALL)
+        .run(() -> queries.state(call, options).flatMap(state -> list(call, state)));
+  }
+
+  private Uni<Versioned<ProblemList>> list(Call call, State state) {
+    return Uni.createFrom()
+        .completionStage(find(call.isAllowed(Verb.READ, ClusterService.CLUSTER)))
+        .flatMap(
+            found ->
+                Workers.offload(
+                    () -> new ProblemView(call, state).list(found.all, found.coversMembers)))
+        .map(list -> Versioned.at(state.revision(), list).largeIf(true));
+  }
+
+  /** Finds the problems, without regard to any caller's rights. */
+  public CompletableFuture<Findings> find(boolean withMembers) {
+    long revision = store.local().revision();
+    var stored = CompletableFuture.supplyAsync(() -> scan(revision), scanner);
+    if (!withMembers) {
+      return stored.thenApply(found -> new Findings(found, false));
+    }
+    return stored.thenCombine(
+        nodes.collectChecks(),
+        (found, report) -> {
+          List<Finding> all = new MemberProblems().find(store.status(), report, store.clock());
+          all.addAll(found);
+          boolean haveChecked =
+              report.byNode().values().stream().allMatch(node -> node.productionGaps() != null);
+          return new Findings(all, haveChecked && report.unresponsive().isEmpty());
+        });
+  }
+
+  private List<Finding> scan(long revisionMin) {
+    Scan scan = latest;
+    if (scan == null
+        || scan.revision < revisionMin
+        || store.clock().monotonicMillis() - scan.millis > REUSE_MILLIS) {
+      State state = store.local();
+      List<Finding> found = new DataProblems(store, state).find();
+      found.addAll(new AccessProblems(state, store.clock().millis()).find(configs));
+      found.addAll(addOns.find(state));
+      scan = new Scan(state.revision(), store.clock().monotonicMillis(), found);
+      latest = scan;
+    }
+    return scan.found;
+  }
+}

@@ -1,0 +1,140 @@
+package dev.muster.service.problem;
+
+import dev.muster.access.permission.Address;
+import dev.muster.access.permission.Verb;
+import dev.muster.config.DisplayText;
+import dev.muster.config.effective.layer.LayerName;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.cluster.ClusterService;
+import dev.muster.service.config.denial.Denials;
+import dev.muster.service.problem.ProblemKind.Scope;
+import dev.muster.store.core.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ResourceBundle;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the problems that one caller may see. Use it on a worker. */
+public record ProblemView(Call call, State state) {
+  /** The limit is for each kind, so that many problems of one kind hide no other. */
+  private static final int LISTED_PER_KIND_MAX = 100;
+
+  private static final int DETAIL_CHARS_MAX = 1_000;
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+  private static final ResourceBundle MESSAGES =
+      ResourceBundle.getBundle("dev.muster.service.problem.messages");
+
+  public record ProblemList(List<ListedProblem> problems, int total, List<ProblemCheck> checks) {}
+
+  /** A check is complete unless a permission or a silent member may hide one of its problems. */
+  public record ProblemCheck(String name, boolean complete) {}
+
+  public record ListedProblem(
+      String kind,
+      String check,
+      String severity,
+      String scope,
+      @Nullable String namespace,
+      String subject,
+      @Nullable Long request,
+      List<String> applications,
+      String summary,
+      String remedy) {}
+
+  ProblemList list(List<Finding> all, boolean coversMembers) {
+    Map<String, Boolean> checks = new LinkedHashMap<>();
+    for (ProblemKind kind : ProblemKind.values()) {
+      boolean isComplete =
+          seesAll(kind.scope, "*") && (coversMembers || kind.scope != Scope.MEMBER);
+      checks.merge(kind.check, isComplete, Boolean::logicalAnd);
+    }
+    List<Finding> visible =
+        all.stream()
+            .filter(this::isVisible)
+            .sorted(
+                Comparator.comparing((Finding at) -> at.kind().severity)
+                    .thenComparing(Finding::kind))
+            .toList();
+    List<ListedProblem> listed = new ArrayList<>();
+    Map<ProblemKind, Integer> counts = new LinkedHashMap<>();
+    for (Finding each : visible) {
+      if (counts.merge(each.kind(), 1, Integer::sum) <= LISTED_PER_KIND_MAX) {
+        listed.add(describe(each));
+      }
+    }
+    var results =
+        checks.entrySet().stream().map(at -> new ProblemCheck(at.getKey(), at.getValue()));
+    return new ProblemList(listed, visible.size(), results.toList());
+  }
+
+  /** A problem needs the same permission as the endpoint that shows its subject. */
+  private boolean seesAll(Scope scope, String namespace) {
+    return switch (scope) {
+      case CLUSTER, MEMBER -> reads(ClusterService.CLUSTER);
+      case TOKEN -> call.isAllowed(Verb.ADMIN, Address.of("access"));
+      case ZONE -> reads(Address.of("zones"));
+      case HOST -> reads(Address.of("hosts"));
+      case NAMESPACE -> reads(Addresses.namespace(namespace));
+      case APPLICATION, ITEM, REQUEST, SOURCE -> reads(Addresses.configs(namespace));
+      case SERVICE, BRIDGE -> reads(Addresses.services(namespace));
+      case WEBHOOK -> call.isAllowed(Verb.ADMIN, Addresses.namespace(namespace));
+    };
+  }
+
+  private boolean isVisible(Finding at) {
+    return seesAll(at.kind().scope, at.namespace())
+        || switch (at.kind().scope) {
+          case APPLICATION, TOKEN -> applications(at).findAny().isPresent();
+          case ITEM -> items(at).findAny().isPresent();
+          case REQUEST -> items(at).count() == at.items().size();
+          case SERVICE -> reads(Addresses.service(at.namespace(), at.subject()));
+          default -> false;
+        };
+  }
+
+  private boolean reads(Address address) {
+    return call.isAllowed(Verb.READ, address);
+  }
+
+  private Stream<String> items(Finding at) {
+    return at.items().stream().filter(item -> reads(Addresses.item(at.namespace(), item)));
+  }
+
+  private Stream<String> applications(Finding at) {
+    return at.applications().stream()
+        .filter(name -> Denials.isVisible(call, state, at.namespace(), name));
+  }
+
+  private ListedProblem describe(Finding at) {
+    String kind = ProblemKind.text(at.kind());
+    String subject =
+        at.kind().scope == Scope.ITEM ? items(at).findFirst().orElse("") : at.subject();
+    String detail = DisplayText.oneLine(at.detail(), DETAIL_CHARS_MAX);
+    var fields = Map.of("namespace", at.namespace(), "subject", subject, "detail", detail);
+    return new ListedProblem(
+        kind,
+        at.kind().check,
+        ProblemKind.text(at.kind().severity),
+        ProblemKind.text(at.kind().scope),
+        at.namespace().isEmpty() ? null : at.namespace(),
+        subject,
+        at.request() != 0 && items(at).count() == at.items().size() ? at.request() : null,
+        applications(at).filter(name -> !name.equals(LayerName.DEFAULTS)).toList(),
+        message(kind, fields),
+        message(kind + ".remedy", fields));
+  }
+
+  private static String message(String key, Map<String, String> fields) {
+    return PLACEHOLDER
+        .matcher(MESSAGES.getString(key))
+        .replaceAll(name -> Matcher.quoteReplacement(fields.getOrDefault(name.group(1), "")))
+        .strip();
+  }
+}

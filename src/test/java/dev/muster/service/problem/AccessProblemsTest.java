@@ -1,0 +1,101 @@
+package dev.muster.service.problem;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.access.token.Tokens;
+import dev.muster.config.application.process.ManualProcesses;
+import dev.muster.config.application.process.ProcessRecord;
+import dev.muster.config.application.process.ProcessRecord.Identity;
+import dev.muster.config.application.process.Reading;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.namespace.Namespaces;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.replicated.LocalStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class AccessProblemsTest {
+  private static final long DAY = Duration.ofDays(1).toMillis();
+
+  private long now = 100 * DAY;
+  private final LocalStore store = new LocalStore(() -> now, Runnable::run);
+  private final TeamProcesses team = new TeamProcesses(store);
+  private Identity process;
+
+  @BeforeEach
+  void startAProcess() {
+    for (Feature feature : Feature.values()) {
+      store.submitFromOtherNode(new Command.EnableFeature(feature));
+    }
+    new Namespaces(store).ensure("shop").join();
+    team.createToken("old", now + 20 * DAY);
+    team.createToken("new", null);
+    process = team.start("till", "old", true);
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  @Test
+  void anExpiryIsAnnouncedAndStandsUntilAProcessHasAnotherToken() {
+    assertEquals(List.of(), problems());
+    now += 7 * DAY;
+    assertEquals(List.of("TOKEN_EXPIRING old [till]"), problems());
+    now += 14 * DAY;
+    assertEquals(List.of("APPLICATION_DENIED till [till]", "TOKEN_EXPIRED old [till]"), problems());
+    end();
+    assertEquals(List.of("APPLICATION_DENIED till [till]"), problems());
+    team.start("till", "new", true);
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void aRetiredApplicationIsNoProblem() {
+    end();
+    now += 21 * DAY;
+    assertEquals(List.of(), problems());
+    team.submit(List.of(new Change.Delete(Tokens.PATH.child("old"))));
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void aLaptopRaisesNoAlertForTheApplication() {
+    team.createToken("laptop", now + DAY);
+    team.start("till", "laptop", false);
+    now += 2 * DAY;
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void aProcessWithoutARecordedCredentialDoesNotPass() {
+    var processes = new ManualProcesses(store);
+    processes.record(
+        "shop", new Identity("a", "pay", "", "rest", process.kind()), Reading.ofItem("a", 1));
+    processes.flush();
+    assertEquals(List.of("ACCESS_UNKNOWN pay [pay]"), problems());
+  }
+
+  private void end() {
+    team.submit(
+        List.of(
+            new Change.SetAttributes(
+                ProcessRecord.path("shop", process), Change.attributes(Map.of("ended", "true")))));
+  }
+
+  private List<String> problems() {
+    return new AccessProblems(store.local(), now)
+        .find(new EffectiveConfigs(new Secrets(MasterKeys.NONE))).stream()
+            .map(at -> at.kind() + " " + at.subject() + " " + at.applications())
+            .toList();
+  }
+}

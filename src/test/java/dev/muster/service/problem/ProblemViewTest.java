@@ -1,0 +1,69 @@
+package dev.muster.service.problem;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.access.identity.Identity;
+import dev.muster.service.Call;
+import dev.muster.service.Caller;
+import dev.muster.service.Policy;
+import dev.muster.store.core.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ProblemViewTest {
+  private final ProblemView view =
+      new ProblemView(
+          new Call(
+              new Policy(null, null, null, null),
+              new Caller(Identity.ANYONE, "", "", null, Map.of())),
+          State.EMPTY);
+
+  @Test
+  void aFloodOfOneKindHidesNoOtherAndTextStaysText() {
+    var all =
+        new ArrayList<>(
+            Collections.nCopies(2_000, ProblemKind.NO_HEALTHY_INSTANCE.at("n", "a", "")));
+    all.add(ProblemKind.SOURCE_FAILING.at("n", "n", "$1 {namespace}"));
+    var list = view.list(all, true);
+    assertEquals(2_001, list.total());
+    assertTrue(list.problems().get(100).summary().endsWith("$1 {namespace}"));
+  }
+
+  @Test
+  void aSilentMemberLeavesItsChecksIncomplete() {
+    var checks = view.list(List.of(), false).checks();
+    assertTrue(checks.contains(new ProblemView.ProblemCheck("disk", false)));
+    assertTrue(checks.contains(new ProblemView.ProblemCheck("sources", true)));
+  }
+
+  /** Run it with {@code -Ddocs.update} to rewrite the table. */
+  @Test
+  void theReferenceListsEveryKind() throws IOException {
+    var all =
+        Stream.of(ProblemKind.values())
+            .map(kind -> kind.at("NAMESPACE", "NAME", "…").ofChange(List.of("ITEM"), 0))
+            .toList();
+    String rows =
+        view.list(all, true).problems().stream()
+            .map(
+                at ->
+                    "| `%s` | %s | `%s` | %s | %s |\n"
+                        .formatted(at.kind(), at.severity(), at.check(), at.summary(), at.remedy()))
+            .collect(Collectors.joining());
+    Path page = Path.of("docs/reference/problems.md");
+    String expected = Files.readString(page).replaceFirst("(?s)(?<=---\\|\n).*", "") + rows;
+    if (System.getProperty("docs.update") != null) {
+      Files.writeString(page, expected);
+    }
+    assertEquals(expected, Files.readString(page));
+  }
+}
