@@ -31,7 +31,7 @@ test("applications are not reported healthy while their data is loading or has f
   release();
   await page.getByRole("heading", { name: "Applications: status unknown" }).waitFor();
   await page.getByText("The disk is broken").waitFor();
-await page.getByRole("heading", { name: "Cluster: status unknown" }).waitFor();
+  await page.getByRole("heading", { name: "Cluster: status unknown" }).waitFor();
 });
 
 test("unhealthy applications come first, and recent releases are listed", async () => {

@@ -238,7 +238,7 @@ test("a commit halts, is retried, published and rolled back on one page", async 
   await stage("Canary 25%: current");
   await production("PUT", "", { approvals: 0 });
   await click("Publish to all");
-await confirmDialog(page, "Publish to all");
+  await confirmDialog(page, "Publish to all");
   await stage("All clients: done");
   expect(await production("GET", "/configs/search.yaml")).toContain("shards");
   await page.getByText("+  pool: 0").waitFor();
@@ -277,7 +277,7 @@ test("the canary of a new item is aborted, and another is published untried", as
 
   await startCanary();
   await click("Publish to all");
-await confirmDialog(page, "Publish to all");
+  await confirmDialog(page, "Publish to all");
   await page.getByText("before every application had tried it").waitFor();
   expect(await published(name)).toContain("pool: 1");
 
@@ -335,14 +335,19 @@ function expectTargeting(page: Page, hasText: RegExp): Promise<void> {
 
 test("the table shows the canary, and only the canary that was seen is published", async () => {
   const name = "seen.yaml";
-  const start = (text: string) => env.muster.call("PUT", `namespaces/shop/rollouts/${name}?percent=5`, text);
+  const start = (text: string) =>
+    env.muster.call("PUT", `namespaces/shop/rollouts/${name}?percent=5`, text);
   await publish(name, "pool: 8\nold: 1\n");
   await start("pool: 16\nfresh: 2\n");
   const browser = await env.openWindow();
   const { page } = browser;
   const dialog = page.getByRole("dialog");
   await browser.go("/ns/shop/applications/seen");
-  for (const row of ["pool canary 16 published: 8", "old canary not set published: 1", "fresh canary 2 published: not set"]) {
+  for (const row of [
+    "pool canary 16 published: 8",
+    "old canary not set published: 1",
+    "fresh canary 2 published: not set",
+  ]) {
     await page.getByRole("row", { name: row }).waitFor();
   }
   await browser.checkAccessibility("application-canary-values");
@@ -368,12 +373,22 @@ test("a namespace gets its default rollout, bake time and metric check from the 
   const { page } = browser;
   await browser.go("/namespaces");
   await page.getByRole("button", { name: "New namespace" }).click();
-  const fields = { "Canary steps": "10:5m,100", "Bake time": "10m", "Prometheus URL": "http://127.0.0.1:1", "Metric query": "errors", "Highest passing value": "0.01" };
+  const fields = {
+    "Canary steps": "10:5m,100",
+    "Bake time": "10m",
+    "Prometheus URL": "http://127.0.0.1:1",
+    "Metric query": "errors",
+    "Highest passing value": "0.01",
+  };
   await page.locator("#namespace-name").fill("tried");
   for (const [label, value] of Object.entries(fields)) await page.getByLabel(label).fill(value);
   await browser.checkAccessibility("namespace-rollout");
   await confirmDialog(page, "Create");
-  expect((await env.muster.call("GET", "namespaces/tried")).rollout).toMatchObject({ steps: "10:5m,100", bake: "10m", metric: { url: "http://127.0.0.1:1", query: "errors", max: 0.01 } });
+  expect((await env.muster.call("GET", "namespaces/tried")).rollout).toMatchObject({
+    steps: "10:5m,100",
+    bake: "10m",
+    metric: { url: "http://127.0.0.1:1", query: "errors", max: 0.01 },
+  });
   await env.muster.call("DELETE", "namespaces/tried");
   browser.expectNoErrors();
 });

@@ -255,7 +255,7 @@ describe("a team that may see only its own application", () => {
     await browser.checkAccessibility("application-rollout");
 
     await rollout.getByRole("button", { name: "Publish to all" }).click();
-await confirmDialog(page, "Publish to all");
+    await confirmDialog(page, "Publish to all");
     await rollout.waitFor({ state: "detached" });
     expect(await production("GET", "/configs/cart.yaml")).toBe(CART.replace("16", "8"));
     expectNoDeadEnd();

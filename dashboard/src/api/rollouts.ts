@@ -11,9 +11,10 @@ export function rolloutsKey(namespace: string) {
 }
 
 export async function getRollouts(namespace: string, signal?: AbortSignal) {
-      const options = { path: { namespace }, signal, max: ROLLOUTS_MAX };
-      const found = await getAll("namespaces/{namespace}/rollouts", "rollouts", options);
-      return new Map(found.entries.map((rollout) => [rollout.name, rollout]));}
+  const options = { path: { namespace }, signal, max: ROLLOUTS_MAX };
+  const found = await getAll("namespaces/{namespace}/rollouts", "rollouts", options);
+  return new Map(found.entries.map((rollout) => [rollout.name, rollout]));
+}
 
 /** Returns the rollouts of a namespace by item name, or undefined while they load. */
 export function useRollouts(namespace: string): ReadonlyMap<string, RolloutSummary> | undefined {

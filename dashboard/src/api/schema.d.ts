@@ -1727,7 +1727,7 @@ export interface paths {
         put?: never;
         /**
          * Go back to a point, or roll back one revision, or preview that
-         * @description Rolls the items back in one transaction, deletes those that did not exist, and aborts the rollouts of their applications. It is complete or refused. Requires `read` and `publish` permission on each of these items.
+         * @description Rolls the items back in one transaction, deletes those that did not exist, and aborts the rollouts of their applications. It is complete or refused. Requires `read` and `publish` permission on each of these items. With the ETag of a dry run in `If-Match`, it fails if it would undo anything newer.
          */
         post: operations["rollBackChange"];
         delete?: never;
@@ -2335,6 +2335,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/problems": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the problems that the caller may see */
+        get: operations["listProblems"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/prometheus/sd": {
         parameters: {
             query?: never;
@@ -2645,7 +2662,7 @@ export interface components {
             profiles: string[];
             /** @description One item of each rollout that affects it. `GET .../rollouts/{item}` has the details */
             rollouts: string[];
-            /** @description The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes */
+            /** @description The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out`, `rejecting` or `denied`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes */
             status: string;
         };
         ApplicationChange: {
@@ -2702,7 +2719,7 @@ export interface components {
             revision: number;
             /** @description One item of each rollout that affects it. `GET .../rollouts/{item}` has the details */
             rollouts: string[];
-            /** @description The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes */
+            /** @description The worst status of its processes, including hidden ones: `current`, `unknown`, `needs-restart`, `behind`, `rolling-out`, `rejecting` or `denied`. It is at least `rolling-out` while one of its files has a rollout, and `unknown` without processes */
             status: string;
             /** @description Whether the search stopped at a limit, so that results may be missing */
             truncated: boolean;
@@ -2744,7 +2761,7 @@ export interface components {
             revision: number;
             /** @description The service under which it has registered; absent if it has no instance */
             service?: string;
-            /** @description `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting` */
+            /** @description `current`, `unknown`, `needs-restart`, `behind`, `rolling-out`, `rejecting` or `denied` */
             status: string;
         };
         Approval: {
@@ -5214,6 +5231,31 @@ export interface components {
             /** @description The line. Its `match` is empty if only the `key` matches */
             text: components["schemas"]["Excerpt"];
         };
+        ListedProblem: {
+            /** @description The affected applications that the caller may see */
+            applications: string[];
+            /** @description The check that has found it */
+            check: string;
+            /** @description What is wrong, such as `application-denied`. See docs/reference/problems.md */
+            kind: string;
+            /** @description The subject's namespace; absent if it has none */
+            namespace?: string;
+            /** @description What an operator can do */
+            remedy: string;
+            /**
+             * Format: int64
+             * @description The number of the change request, if the problem concerns one that the caller may read
+             */
+            request?: number;
+            /** @description What the subject is: `cluster`, `member`, `token`, `zone`, `host`, `namespace`, `application`, `item`, `request`, `service`, `source`, `bridge` or `webhook` */
+            scope: string;
+            /** @description `critical`, `warning`, `advice` about the setup, or a `notice` that needs no action */
+            severity: string;
+            /** @description The name of what has the problem; empty for the whole cluster */
+            subject: string;
+            /** @description The problem as plain text */
+            summary: string;
+        };
         Listener: {
             /** @description The client's network address */
             address: string;
@@ -6192,6 +6234,23 @@ export interface components {
             /** @description The problem type, which is always `about:blank` */
             type?: string;
         };
+        ProblemCheck: {
+            /** @description False if a missing permission, or a member that is silent or older, may hide a problem */
+            complete: boolean;
+            /** @description The check's name, as `muster doctor` prints it */
+            name: string;
+        };
+        ProblemList: {
+            /** @description Every check, whether or not it has found a problem */
+            checks: components["schemas"]["ProblemCheck"][];
+            /** @description The problems that the caller may see, the most severe first; at most 100 of each kind */
+            problems: components["schemas"]["ListedProblem"][];
+            /**
+             * Format: int32
+             * @description The number of problems that the caller may see
+             */
+            total: number;
+        };
         ProcessCounts: {
             /**
              * Format: int32
@@ -6203,6 +6262,11 @@ export interface components {
              * @description Those that run what is published
              */
             current: number;
+            /**
+             * Format: int32
+             * @description Those whose credential is no longer valid, or lacks a grant that they need
+             */
+            denied: number;
             /**
              * Format: int32
              * @description Those that use some of what is published only after a restart
@@ -6244,7 +6308,7 @@ export interface components {
              * @description The revision that the process last received; 0 if it has received none
              */
             revision: number;
-            /** @description `current`, `unknown`, `needs-restart`, `behind`, `rolling-out` or `rejecting` */
+            /** @description `current`, `unknown`, `needs-restart`, `behind`, `rolling-out`, `rejecting` or `denied` */
             status: string;
         };
         Proclaimed: {
@@ -6974,6 +7038,8 @@ export interface components {
              * @description The revision of the latest change to the request
              */
             revision: number;
+            /** @description The applications that a publication breaks or locks out; absent if there are none */
+            warnings?: string[];
         };
         RevisionCounts: {
             /**
@@ -7158,6 +7224,11 @@ export interface components {
             steps?: string;
             /** @description `publish` goes on without the applications that do not use the canary yet; by default the rollout waits for them */
             untried?: string;
+            /**
+             * Format: int64
+             * @description The rollout's ETag, for `If-Match`. It changes with the content, the state and each step
+             */
+            version: number;
             /** @description Whether the rollout runs but lacks what `why` names, such as a restart. It then goes on by itself; absent otherwise */
             waiting?: boolean;
             /** @description The label selector that limits the clients `percent` applies to; empty if there is none */
@@ -12514,6 +12585,8 @@ export interface operations {
                 as?: "json" | "properties" | "yaml" | "flat" | "typed" | "env" | "spring";
                 /** @description `true` shows what the application gets: it uses the loader and the items with which its processes read */
                 asApplication?: boolean;
+                /** @description `true` previews the configuration with all canaries published */
+                canaries?: boolean;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
                 consistency?: "local" | "linearizable";
                 /** @description The start of each variable's name, such as `APP_`. Requires `as=env` */
@@ -15367,6 +15440,8 @@ export interface operations {
                 where?: string;
             };
             header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["FENCE"];
             };
@@ -17930,6 +18005,41 @@ export interface operations {
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
             507: components["responses"]["Status507"];
+        };
+    };
+    listProblems: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProblemList"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     prometheusTargets: {

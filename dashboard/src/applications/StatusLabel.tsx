@@ -2,7 +2,7 @@ import { Label, type LabelProps } from "@patternfly/react-core";
 
 const LABELS: Record<string, { readonly text: string; readonly color: LabelProps["color"] }> = {
   denied: { text: "denied", color: "red" },
-rejecting: { text: "failed", color: "red" },
+  rejecting: { text: "failed", color: "red" },
   "rolling-out": { text: "canary", color: "purple" },
   behind: { text: "behind", color: "orange" },
   "needs-restart": { text: "needs restart", color: "yellow" },

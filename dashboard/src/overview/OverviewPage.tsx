@@ -28,8 +28,8 @@ export function OverviewPage() {
     <Screen title="Overview">
       <div className="overview">
         {isNew && <Welcome />}
-<Problems showsApplications={seesNamespaces && !isNew} showsCluster={seesCluster} />
-{seesNamespaces && !isNew && <Lists />}
+        <Problems showsApplications={seesNamespaces && !isNew} showsCluster={seesCluster} />
+        {seesNamespaces && !isNew && <Lists />}
         {isAdmin && namespaces?.length === 1 && <UntilConnected />}
         {seesCluster && <ClusterStats />}
       </div>
@@ -46,20 +46,37 @@ function UntilConnected() {
   );
 }
 
-function Problems({showsApplications, showsCluster}: {showsApplications: boolean; showsCluster: boolean}) {
-const { data, error } = useProblems();
-const status = useClusterStatus();
-// A stale list must not be reported as healthy.
-const list = error ? undefined : data;
-const omitted = list ? list.total - list.problems.length : 0;
-return (<>
-{error && <ProblemAlert title="Failed to load the problems" problem={error} />}
-{showsApplications && <ProblemPanel area="Applications" list={list} hasFailed={error !== null} />}
-<ProblemPanel area="Operations" list={list} hasFailed={error !== null} />
-{showsCluster && <ProblemPanel area="Cluster" list={list} hasFailed={error !== null} note={status.isSuccess ? faultTolerance(status.data) : undefined} />}
-{omitted > 0 && <p>Not shown: {formatCount(omitted, "more problem")} of the same kinds.</p>}
-{list && <SetupAdvice list={list} />}
-</>);
+function Problems({
+  showsApplications,
+  showsCluster,
+}: {
+  showsApplications: boolean;
+  showsCluster: boolean;
+}) {
+  const { data, error } = useProblems();
+  const status = useClusterStatus();
+  // A stale list must not be reported as healthy.
+  const list = error ? undefined : data;
+  const omitted = list ? list.total - list.problems.length : 0;
+  return (
+    <>
+      {error && <ProblemAlert title="Failed to load the problems" problem={error} />}
+      {showsApplications && (
+        <ProblemPanel area="Applications" list={list} hasFailed={error !== null} />
+      )}
+      <ProblemPanel area="Operations" list={list} hasFailed={error !== null} />
+      {showsCluster && (
+        <ProblemPanel
+          area="Cluster"
+          list={list}
+          hasFailed={error !== null}
+          note={status.isSuccess ? faultTolerance(status.data) : undefined}
+        />
+      )}
+      {omitted > 0 && <p>Not shown: {formatCount(omitted, "more problem")} of the same kinds.</p>}
+      {list && <SetupAdvice list={list} />}
+    </>
+  );
 }
 
 function ClusterStats() {

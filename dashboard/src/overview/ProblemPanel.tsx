@@ -16,7 +16,10 @@ import { APPLICATION_KINDS, areaOf, headline, linkOf, type Area, type Problem } 
 const SHOWN_DEFAULT = 8;
 const NAMES_MAX = 3;
 const ICONS = { danger: DangerIcon, warning: WarningIcon, info: InfoIcon, success: CheckIcon };
-const STATES: Readonly<Record<string, keyof typeof ICONS>> = { critical: "danger", warning: "warning" };
+const STATES: Readonly<Record<string, keyof typeof ICONS>> = {
+  critical: "danger",
+  warning: "warning",
+};
 
 function StateIcon({ state }: { state: keyof typeof ICONS }) {
   const Icon = ICONS[state];
@@ -24,7 +27,12 @@ function StateIcon({ state }: { state: keyof typeof ICONS }) {
 }
 
 /** The problems of one area under a summary. The operations are shown only if they have any. */
-export function ProblemPanel({ area, list, hasFailed, note }: {
+export function ProblemPanel({
+  area,
+  list,
+  hasFailed,
+  note,
+}: {
   area: Area;
   /** Undefined while it loads, and if that has failed. */
   list: Schemas["ProblemList"] | undefined;
@@ -33,18 +41,29 @@ export function ProblemPanel({ area, list, hasFailed, note }: {
 }) {
   const problems = list?.problems.filter((each) => areaOf(each) === area) ?? [];
   if (area === "Operations" && problems.length === 0) return null;
-  const unknown = hasFailed ? (["warning", "status unknown"] as const) : (["info", "checking…"] as const);
-  const [state, summary] = list ? ([STATES[problems[0]?.severity ?? ""] ?? "success", headline(area, problems)] as const) : unknown;
+  const unknown = hasFailed
+    ? (["warning", "status unknown"] as const)
+    : (["info", "checking…"] as const);
+  const [state, summary] = list
+    ? ([STATES[problems[0]?.severity ?? ""] ?? "success", headline(area, problems)] as const)
+    : unknown;
   return (
     <section className={`overview-state overview-state-${state}`}>
       <div className="overview-headline" role="status">
         <StateIcon state={state} />
         <div>
-          <h2>{area}: {summary}</h2>
+          <h2>
+            {area}: {summary}
+          </h2>
           {note && <p className="muster-subtle">{note}</p>}
         </div>
       </div>
-      {problems.length > 0 && <Rows label={area === "Applications" ? "Needs attention" : `${area} alerts`} problems={problems} />}
+      {problems.length > 0 && (
+        <Rows
+          label={area === "Applications" ? "Needs attention" : `${area} alerts`}
+          problems={problems}
+        />
+      )}
     </section>
   );
 }
@@ -52,10 +71,14 @@ export function ProblemPanel({ area, list, hasFailed, note }: {
 /** What the setup lacks for production. It is collapsed, because an evaluation needs none of it. */
 export function SetupAdvice({ list }: { list: Schemas["ProblemList"] }) {
   const advice = list.problems.filter((each) => areaOf(each) === "Setup");
-  return advice.length > 0 && (
-    <ExpandableSection toggleText={`${formatCount(advice.length, "recommendation")} for the setup`}>
-      <Rows label="Recommendations" problems={advice} />
-    </ExpandableSection>
+  return (
+    advice.length > 0 && (
+      <ExpandableSection
+        toggleText={`${formatCount(advice.length, "recommendation")} for the setup`}
+      >
+        <Rows label="Recommendations" problems={advice} />
+      </ExpandableSection>
+    )
   );
 }
 
@@ -64,9 +87,15 @@ function Rows({ label, problems }: { label: string; problems: readonly Problem[]
   const shown = showsAll ? problems : problems.slice(0, SHOWN_DEFAULT);
   return (
     <ul className="overview-alerts" aria-label={label}>
-      {shown.map((problem) => <Row key={`${problem.namespace ?? ""} ${problem.summary}`} problem={problem} />)}
+      {shown.map((problem) => (
+        <Row key={`${problem.namespace ?? ""} ${problem.summary}`} problem={problem} />
+      ))}
       {problems.length > shown.length && (
-        <li><Button variant="link" isInline onClick={() => setShowsAll(true)}>Show more</Button></li>
+        <li>
+          <Button variant="link" isInline onClick={() => setShowsAll(true)}>
+            Show more
+          </Button>
+        </li>
       )}
     </ul>
   );
@@ -88,7 +117,13 @@ function Row({ problem }: { problem: Problem }) {
             {applications.slice(0, NAMES_MAX).map((name, index) => (
               <Fragment key={name}>
                 {index > 0 && ", "}
-                <strong>{hasPages ? <Link to={applicationAddress(namespace, name, tab)}>{name}</Link> : name}</strong>
+                <strong>
+                  {hasPages ? (
+                    <Link to={applicationAddress(namespace, name, tab)}>{name}</Link>
+                  ) : (
+                    name
+                  )}
+                </strong>
               </Fragment>
             ))}
             {more > 0 && ` and ${formatNumber(more)} more`} in {namespace}{" "}

@@ -2,7 +2,16 @@ import { expect, test } from "vitest";
 import { areaOf, headline, linkOf, type Problem } from "./problems";
 
 function problem(scope: string, severity = "warning"): Problem {
-  return { kind: "", check: "", severity, scope, subject: "a/b", applications: [], summary: "", remedy: "" };
+  return {
+    kind: "",
+    check: "",
+    severity,
+    scope,
+    subject: "a/b",
+    applications: [],
+    summary: "",
+    remedy: "",
+  };
 }
 
 test("every problem has a panel, also with an unknown scope", () => {

@@ -1,5 +1,11 @@
 import type { Schemas } from "../api/http";
-import { itemAddress, requestAddress, rolloutAddress, serviceAddress, sourceAddress } from "../ui/addresses";
+import {
+  itemAddress,
+  requestAddress,
+  rolloutAddress,
+  serviceAddress,
+  sourceAddress,
+} from "../ui/addresses";
 import { formatCount } from "../ui/numbers";
 
 export type Problem = Schemas["ListedProblem"];
@@ -16,8 +22,12 @@ export function areaOf({ severity, scope }: Problem): Area {
 export function headline(area: Area, problems: readonly Problem[]): string {
   const count = problems.filter(({ severity }) => severity !== "notice").length;
   const notices = problems.length - count;
-  const [none, some] = area === "Applications"
-      ? ["none needs attention", `${formatCount(count, "problem needs", "problems need")} attention`]
+  const [none, some] =
+    area === "Applications"
+      ? [
+          "none needs attention",
+          `${formatCount(count, "problem needs", "problems need")} attention`,
+        ]
       : ["no alerts", formatCount(count, "alert")];
   return (count === 0 ? none : some) + (notices === 0 ? "" : `, ${formatCount(notices, "notice")}`);
 }
@@ -41,10 +51,16 @@ export const APPLICATION_KINDS: Readonly<Record<string, { status: string; tab?: 
  *
  * @param fallback the namespace whose Services page shows zones and hosts; empty if there is none
  */
-export function linkOf(problem: Problem, fallback: string, managesAccess: boolean): { name: string; to: string } | undefined {
+export function linkOf(
+  problem: Problem,
+  fallback: string,
+  managesAccess: boolean,
+): { name: string; to: string } | undefined {
   const { kind, scope, namespace = fallback, subject, request } = problem;
-  const page = (name: string, path: string) => namespace === "" ? undefined : { name, to: `/ns/${encodeURIComponent(namespace)}/${path}` };
-  if (request !== undefined) return { name: `Request ${request}`, to: requestAddress(namespace, request) };
+  const page = (name: string, path: string) =>
+    namespace === "" ? undefined : { name, to: `/ns/${encodeURIComponent(namespace)}/${path}` };
+  if (request !== undefined)
+    return { name: `Request ${request}`, to: requestAddress(namespace, request) };
   switch (scope) {
     case "cluster":
     case "member":
@@ -55,7 +71,12 @@ export function linkOf(problem: Problem, fallback: string, managesAccess: boolea
     case "namespace":
       return { name: "Settings", to: "/namespaces" };
     case "item":
-      return { name: subject, to: kind.startsWith("rollout") ? rolloutAddress(namespace, subject) : `${itemAddress(namespace, subject)}?tab=delivery` };
+      return {
+        name: subject,
+        to: kind.startsWith("rollout")
+          ? rolloutAddress(namespace, subject)
+          : `${itemAddress(namespace, subject)}?tab=delivery`,
+      };
     case "service":
       return { name: `Service ${subject}`, to: serviceAddress(namespace, subject) };
     case "source":

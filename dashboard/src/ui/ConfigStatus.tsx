@@ -3,7 +3,7 @@ import { Label, type LabelProps } from "@patternfly/react-core";
 /** The statuses of applications, processes and changes, those that need attention first. */
 const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
   denied: "red",
-rejecting: "red",
+  rejecting: "red",
   halted: "red",
   waiting: "orange",
   unhealthy: "orange",

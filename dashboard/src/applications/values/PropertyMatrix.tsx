@@ -54,7 +54,9 @@ export function PropertyMatrix({
   const pending = columns.map((column) => (column.namespace === namespace ? ours : theirs)(column));
   const rows = matrixOf(
     columns,
-    [...pending, ...columns.map(({ canary }) => canary)].flatMap((values) => [...(values?.keys() ?? [])]),
+    [...pending, ...columns.map(({ canary }) => canary)].flatMap((values) => [
+      ...(values?.keys() ?? []),
+    ]),
   );
   const differing = rows.filter(({ cells }) => cells.some(({ differs }) => differs));
   const shown = (only ? differing : rows).filter(

@@ -37,10 +37,23 @@ export function ValueCell({
             pending, now <PropertyValue property={property} column={title} />
           </small>
         </>
-      ) : canary?.has(name) ? (<>
-<div><Label isCompact color="purple">canary</Label>{" "}<PropertyValue property={canary.get(name) ?? undefined} other={property} column={`the canary of ${title}`} /></div>
-<small>published: <PropertyValue property={property} column={title} /></small></>
-) : (
+      ) : canary?.has(name) ? (
+        <>
+          <div>
+            <Label isCompact color="purple">
+              canary
+            </Label>{" "}
+            <PropertyValue
+              property={canary.get(name) ?? undefined}
+              other={property}
+              column={`the canary of ${title}`}
+            />
+          </div>
+          <small>
+            published: <PropertyValue property={property} column={title} />
+          </small>
+        </>
+      ) : (
         <>
           <div className={differs ? "application-differs" : undefined}>
             <PropertyValue property={property} other={other} column={title} />

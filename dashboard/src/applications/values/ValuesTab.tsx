@@ -58,14 +58,16 @@ export function ValuesTab({
     })),
   );
   const queries = useConfigurations(scopes);
-const hasRollout = [application, counterpart].some((each) => each?.rollouts.length);
-const canaries = useCanaryConfigurations(hasRollout ? scopes : []);
-const canaryError = canaries.find(({ error }) => error)?.error;
+  const hasRollout = [application, counterpart].some((each) => each?.rollouts.length);
+  const canaries = useCanaryConfigurations(hasRollout ? scopes : []);
+  const canaryError = canaries.find(({ error }) => error)?.error;
   const columns = scopes.flatMap((scope, index) => {
     const configuration = queries[index]?.data;
     if (!configuration) return [];
-const { properties } = (canaryError ? undefined : canaries[index]?.data) ?? configuration;
-return [{ ...configuration, ...scope, canary: canaryChanges(configuration.properties, properties) }];
+    const { properties } = (canaryError ? undefined : canaries[index]?.data) ?? configuration;
+    return [
+      { ...configuration, ...scope, canary: canaryChanges(configuration.properties, properties) },
+    ];
   });
   const optIn = columns.find(({ ignored }) => ignored.some((each) => each.optIn));
   const isEmpty = columns.every(({ layers, ignored }) => layers.length + ignored.length === 0);
@@ -114,8 +116,10 @@ return [{ ...configuration, ...scope, canary: canaryChanges(configuration.proper
             />
           ),
       )}
-      {canaryError && <ProblemAlert title="Could not load the canary’s values" problem={canaryError} />}
-{namespaces.map((each) => (
+      {canaryError && (
+        <ProblemAlert title="Could not load the canary’s values" problem={canaryError} />
+      )}
+      {namespaces.map((each) => (
         <SkippedItems
           key={each}
           namespace={each}

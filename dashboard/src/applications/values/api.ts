@@ -19,9 +19,12 @@ export interface Scope extends ConfigSelection {
 }
 
 /** A column of the table of values. */
-export type ValueColumn = Omit<Configuration, keyof Scope> & Scope & { readonly title: string;
-/** The properties that a rollout changes, by key. Null stands for a removed one. */
-readonly canary?: ReadonlyMap<string, Property | null> };
+export type ValueColumn = Omit<Configuration, keyof Scope> &
+  Scope & {
+    readonly title: string;
+    /** The properties that a rollout changes, by key. Null stands for a removed one. */
+    readonly canary?: ReadonlyMap<string, Property | null>;
+  };
 
 export function profileName(profile = ""): string {
   return profile || "no profile";
@@ -42,7 +45,9 @@ const EFFECTIVE = "namespaces/{namespace}/effective/{app}";
 async function getEffective(
   namespace: string,
   { app, profile, labels }: ConfigSelection,
-  signal: AbortSignal, canaries?: true): Promise<Configuration> {
+  signal: AbortSignal,
+  canaries?: true,
+): Promise<Configuration> {
   const query = { profile, labels, asApplication: true, canaries };
   const options = { path: { namespace, app }, query, signal };
   return formWith("activeProfiles", await get(EFFECTIVE, options));
@@ -65,7 +70,8 @@ export function useCanaryConfigurations(scopes: readonly Scope[]) {
   return useQueries({
     queries: scopes.map(({ namespace, app, profile, labels }) => ({
       queryKey: ["effective", namespace, { app, profile, labels }, "canaries"],
-      queryFn: ({ signal }: { signal: AbortSignal }) => getEffective(namespace, { app, profile, labels }, signal, true),
+      queryFn: ({ signal }: { signal: AbortSignal }) =>
+        getEffective(namespace, { app, profile, labels }, signal, true),
       meta: { watches: [...watchesOf(namespace), `/muster/rollouts/${namespace}`] },
       gcTime: 0,
     })),

@@ -38,8 +38,8 @@ export function NamespaceForm({
   const hadAppNamedLayers = namespace?.appNamedLayers ?? true;
   const [appNamedLayers, setAppNamedLayers] = useState(hadAppNamedLayers);
   const [initialRollout] = useState(() => draftOf(namespace?.rollout));
-const [rollout, setRollout] = useState(initialRollout);
-const isAdmin = useCan("admin", resourceIn(name));
+  const [rollout, setRollout] = useState(initialRollout);
+  const isAdmin = useCan("admin", resourceIn(name));
   const client = useQueryClient();
   const saving = useMutation({
     mutationFn: () =>
@@ -54,7 +54,7 @@ const isAdmin = useCan("admin", resourceIn(name));
         approvals:
           Number(approvals) === (namespace?.approvals ?? 0) ? undefined : Number(approvals),
         freezes: freezes === initialFreezes ? undefined : freezesOf(freezes),
-rollout: rollout === initialRollout ? undefined : rolloutOf(rollout, namespace?.rollout),
+        rollout: rollout === initialRollout ? undefined : rolloutOf(rollout, namespace?.rollout),
         appNamedLayers: appNamedLayers === hadAppNamedLayers ? undefined : appNamedLayers,
       }),
     onSuccess: () => {
@@ -103,7 +103,7 @@ rollout: rollout === initialRollout ? undefined : rolloutOf(rollout, namespace?.
         onChange={(_, checked) => setAppNamedLayers(checked)}
       />
       <DefaultRolloutFields draft={rollout} onChange={setRollout} />
-<FormFieldGroup
+      <FormFieldGroup
         header={<FormFieldGroupHeader titleText={{ text: "History", id: "namespace-history" }} />}
       >
         {numbers.map(([label, id, value, set, placeholder]) => (

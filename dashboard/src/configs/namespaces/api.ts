@@ -4,7 +4,8 @@ import { pollEvery } from "../../api/queries";
 import { AUTHOR } from "../../ui/stored";
 
 /** A namespace with its item and service counts. */
-export type CountedNamespace = Required<Omit<Schemas["Namespace"], "filtered" | "rollout">> & Pick<Schemas["Namespace"], "rollout">;
+export type CountedNamespace = Required<Omit<Schemas["Namespace"], "filtered" | "rollout">> &
+  Pick<Schemas["Namespace"], "rollout">;
 
 const POLL_MILLIS = 5_000;
 const NAMESPACES_MAX = 10_000;

@@ -24,7 +24,13 @@ test("rejects a file that is neither zip nor JSON without sending it", async () 
 
 test("a rollback is applied only on the condition of its preview", async () => {
   const send = vi.fn((_: Request, { headers }: { headers: Headers }) =>
-    Promise.resolve(Response.json({}, { status: headers.get("If-Match") === '"7"' ? 412 : 200, headers: { ETag: '"7"' } })));
+    Promise.resolve(
+      Response.json(
+        {},
+        { status: headers.get("If-Match") === '"7"' ? 412 : 200, headers: { ETag: '"7"' } },
+      ),
+    ),
+  );
   vi.stubGlobal("fetch", send);
   const preview = await transferOperation({
     route: "namespaces/{namespace}/rollback",

@@ -17,7 +17,11 @@ const ATTEMPTS_MAX = 3;
 async function publish(namespace: string, seen: RolloutSummary, attempt = 1): Promise<unknown> {
   const now = (await getRollouts(namespace)).get(seen.name);
   if (now?.revision !== seen.revision || now.state !== seen.state) {
-    throw new ApiProblem(412, "", "Nothing was published, because the canary was replaced or its state has changed. Close this dialog and check it again.");
+    throw new ApiProblem(
+      412,
+      "",
+      "Nothing was published, because the canary was replaced or its state has changed. Close this dialog and check it again.",
+    );
   }
   try {
     const { data } = await call("POST", "namespaces/{namespace}/rollouts/{item}", {
@@ -34,7 +38,17 @@ async function publish(namespace: string, seen: RolloutSummary, attempt = 1): Pr
 }
 
 /** Confirms that a canary, as it was when the dialog opened, goes to all clients. */
-export function PublishDialog({ namespace, rollout, subject, onClose }: { namespace: string; rollout: RolloutSummary; subject: string; onClose: () => void }) {
+export function PublishDialog({
+  namespace,
+  rollout,
+  subject,
+  onClose,
+}: {
+  namespace: string;
+  rollout: RolloutSummary;
+  subject: string;
+  onClose: () => void;
+}) {
   const [seen] = useState(rollout);
   const client = useQueryClient();
   const publishing = useMutation({
@@ -57,7 +71,9 @@ export function PublishDialog({ namespace, rollout, subject, onClose }: { namesp
       onClose={onClose}
     >
       <p>
-        The canary is revision {seen.revision}{seen.author && ` by ${seen.author}`}. Its rollout last changed <RelativeTime at={seen.modified} />.
+        The canary is revision {seen.revision}
+        {seen.author && ` by ${seen.author}`}. Its rollout last changed{" "}
+        <RelativeTime at={seen.modified} />.
       </p>
       {seen.message && <p className="muster-message">{seen.message}</p>}
     </FormDialog>

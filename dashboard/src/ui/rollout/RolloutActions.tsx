@@ -40,7 +40,7 @@ export function RolloutActions({
   canCorrect?: boolean;
 }) {
   const { name, request, state, waiting, next } = rollout;
-const { change, drop } = useRolloutWrites(namespace, name);
+  const { change, drop } = useRolloutWrites(namespace, name);
   const [dialog, setDialog] = useState<"abort" | "promote">();
   const update = useMutation({ mutationFn: (work: () => Promise<void>) => work() });
   const subject = request === undefined ? name : `change request ${request}`;
@@ -61,9 +61,12 @@ const { change, drop } = useRolloutWrites(namespace, name);
   );
   return (
     <>
-      {canPromote &&
-        <Button variant={isHalted ? "link" : "secondary"} onClick={() => setDialog("promote")}>Publish to all</Button>}
-{button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", () =>
+      {canPromote && (
+        <Button variant={isHalted ? "link" : "secondary"} onClick={() => setDialog("promote")}>
+          Publish to all
+        </Button>
+      )}
+      {button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", () =>
         change({ state: isRunning ? "paused" : "running" }),
       )}
       <Button
@@ -78,8 +81,14 @@ const { change, drop } = useRolloutWrites(namespace, name);
       )}
       {update.isError && <ProblemAlert problem={update.error} />}
       {dialog === "promote" && (
-        <PublishDialog namespace={namespace} rollout={rollout} subject={subject} onClose={() => setDialog(undefined)} />)}
-{dialog === "abort" && (
+        <PublishDialog
+          namespace={namespace}
+          rollout={rollout}
+          subject={subject}
+          onClose={() => setDialog(undefined)}
+        />
+      )}
+      {dialog === "abort" && (
         <FormDialog
           title={`Abort the rollout of ${subject}?`}
           description="All clients get the published configuration. A change request keeps its content."
