@@ -279,7 +279,7 @@ class ApiDocumentTest {
                     "deleteSchema",
                     "putRollout",
                     "changeRollout",
-                    "dropRollout",
+                    "rollBackChange", "dropRollout",
                     "rollBackConfig",
                     "rollBackWithPlan",
                     "purgeHistory",

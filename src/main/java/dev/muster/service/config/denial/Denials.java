@@ -42,14 +42,9 @@ public final class Denials {
     this.namespace = namespace;
     this.nowMillis = nowMillis;
     this.access =
-        new ProcessAccess(
-            state,
-            namespace,
-            (client, item, node) -> configs.readSecret(state, client, item, node),
-            Map.of());
-  }
+        ProcessAccess.ofPublished(state, namespace, configs); }
 
-  /**
+/**
    * Groups processes by application, or else by client. If some may register their application, its
    * other readers are left out: a laptop or another team must not raise its alerts or stop its
    * commits.

@@ -1,5 +1,6 @@
 package dev.muster.service.config.denial;
 
+import dev.muster.store.memory.Heap;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.token.Tokens;
 import dev.muster.config.application.ChangeAnalysis;
@@ -62,7 +63,9 @@ public record Lockouts(Set<Lockout> found, boolean isComplete) {
                         || each.items().anyMatch(byItem::containsKey));
 
     Set<Lockout> found = new LinkedHashSet<>();
-    boolean isComplete = true;
+    // Once the quota is used up, further processes run without a record.
+    long capacityBytes = Math.min(before.settings().dataBudgetBytes(), Heap.DATA_BYTES);
+    boolean isComplete = Processes.freeBytes(before, capacityBytes) > 0;
     for (var group : Denials.judged(running).entrySet()) {
       for (ClientProcess process : group.getValue()) {
         isComplete &= process.hasKnownRights();

@@ -1,5 +1,13 @@
 package dev.muster.service.config.denial;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.config.application.process.Processes;
+import dev.muster.access.role.Roles;
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
@@ -43,6 +51,9 @@ import java.util.function.Function;
 final class ProcessAccess {
   private static final Authorizer AUTHORIZER = new Authorizer();
 
+/** The searches of published items, by the node of a namespace's items. Every scan repeats them. */
+private static final Cache<Node, Map<List<?>, Set<String>>> PUBLISHED = Caffeine.newBuilder().executor(Runnable::run).weakKeys().expireAfterWrite(Duration.ofMinutes(5)).maximumSize(256).build();
+
   private final State state;
   private final String namespace;
   private final SecretReader secrets;
@@ -51,7 +62,10 @@ final class ProcessAccess {
   /** The namespace whose grants count. For a Git label, that is the one with the source. */
   private final String owner;
 
-  private final Map<List<?>, Set<String>> searched = new HashMap<>();
+  /** The last change to what a search depends on apart from the items. */
+private final long rulesRevision;
+
+private Map<List<?>, Set<String>> searched = new HashMap<>();
 
   /**
    * Prepares the checks.
@@ -67,7 +81,15 @@ final class ProcessAccess {
     this.secrets = secrets;
     this.edits = edits;
     this.owner = SharedLabel.ownerOf(state, namespace);
-  }
+this.rulesRevision = Math.max(Processes.lastChange(state, Roles.PATH), Processes.lastChange(state, NamespaceNodes.path(namespace))); }
+
+/** Checks the published items, including what their secrets import. */
+static ProcessAccess ofPublished(State state, String namespace, EffectiveConfigs configs) {
+SecretReader secrets = (client, item, node) -> configs.readSecret(state, client, item, node);
+var access = new ProcessAccess(state, namespace, secrets, Map.of());
+Node items = state.tree().find(NamespaceNodes.configs(namespace));
+if (items != null) { access.searched = PUBLISHED.get(items, any -> new ConcurrentHashMap<>()); }
+return access; }
 
   /** Returns the grants that a process lacks to read its configuration, as {@code verb:address}. */
   Set<String> missing(ClientProcess process, Credential credential, Identity caller) {
@@ -86,7 +108,7 @@ final class ProcessAccess {
                 (key, reading) ->
                     missing.addAll(
                         searched.computeIfAbsent(
-                            List.of(caller.roles(), key),
+                            List.of(rulesRevision, caller.roles(), key),
                             any -> new Search(caller).run(reading, own.decrypts()))));
       }
     }
