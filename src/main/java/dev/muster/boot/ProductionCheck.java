@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 class ProductionCheck {
-  private static final Duration SCRAPED_WITHIN = Duration.ofMinutes(5);
+  private static final Duration SCRAPED_WITHIN = Duration.ofMinutes(5); private static final Duration NOTICE_MIN = Duration.ofDays(4);
 
   private final Config config;
   private final MusterConfig muster;
@@ -107,11 +107,11 @@ class ProductionCheck {
   private void checkCertificates(Map<String, String> found) {
     var tls = muster.cluster().tls();
     try {
-      https.certificates().forEach(each -> check("HTTPS", each, found));
+      https.certificates().forEach(each -> check("HTTPS", each, Instant.now(), found));
       for (Path file : Stream.concat(tls.certificate().stream(), tls.ca().stream()).toList()) {
         try (InputStream pem = Files.newInputStream(file)) {
           for (var each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-            check(file.getFileName().toString(), (X509Certificate) each, found);
+            check(file.getFileName().toString(), (X509Certificate) each, Instant.now(), found);
           }
         }
       }
@@ -120,10 +120,11 @@ class ProductionCheck {
     }
   }
 
-  private static void check(String name, X509Certificate certificate, Map<String, String> found) {
-    Instant now = Instant.now();
+  static void check(String name, X509Certificate certificate, Instant now, Map<String, String> found) {
     Instant end = certificate.getNotAfter().toInstant();
-    if (Certificates.expiresSoon(certificate, now)) {
+    // A certificate for up to two days must be renewed by a program, which needs no early notice.
+boolean isManual = Duration.between(certificate.getNotBefore().toInstant(), end).toDays() > 2;
+if (Certificates.expiresSoon(certificate, now) || (isManual && end.isBefore(now.plus(NOTICE_MIN)))) {
       var kind =
           end.isBefore(now) ? ProblemKind.CERTIFICATE_EXPIRED : ProblemKind.CERTIFICATE_EXPIRING;
       found.putIfAbsent(kind.name(), name + ", valid until " + end);
