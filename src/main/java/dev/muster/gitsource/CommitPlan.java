@@ -224,7 +224,7 @@ final class CommitPlan {
           analysis.regressions().stream()
               .map(regression -> CommitProblem.of(regression, edited, readSecrets))
               .toList());
-      if (!analysis.isComplete()) {
+      if (!analysis.hasCheckedCandidates()) {
         throw new SyncException(
             "Nothing was published. "
                 + ChangeAnalysis.INCOMPLETE
@@ -240,6 +240,9 @@ final class CommitPlan {
           .forEach(layerWarnings::add);
       layerWarnings.addAll(analysis.encodingWarnings());
       layerWarnings.addAll(CommitProblem.requireNoLockout(plan.state(), plan, analysis));
+      if (!analysis.isComplete()) {
+        layerWarnings.add(ChangeAnalysis.INCOMPLETE);
+      }
     }
   }
 

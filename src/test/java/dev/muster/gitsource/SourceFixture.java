@@ -126,8 +126,8 @@ abstract class SourceFixture {
   static SourceSettings settings(
       String url, String folder, String into, SourceSettings.Canary canary) {
     return new SourceSettings(
-        url, "main", folder, into, 30, "", "", "", canary, "", List.of(), List.of(), List.of(),
-        100);
+        url, "main", folder, into, 30, "", "", "", canary, "", List.of(), List.of(), List.of(), 100,
+        null);
   }
 
   void follow(String folder, String into, SourceSettings.Canary canary) {
@@ -138,8 +138,12 @@ abstract class SourceFixture {
 
   /** Returns the settings that follow {@code main}, with more fields as they are stored. */
   SourceSettings settings(Map<String, ?> fields) {
+    return with(settings(daemon.url(repository.name()), "", "", null), fields);
+  }
+
+  static SourceSettings with(SourceSettings settings, Map<String, ?> fields) {
     var json = new ObjectMapper();
-    ObjectNode all = json.valueToTree(settings(daemon.url(repository.name()), "", "", null));
+    ObjectNode all = json.valueToTree(settings);
     return json.convertValue(
         all.setAll(json.<ObjectNode>valueToTree(fields)), SourceSettings.class);
   }
@@ -257,6 +261,8 @@ abstract class SourceFixture {
 
   /** Returns the error that a request to sync would get. */
   MusterException syncError() {
-    return assertThrows(MusterException.class, () -> progress().requireNoFailure(true));
+    return assertThrows(
+        MusterException.class,
+        () -> progress().requireNoFailure(new Disclosure(true, item -> true, text -> text)));
   }
 }

@@ -65,8 +65,13 @@ public class PublishWarnings {
   public Uni<Versioned<ItemWritten>> rolledBack(Call call, ItemKey key, WriteResult writeResult) {
     State state = store.local();
     long revision = WriteResults.written(writeResult).stat().modifiedRevision();
-    return Workers.run(true, () -> PastStates.mixedBy(state, key.namespace(), key.name(), revision))
-        .map(mixed -> concat(gitWarning(key, true), SourceWarnings.ofMix(mixed)))
+    return Workers.run(
+            true,
+            () ->
+                SourceWarnings.ofMix(
+                    PastStates.mixedBy(state, key.namespace(), key.name(), revision),
+                    new VisibleApplications(call, state, key.namespace())))
+        .map(mixed -> concat(gitWarning(key, true), mixed))
         .flatMap(notes -> written(call, key, writeResult, false, notes));
   }
 
@@ -256,7 +261,7 @@ public class PublishWarnings {
         analysis.failures(secrets).stream().map(at -> describe(call, at)).distinct().toList();
     List<String> lockouts =
         Lockouts.of(before, namespace, analysis, edits, secrets)
-            .warnings(name -> Denials.isVisible(call, before, namespace, name));
+            .warnings(new VisibleApplications(call, before, namespace)::includes);
     return concat(
         analysis.isComplete() ? failures : concat(failures, List.of(ChangeAnalysis.INCOMPLETE)),
         concat(lockouts, analysis.encodingWarnings()));

@@ -1,5 +1,6 @@
 package dev.muster.service.problem;
 
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.DisplayText;
@@ -109,15 +110,17 @@ public record ProblemView(Call call, State state) {
 
   private Stream<String> applications(Finding at) {
     return at.applications().stream()
-        .filter(name -> Denials.isVisible(call, state, at.namespace(), name));
-  }
+        .filter(name -> !name.equals(LayerName.DEFAULTS) && visibleIn(at).includes(name)); }
+
+private VisibleApplications visibleIn(Finding at) { return new VisibleApplications(call, state, at.namespace()); }
 
   private ListedProblem describe(Finding at) {
     String kind = ProblemKind.text(at.kind());
     String subject =
         at.kind().scope == Scope.ITEM ? items(at).findFirst().orElse("") : at.subject();
     String detail = DisplayText.oneLine(at.detail(), DETAIL_CHARS_MAX);
-    var fields = Map.of("namespace", at.namespace(), "subject", subject, "detail", detail);
+    if (at.kind().scope == Scope.ITEM) { detail = visibleIn(at).redact(detail); }
+var fields = Map.of("namespace", at.namespace(), "subject", subject, "detail", detail);
     return new ListedProblem(
         kind,
         at.kind().check,
@@ -126,7 +129,7 @@ public record ProblemView(Call call, State state) {
         at.namespace().isEmpty() ? null : at.namespace(),
         subject,
         at.request() != 0 && items(at).count() == at.items().size() ? at.request() : null,
-        applications(at).filter(name -> !name.equals(LayerName.DEFAULTS)).toList(),
+        applications(at).toList(),
         message(kind, fields),
         message(kind + ".remedy", fields));
   }

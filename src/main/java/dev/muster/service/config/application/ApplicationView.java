@@ -13,6 +13,7 @@ import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Visibility;
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.config.application.ApplicationService.ApplicationDetail;
 import dev.muster.service.config.application.ApplicationService.ApplicationList;
 import dev.muster.service.config.denial.Denials;
@@ -37,6 +38,7 @@ final class ApplicationView {
   private final Visibility items;
   private final Visibility services;
   private final ApplicationIndex index;
+  private final VisibleApplications applications;
   private final ProcessStatuses statuses;
   private final Denials denials;
 
@@ -52,6 +54,7 @@ final class ApplicationView {
     this.namespace = namespace;
     this.items = call.visibility(Addresses.configs(namespace));
     this.services = call.visibility(Addresses.services(namespace));
+    this.applications = new VisibleApplications(call, state, namespace);
     this.index = ApplicationIndex.of(state, namespace);
     Processes processes = Processes.of(state, namespace, new RegisteredInstances());
     this.statuses = new ProcessStatuses(state, namespace, processes, configs);
@@ -81,7 +84,10 @@ final class ApplicationView {
 
   ApplicationList list(long revision) {
     return new ApplicationList(
-        index.applications().stream().filter(this::isVisible).map(this::summarize).toList(),
+        index.applications().stream()
+            .filter(each -> applications.includes(each.name()))
+            .map(this::summarize)
+            .toList(),
         index.isTruncated(),
         revision,
         filtered());
@@ -103,7 +109,7 @@ final class ApplicationView {
   /** Returns null if there is no such application, or if the caller may not see it. */
   @Nullable ApplicationDetail find(String name, long revision) {
     Application application = index.find(name);
-    if (application == null || !isVisible(application)) {
+    if (application == null || !applications.includes(name)) {
       return null;
     }
     List<ProcessStatus> rows = rows(application);
@@ -126,13 +132,6 @@ final class ApplicationView {
         index.isTruncated(),
         revision,
         filtered());
-  }
-
-  /** A shared file does not reveal the applications that read it. */
-  private boolean isVisible(Application application) {
-    return !items.isFiltered()
-        || application.items().stream().anyMatch(this::seesItem)
-        || seesService(application.name());
   }
 
   /** A client shows if the caller may read one of its items, as in that item's reports. */

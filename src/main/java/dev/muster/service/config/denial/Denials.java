@@ -146,15 +146,4 @@ public final class Denials {
     return "The %s '%s' %s.".formatted(kind, credential.name(), fault);
   }
 
-  /** Returns whether a caller may read an application's service, or one of its own items. */
-  public static boolean isVisible(Call call, State state, String namespace, String application) {
-    if (call.isAllowed(Verb.READ, Addresses.configs(namespace))
-        || call.isAllowed(Verb.READ, Addresses.service(namespace, application))) {
-      return true;
-    }
-    var found = ApplicationIndex.of(state, namespace).find(application);
-    return found != null
-        && found.items().stream()
-            .anyMatch(item -> call.isAllowed(Verb.READ, Addresses.item(namespace, item)));
-  }
 }

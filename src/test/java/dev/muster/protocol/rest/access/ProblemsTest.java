@@ -135,7 +135,13 @@ class ProblemsTest extends AccessFixture {
         .body("checks.complete", not(hasItem(true)));
   }
 
-  @Test
+  @Test void theReasonOfASharedRolloutNamesNoOtherTeam() {
+put(admin, "rollouts/db.yml?percent=1&state=halted&message=till", "pool: 2");
+as(admin).get(PROBLEMS).then().body(own() + ".summary", contains(containsString("till")));
+String other = tokenWithGrant("read", "/namespaces/" + namespace + "/configs/db.yml");
+as(other).get(PROBLEMS).then().body("total", equalTo(1)).body(not(containsString("till"))); }
+
+@Test
   void aRevokedTokenCountsUntilTheProcessHasTheNewOne() {
     as(admin).delete(ACCESS + "/tokens/" + namespace).then().statusCode(200);
     read(till).statusCode(401);

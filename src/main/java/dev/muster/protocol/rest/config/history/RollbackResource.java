@@ -70,8 +70,14 @@ public class RollbackResource {
               description = "Limits `to` to the items of this application, including shared ones")
           @RestQuery
           @Nullable String app,
+      @Parameter(description = "With `app`, `false` leaves the shared files as they are") @RestQuery
+          @Nullable Boolean shared,
       @BeanParam ChangeParams change,
       @BeanParam Attribution attribution) {
+    boolean withShared = !Boolean.FALSE.equals(shared);
+    if (!withShared && app == null) {
+      throw MusterException.invalidParameter("shared", "needs 'app' and 'to'");
+    }
     ChangeOptions options =
         precondition() instanceof Precondition.Modified seen
             ? change.options().withSeenRevision(seen.revision())
@@ -80,7 +86,7 @@ public class RollbackResource {
         result -> options.dryRun() ? result.withVersion(result.revision()) : result;
     if (to != null && revision == null) {
       return history
-          .rollBack(attribution.call(), namespace, Point.parse("to", to), app, options)
+          .rollBack(attribution.call(), namespace, Point.parse("to", to), app, withShared, options)
           .map(tag);
     }
     if (revision == null) {
