@@ -19,6 +19,7 @@ public record RolloutSummary(
     @Nullable Long request,
     @Nullable Boolean delete,
     long revision,
+    long version,
     String state,
     @Nullable String why,
     @Nullable Boolean waiting,
@@ -52,6 +53,7 @@ public record RolloutSummary(
         rollout.isWholeChange() ? rollout.request() : null,
         rollout.isDeletion() ? true : null,
         rollout.revision(),
+        rollout.node().stat().modifiedRevision(),
         plan.status().text(),
         plan.reason().isEmpty()
             ? null
