@@ -41,7 +41,8 @@ function Rollout({
 }: Props & { rollout: RolloutSummary; items: readonly string[] }) {
   const { name, request, message, author, begun } = rollout;
   const { can } = usePermissions();
-  const mayPublish = items.every((item) => can("publish", resourceIn(namespace, "configs", item)));
+  const own = items.filter((item) => can("publish", resourceIn(namespace, "configs", item)));
+  const mayPublish = own.length === items.length;
   const status = rolloutStatus(rollout);
   const detail = useQuery({
     queryKey: [...requestsKey(namespace), String(request)],
@@ -77,10 +78,11 @@ function Rollout({
         <p role="status" className="muster-message">
           {explain(rollout, status)}
         </p>{" "}
-        {mayPublish && (
+        {own[0] !== undefined && (
           <RolloutActions
             namespace={namespace}
-            rollout={rollout}
+            rollout={mayPublish ? rollout : { ...rollout, name: own[0] }}
+            onlyAbort={!mayPublish}
             canCorrect={detail !== undefined && !isFromSource(detail.request)}
           />
         )}

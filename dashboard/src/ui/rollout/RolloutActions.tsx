@@ -33,11 +33,14 @@ export function RolloutActions({
   namespace,
   rollout,
   canCorrect = false,
+  onlyAbort = false,
 }: {
   namespace: string;
   rollout: RolloutSummary;
   /** Whether its change request can become the pending change after a halt. */
   canCorrect?: boolean;
+  /** For a user who may publish this item, but not all others of the change. */
+  onlyAbort?: boolean;
 }) {
   const { name, request, state, waiting, next } = rollout;
   const { change, drop } = useRolloutWrites(namespace, name);
@@ -61,14 +64,15 @@ export function RolloutActions({
   );
   return (
     <>
-      {canPromote && (
+      {canPromote && !onlyAbort && (
         <Button variant={isHalted ? "link" : "secondary"} onClick={() => setDialog("promote")}>
           Publish to all
         </Button>
       )}
-      {button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", () =>
-        change({ state: isRunning ? "paused" : "running" }),
-      )}
+      {!onlyAbort &&
+        button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", () =>
+          change({ state: isRunning ? "paused" : "running" }),
+        )}
       <Button
         variant={isHalted && !canCorrect ? "primary" : "secondary"}
         isDanger={!isHalted}
