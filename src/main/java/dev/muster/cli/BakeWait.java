@@ -45,16 +45,20 @@ record BakeWait(ConnectionOptions connection, Terminal terminal, ChangeWait wait
   /** Waits for the change that has published a commit. No bake time is as old as two days. */
   int forCommit(String id) throws IOException {
     String since = ChangesCommand.point("2d");
-    for (JsonNode change :
+    ApiClient.Entries timeline =
         connection
             .open()
             .listVisible(
                 "changes",
-                () -> connection.request("GET", "changes").param("since", since).linearizable())
-            .rows()) {
+                () -> connection.request("GET", "changes").param("since", since).linearizable());
+    for (JsonNode change : timeline.rows()) {
       if (change.path("commits").findValuesAsText("id").contains(id)) {
         return forRevision(change.path("revision").asLong());
       }
+    }
+    if (timeline.isFiltered()) {
+      throw new CliException(
+          "The commit has changed no item that you may read, so its bake time is unknown.");
     }
     waiter.note("The commit has changed no item recently, so it has no bake time.");
     return 0;

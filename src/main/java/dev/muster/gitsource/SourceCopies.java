@@ -65,7 +65,9 @@ public class SourceCopies implements SourceTransfer {
             definition.settings(),
             progress.current(),
             source.hasFingerprints(latest) ? latest : null,
-            progress.backlog().changes().stream().map(SourceCopies::withoutRequest).toList(),
+            progress.backlog().withoutRollbackOrder().stream()
+                .map(SourceCopies::withoutRequest)
+                .toList(),
             progress.backlog().commits());
     ServedCommit served = ServedCommit.of(progress);
     var copy =

@@ -89,7 +89,7 @@ class StoppedFilesTest extends CanaryFixture {
   void aRequestFromBeforeARollbackDoesNotStartItsCanary() {
     promote();
     setRule(1);
-    push("application.yml", "timeout: 6");
+    push("cart-test.yml", "timeout: 6");
     setRule(0);
     rollBack(ChangeRequest.find(store.local(), NS, 1).publishedRevision());
     var ann = new ChangeRequests.Actor("ann", any -> {});

@@ -78,7 +78,9 @@ public class CanarySeats {
     boolean isBusy = false;
     for (ChangeRollout rollout : rollouts) {
       Roster roster = rollout.first().roster();
-      boolean isExclusive = new Overtaking(state, rollout).isFromSource();
+      boolean isExclusive =
+          (!roster.seats().isEmpty() || lists.test(rollout))
+              && new Overtaking(state, rollout).isFromSource();
       if ((isBusy && isExclusive) || !rollout.plan().audience().admits(process.labels())) {
         continue;
       }

@@ -184,7 +184,7 @@ sealed interface Decision {
     if (cohort.isQueued()) {
       return cohort.healthyMillis() >= plan.stepMillis()
           ? null
-          : new Wait("All processes of %s are trying another change.".formatted(name), Pace.QUEUED);
+          : new Wait(Overtaking.PROCESSES_BUSY.formatted(name), Pace.QUEUED);
     } else if (cohort.hasOutage() && !cohort.failures().isEmpty()) {
       return new Wait(
           "Processes of %s are unhealthy, with and without the change.".formatted(name));

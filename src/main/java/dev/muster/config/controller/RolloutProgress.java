@@ -230,7 +230,7 @@ public final class RolloutProgress implements LeaderTask {
               state, trial, evidence, claims.busyFor(rollout, pace), elapsedMillis, clock.millis());
       String obstacle =
           plan.promotesNext() && claims.isReserved(applications)
-              ? "An earlier change to the same application is about to finish its step."
+              ? Overtaking.EARLIER_STEP
               : obstacle(state, rollout);
       Decision decision =
           Decision.of(

@@ -7,8 +7,10 @@ import dev.muster.config.ParseExecutor;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.ConfigEvents;
+import dev.muster.config.change.PlanReaders;
 import dev.muster.config.change.RolloutWriter;
 import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutNotes;
@@ -147,6 +149,10 @@ public final class RolloutUpdates {
         new ArrayList<>(AuditOutbox.recordSuccess(auditEvent(rollout, "promote", facts)));
     if (state.settings().has(Feature.CANARY_EVIDENCE)) {
       changes.addAll(RolloutNotes.ofUntried(rollout.namespace(), untried));
+    }
+    if (PlanReaders.names(rollout.applications().readers()).size() > 1) {
+      // A team's rollback does not end a shared file's rollout, but makes its evidence obsolete.
+      changes.add(0, new Change.Require(ChangeRecord.noneAdded(state, rollout.namespace())));
     }
     return rollouts
         .promote(rollout, wasTried, fence, changes)

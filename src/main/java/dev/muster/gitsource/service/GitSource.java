@@ -138,7 +138,7 @@ public record GitSource(
           rollout != null && rollout.plan().isWaiting() && !items.isEmpty()
               ? disclosure.redaction().apply(rollout.plan().reason())
               : disclosure.reason(change),
-          rollout == null
+          rollout == null || items.isEmpty()
               ? List.of()
               : listed(new Overtaking(state, rollout).overtaken(state).values(), disclosure));
     }

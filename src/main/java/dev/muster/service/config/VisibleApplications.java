@@ -70,7 +70,7 @@ public final class VisibleApplications {
                         all.find(word) != null
                             ? !includes(word)
                             : word.contains(".")
-                                && !all.readers(word).isEmpty()
+                                && (LayerName.parse(word) != null || !all.readers(word).isEmpty())
                                 && !includesItem(word));
     return reveals ? "The cause is in an application or a file that you may not read." : reason;
   }

@@ -6,6 +6,7 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Rejections;
 import dev.muster.config.change.NamespaceQuota;
 import dev.muster.config.change.PlanReaders;
+import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.delivery.DeliveryQuota;
 import dev.muster.config.item.Configs;
 import dev.muster.config.review.ChangeRequest;
@@ -134,7 +135,7 @@ final class DataProblems {
   private void addRollout(ChangeRollout rollout) {
     var plan = rollout.plan();
     ProblemKind kind;
-    if (plan.isWaiting()) {
+    if (plan.isWaiting() && !Overtaking.awaitsItsTurn(plan)) {
       long waited = store.clock().ageMillis(rollout.first().node().stat().modifiedMillis());
       kind = waited > WAIT_MILLIS_MAX ? ProblemKind.ROLLOUT_STALLED : ProblemKind.ROLLOUT_WAITING;
     } else if (plan.status() != RolloutStatus.RUNNING) {

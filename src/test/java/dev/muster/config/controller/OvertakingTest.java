@@ -16,6 +16,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutChecks;
@@ -210,6 +211,39 @@ class OvertakingTest {
   }
 
   @Test
+  void aQueuedCommitJoinsTheChangeThatCannotOvertakeIt() {
+    deploy(Style.OWN, 0);
+    commit(SHARED, Effect.GOOD, "host: db");
+    commit(TILL, Effect.GOOD, "url: ${host}");
+    commit(SHARED, Effect.GOOD, "host: db2");
+    run(5);
+    assertPending();
+  }
+
+  @Test
+  void waitingForAProcessNeedsNoPerson() {
+    deploy(Style.OWN, 1);
+    commit(SHARED, Effect.GOOD);
+    commit(TILL, Effect.GOOD);
+    run(1);
+    assertTrue(Overtaking.awaitsItsTurn(rollout(TILL).plan()));
+  }
+
+  @Test
+  void aTeamsRollbackLeavesASharedRequestAsItWasReviewed() {
+    deploy(Style.OWN, 2);
+    commit(TILL, Effect.GOOD);
+    run(3);
+    fleet.configure(new ChangeRule.Update(1, List.of()), null);
+    commit(SHARED, Effect.GOOD);
+    fleet.configure(new ChangeRule.Update(0, List.of()), null);
+    rollBack(TILL);
+    run(3);
+    assertPending("[till.yml] rolled-back");
+    assertEquals(1, ChangeRequest.find(fleet.store.local(), Fleet.NS, 2).version());
+  }
+
+  @Test
   void aSharedCanaryThatWaitsGivesUpAnApplicationsOnlyProcess() {
     deploy(Style.OWN, 0);
     commit(TILL, Effect.GOOD, "typo: [");
@@ -253,8 +287,9 @@ class OvertakingTest {
     run(5);
     commit(SHARED, Effect.GOOD, "d: ${c}");
     assertPending("[application.yml] failed");
+    commit(GATE, Effect.GOOD);
     commit(TILL, Effect.GOOD, "b: ${a}");
-    assertPending("[application.yml, till.yml] rolling-out");
+    assertPending("[application.yml, till.yml] rolling-out", "[gate.yml] rolling-out");
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.RejectedWriteException;
 import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.change.Blocker;
+import dev.muster.config.change.ChangeScope;
 import dev.muster.config.change.ChangeSet;
 import dev.muster.config.change.CurrentItem;
 import dev.muster.config.change.ItemChange;
@@ -33,7 +34,6 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -203,10 +203,17 @@ final class RequestContents {
     String namespace = plan.namespace();
     List<String> rolledBack =
         Releases.rolledBackAfter(state, namespace, request.plannedRevision()).toList();
-    if (rolledBack.isEmpty()
-        || Collections.disjoint(
-            PlanReaders.names(PlanReaders.of(state, namespace, rolledBack)),
-            PlanReaders.names(PlanReaders.of(plan).readers()))) {
+    if (rolledBack.isEmpty()) {
+      return plan;
+    }
+    var rollback = ChangeScope.of(rolledBack, PlanReaders.of(state, namespace, rolledBack));
+    var own = ChangeScope.of(request.itemNames().toList(), PlanReaders.of(plan).readers());
+    // A shared file's canary is published only once the team that has rolled back has tried it.
+    boolean needsEvidence =
+        request.origin().source() != null
+            && plan.changeSet().wholeRollout(state) != null
+            && state.settings().has(Feature.RETESTS);
+    if (!(needsEvidence ? rollback.stops(own) : rollback.overlaps(own))) {
       return plan;
     }
     String detail =

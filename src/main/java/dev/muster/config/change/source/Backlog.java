@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -81,6 +82,27 @@ public record Backlog(
   /** Returns the changes at one of some stages, oldest first. */
   public List<PendingChange> at(Stage... stages) {
     return changes.stream().filter(change -> List.of(stages).contains(change.stage())).toList();
+  }
+
+  /**
+   * Returns the changes for a region that knows no rollbacks. Those that one has blocked are
+   * aborted.
+   */
+  public List<PendingChange> withoutRollbackOrder() {
+    long position = PendingChange.merge(at(Stage.ROLLED_BACK)).last();
+    Predicate<PendingChange> isBlocked =
+        change ->
+            change.stage() == Stage.NEW
+                && change.last() <= position
+                && change.obstacle() != null
+                && change.obstacle().kind() == PendingChange.Obstacle.Kind.BLOCKED;
+    return changes.stream()
+        .map(
+            change ->
+                position > 0 && isBlocked.test(change)
+                    ? change.withStage(Stage.ABORTED, 0, List.of())
+                    : change)
+        .toList();
   }
 
   public List<PendingChange> stopped() {

@@ -15,6 +15,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,8 +35,17 @@ final class BacklogPlan implements ChangeGroups.Facts {
   private final Map<Set<String>, Optional<Plan>> rollbacks = new HashMap<>();
   private final Map<Set<String>, Optional<RuntimeException>> problems = new HashMap<>();
 
-  /** Plans the items. Throws if a concurrent write has made the source's edits obsolete. */
-  BacklogPlan(Planner planner, State state, ChangeSource source, Set<String> items) {
+  /**
+   * Plans the items. Throws if a concurrent write has made the source's edits obsolete.
+   *
+   * @param earlier a plan of the same sync, whose checks still hold unless something was published
+   */
+  BacklogPlan(
+      Planner planner,
+      State state,
+      ChangeSource source,
+      Set<String> items,
+      @Nullable BacklogPlan earlier) {
     var changeSet =
         new ChangeSet(
             source.update(state).namespace(), source.changes(items), Publication.ANONYMOUS);
@@ -51,6 +61,11 @@ final class BacklogPlan implements ChangeGroups.Facts {
     whole.changedSteps().forEach(step -> differing.add(step.item()));
     differing.addAll(whole.invalidItems());
     differing.addAll(source.unavailable());
+    if (earlier != null
+        && state.tree().subtreeRevision(NamespaceNodes.configs(whole.namespace()))
+            <= earlier.whole.state().revision()) {
+      problems.putAll(earlier.problems);
+    }
   }
 
   /**

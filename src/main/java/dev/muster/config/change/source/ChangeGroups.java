@@ -8,6 +8,7 @@ import dev.muster.error.MusterException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +85,10 @@ final class ChangeGroups {
       return itemsOf(changes);
     }
 
+    List<PendingChange> at(Stage stage) {
+      return changes.stream().filter(change -> change.stage() == stage).toList();
+    }
+
     List<PendingChange> open() {
       return changes.stream().filter(PendingChange::hasOpenRequest).toList();
     }
@@ -91,6 +96,7 @@ final class ChangeGroups {
 
   private final Order order;
   private final Facts facts;
+  private final IdentityHashMap<List<PendingChange>, ChangeScope> scopes = new IdentityHashMap<>();
   private final List<List<PendingChange>> rollbacks = new ArrayList<>();
   private final List<List<PendingChange>> others;
 
@@ -156,7 +162,10 @@ final class ChangeGroups {
       List<PendingChange> group, List<List<PendingChange>> all) {
     if (group.stream().anyMatch(facts::cannotOvertake)) {
       return neighbors(group, all).stream()
-          .filter(other -> other.stream().anyMatch(facts::cannotOvertake))
+          .filter(
+              other ->
+                  other.stream().anyMatch(facts::cannotOvertake)
+                      || facts.refersTo(itemsOf(other), itemsOf(group)))
           .filter(other -> overtakes(group, other) && overtakes(other, group))
           .toList();
     }
@@ -165,14 +174,25 @@ final class ChangeGroups {
     return canWait ? List.of() : needed;
   }
 
-  /** Returns a group's neighbors if it is valid only together with them. */
+  /** Returns the neighbors without which a group is invalid. */
   private List<List<PendingChange>> needed(
       List<PendingChange> group, List<List<PendingChange>> all) {
     if (!wantsToStart(group) || isValid(group)) {
       return List.of();
     }
     List<List<PendingChange>> neighbors = neighbors(group, all);
-    return isValid(flatten(group, neighbors)) ? neighbors : List.of();
+    if (!isValid(flatten(group, neighbors))) {
+      return neighbors.stream()
+          .filter(other -> isValid(flatten(group, List.of(other))))
+          .limit(1)
+          .toList();
+    }
+    List<List<PendingChange>> needed = neighbors;
+    for (List<PendingChange> candidate : neighbors) {
+      var fewer = needed.stream().filter(other -> other != candidate).toList();
+      needed = isValid(flatten(group, fewer)) ? fewer : needed;
+    }
+    return needed;
   }
 
   /** Returns the other groups of a group's applications, except the stopped and malformed ones. */
@@ -235,6 +255,7 @@ final class ChangeGroups {
     List<List<PendingChange>> underWay =
         neighbors(group, others).stream()
             .filter(other -> other.stream().noneMatch(change -> change.stage() == Stage.NEW))
+            .filter(this::isValid)
             .toList();
     RuntimeException problem =
         facts.problem(itemsOf(isValid(group) ? flatten(group, underWay) : group));
@@ -326,7 +347,7 @@ final class ChangeGroups {
   }
 
   private ChangeScope scope(List<PendingChange> group) {
-    return ChangeScope.of(itemsOf(group), facts.readers());
+    return scopes.computeIfAbsent(group, first -> ChangeScope.of(itemsOf(group), facts.readers()));
   }
 
   private static boolean overtakes(List<PendingChange> group, List<PendingChange> other) {

@@ -15,6 +15,7 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Follows one rollout's place among the other changes to its applications. Publishing it before an
@@ -37,6 +39,12 @@ import java.util.stream.Collectors;
 public final class Overtaking {
   /** Starts the stored reason of a rollout that waits, by which a sync recognizes it. */
   private static final String BLOCKED = "It cannot overtake ";
+
+  /** The reasons of a rollout that goes on by itself once it is its turn. */
+  public static final String PROCESSES_BUSY = "All processes of %s are trying another change.";
+
+  public static final String EARLIER_STEP =
+      "An earlier change to the same application is about to finish its step.";
 
   private static final NodeCache<Backlog> BACKLOGS =
       new NodeCache<>(
@@ -68,6 +76,14 @@ public final class Overtaking {
     return (isDue ? BLOCKED : "It will not overtake ")
         + "the pending change to '%s' until %s has tried it. Start or restart one instance of %s."
             .formatted(item, application, application);
+  }
+
+  /** Returns whether a waiting rollout needs nothing but its turn. */
+  public static boolean awaitsItsTurn(RolloutPlan plan) {
+    return Stream.of(plan.reason().split("(?<=\\.) ", -1))
+        .allMatch(
+            sentence ->
+                sentence.equals(EARLIER_STEP) || sentence.matches(PROCESSES_BUSY.formatted(".*")));
   }
 
   /** Returns the revision since which a change's canary waits for that {@link #reason}, or 0. */

@@ -47,6 +47,7 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves each of a source's {@link ChangeGroups} as far as it can go: to all clients, into a canary
@@ -65,6 +66,7 @@ public final class Reconciler {
 
   private Backlog backlog;
   private State state;
+  private @Nullable BacklogPlan lastPlans;
 
   /** The backlog after a sync, which the caller must store, and why changes are held up. */
   public record Result(Backlog backlog, List<RuntimeException> failures) {}
@@ -104,7 +106,8 @@ public final class Reconciler {
 
   /** Goes through the groups until one has been written. Returns false if there was none. */
   private boolean step() {
-    var plans = new BacklogPlan(new Planner(secrets), state, source, backlog.items());
+    var plans = new BacklogPlan(new Planner(secrets), state, source, backlog.items(), lastPlans);
+    lastPlans = plans;
     backlog = backlog.withChanges(ChangeGroups.splitRollbacks(backlog.changes(), plans));
     for (Group group : ChangeGroups.of(backlog.changes(), order(), plans)) {
       if (handled.containsAll(group.items())) {
@@ -141,10 +144,7 @@ public final class Reconciler {
 
   /** Takes the next step of a group that may start. */
   private void start(Group group, Plan plan) {
-    List<PendingChange> replaced =
-        backlog.at(Stage.ROLLING_OUT, Stage.HALTED).stream()
-            .filter(group.changes()::contains)
-            .toList();
+    List<PendingChange> replaced = concat(group.at(Stage.ROLLING_OUT), group.at(Stage.HALTED));
     // The source's rollback would abort these canaries for good. They start again instead.
     Set<Long> ended =
         plan.endedRollouts().stream().map(at -> at.first().request()).collect(Collectors.toSet());
@@ -157,7 +157,7 @@ public final class Reconciler {
           ErrorCode.SYNC_BLOCKED,
           "It waits for the previous rollout, because a member has not been upgraded.");
     } else if (!replaced.isEmpty()) {
-      endRollouts(replaced, plan);
+      endRollouts(concat(replaced, group.at(Stage.NEW)), plan);
     } else if (!interrupted.isEmpty()) {
       endRollouts(interrupted.subList(0, 1), plan);
     } else if (plan.changedSteps().isEmpty()) {
@@ -175,7 +175,11 @@ public final class Reconciler {
     var reason = new Publication(author, "Replaced by a later change of the source");
     PlannedWrite write = PlannedWrite.deletion(List.of(), source.store(next));
     for (ChangeRollout rollout : ChangeRollout.list(state, namespace)) {
-      if (!Collections.disjoint(merged.items(), rollout.itemNames())) {
+      if (replaced.stream()
+          .anyMatch(
+              change ->
+                  change.stage() != Stage.NEW
+                      && !Collections.disjoint(change.items(), rollout.itemNames()))) {
         write =
             write.including(RolloutEnd.abort(state, rollout, ChangeRecord.End.REPLACED, reason));
       }

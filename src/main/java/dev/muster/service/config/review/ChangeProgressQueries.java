@@ -1,5 +1,6 @@
 package dev.muster.service.config.review;
 
+import dev.muster.config.application.process.Processes;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.controller.CanaryProgress;
 import dev.muster.config.controller.CanaryProgress.CanaryFailure;
@@ -36,6 +37,7 @@ import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -155,6 +157,12 @@ public class ChangeProgressQueries {
       List<Rollout> parts,
       long version) {
     var visible = new VisibleApplications(call, state, namespace);
+    Predicate<CanaryFailure> isVisible =
+        failure ->
+            Processes.of(state, namespace, new RegisteredInstances())
+                .applicationsOf(failure.client())
+                .stream()
+                .allMatch(visible::includes);
     if (parts.isEmpty()) {
       long published = request.publishedRevision();
       ChangeRecord.Canary aborted = published == 0 ? request.endedCanary(state, namespace) : null;
@@ -169,7 +177,11 @@ public class ChangeProgressQueries {
           List.of(),
           null,
           List.of(),
-          aborted == null ? List.of() : failures(state, namespace, request, aborted.revision()),
+          aborted == null
+              ? List.of()
+              : failures(state, namespace, request, aborted.revision()).stream()
+                  .filter(isVisible)
+                  .toList(),
           aborted == null || aborted.reason().isEmpty() ? null : visible.redact(aborted.reason()),
           published == 0 ? null : published,
           bakeEnd(state, namespace, request),
@@ -193,7 +205,10 @@ public class ChangeProgressQueries {
             .filter(each -> visible.includes(each.name()))
             .map(CanaryApplication::of)
             .toList(),
-        CanaryProgress.failures(state, rollout).stream().limit(FAILURES_MAX).toList(),
+        CanaryProgress.failures(state, rollout).stream()
+            .filter(isVisible)
+            .limit(FAILURES_MAX)
+            .toList(),
         null,
         null,
         null,
