@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 class ProductionCheck {
-  private static final Duration SCRAPED_WITHIN = Duration.ofMinutes(5); private static final Duration NOTICE_MIN = Duration.ofDays(4);
+  private static final Duration SCRAPED_WITHIN = Duration.ofMinutes(5);
+  private static final Duration NOTICE_MIN = Duration.ofDays(4);
 
   private final Config config;
   private final MusterConfig muster;
@@ -120,11 +121,13 @@ class ProductionCheck {
     }
   }
 
-  static void check(String name, X509Certificate certificate, Instant now, Map<String, String> found) {
+  static void check(
+      String name, X509Certificate certificate, Instant now, Map<String, String> found) {
     Instant end = certificate.getNotAfter().toInstant();
     // A certificate for up to two days must be renewed by a program, which needs no early notice.
-boolean isManual = Duration.between(certificate.getNotBefore().toInstant(), end).toDays() > 2;
-if (Certificates.expiresSoon(certificate, now) || (isManual && end.isBefore(now.plus(NOTICE_MIN)))) {
+    boolean isManual = Duration.between(certificate.getNotBefore().toInstant(), end).toDays() > 2;
+    if (Certificates.expiresSoon(certificate, now)
+        || (isManual && end.isBefore(now.plus(NOTICE_MIN)))) {
       var kind =
           end.isBefore(now) ? ProblemKind.CERTIFICATE_EXPIRED : ProblemKind.CERTIFICATE_EXPIRING;
       found.putIfAbsent(kind.name(), name + ", valid until " + end);

@@ -26,7 +26,6 @@ import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
-import dev.muster.service.config.denial.Denials;
 import dev.muster.service.config.denial.Lockouts;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;

@@ -1,6 +1,5 @@
 package dev.muster.service.problem;
 
-import dev.muster.service.config.VisibleApplications;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.config.DisplayText;
@@ -8,7 +7,7 @@ import dev.muster.config.effective.layer.LayerName;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.cluster.ClusterService;
-import dev.muster.service.config.denial.Denials;
+import dev.muster.service.config.VisibleApplications;
 import dev.muster.service.problem.ProblemKind.Scope;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
@@ -110,17 +109,22 @@ public record ProblemView(Call call, State state) {
 
   private Stream<String> applications(Finding at) {
     return at.applications().stream()
-        .filter(name -> !name.equals(LayerName.DEFAULTS) && visibleIn(at).includes(name)); }
+        .filter(name -> !name.equals(LayerName.DEFAULTS) && visibleIn(at).includes(name));
+  }
 
-private VisibleApplications visibleIn(Finding at) { return new VisibleApplications(call, state, at.namespace()); }
+  private VisibleApplications visibleIn(Finding at) {
+    return new VisibleApplications(call, state, at.namespace());
+  }
 
   private ListedProblem describe(Finding at) {
     String kind = ProblemKind.text(at.kind());
     String subject =
         at.kind().scope == Scope.ITEM ? items(at).findFirst().orElse("") : at.subject();
     String detail = DisplayText.oneLine(at.detail(), DETAIL_CHARS_MAX);
-    if (at.kind().scope == Scope.ITEM) { detail = visibleIn(at).redact(detail); }
-var fields = Map.of("namespace", at.namespace(), "subject", subject, "detail", detail);
+    if (at.kind().scope == Scope.ITEM) {
+      detail = visibleIn(at).redact(detail);
+    }
+    var fields = Map.of("namespace", at.namespace(), "subject", subject, "detail", detail);
     return new ListedProblem(
         kind,
         at.kind().check,

@@ -138,7 +138,7 @@ class StoreMetricsTest {
     documented.removeIf(name -> name.startsWith("muster_clients_")); // See OverloadIT.
     documented.remove("muster_instances_registered"); // See LibraryMetricsTest.
     documented.remove("muster_nacos_connections"); // See NacosGrpcTest.
-documented.removeIf(name -> name.startsWith("muster_problems")); // See MonitoringIT.
+    documented.removeIf(name -> name.startsWith("muster_problems")); // See MonitoringIT.
     documented.removeIf(name -> name.startsWith("muster_zookeeper_")); // See ZooKeeperProducerTest.
     for (String name : documented) {
       assertTrue(

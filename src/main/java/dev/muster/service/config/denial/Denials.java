@@ -5,7 +5,6 @@ import dev.muster.access.permission.Verb;
 import dev.muster.access.role.Roles;
 import dev.muster.access.token.Token;
 import dev.muster.access.token.Tokens;
-import dev.muster.config.application.ApplicationIndex;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Credential;
 import dev.muster.config.application.process.ProcessRecord;
@@ -13,7 +12,6 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.label.LabelView;
 import dev.muster.service.Addresses;
-import dev.muster.service.Call;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -41,10 +39,10 @@ public final class Denials {
     this.state = LabelView.of(committed, namespace);
     this.namespace = namespace;
     this.nowMillis = nowMillis;
-    this.access =
-        ProcessAccess.ofPublished(state, namespace, configs); }
+    this.access = ProcessAccess.ofPublished(state, namespace, configs);
+  }
 
-/**
+  /**
    * Groups processes by application, or else by client. If some may register their application, its
    * other readers are left out: a laptop or another team must not raise its alerts or stop its
    * commits.
@@ -145,5 +143,4 @@ public final class Denials {
     String kind = Identity.Kind.valueOf(credential.kind()).text();
     return "The %s '%s' %s.".formatted(kind, credential.name(), fault);
   }
-
 }

@@ -1,6 +1,5 @@
 package dev.muster.service.config.denial;
 
-import dev.muster.store.memory.Heap;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.token.Tokens;
 import dev.muster.config.application.ChangeAnalysis;
@@ -11,6 +10,7 @@ import dev.muster.config.application.process.Processes;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.EffectiveLimits;
 import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

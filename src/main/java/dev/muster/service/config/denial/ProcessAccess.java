@@ -1,22 +1,19 @@
 package dev.muster.service.config.denial;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import dev.muster.config.effective.EffectiveConfigs;
-import dev.muster.store.namespace.NamespaceNodes;
-import dev.muster.config.application.process.Processes;
-import dev.muster.access.role.Roles;
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.permission.Address;
 import dev.muster.access.permission.Verb;
 import dev.muster.access.role.Authorizer;
+import dev.muster.access.role.Roles;
 import dev.muster.config.application.ChangeAnalysis.SecretReader;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Credential;
 import dev.muster.config.application.process.ProcessRecord;
+import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Reading;
+import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.effective.layer.ConfigSize;
@@ -36,12 +33,15 @@ import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -51,8 +51,16 @@ import java.util.function.Function;
 final class ProcessAccess {
   private static final Authorizer AUTHORIZER = new Authorizer();
 
-/** The searches of published items, by the node of a namespace's items. Every scan repeats them. */
-private static final Cache<Node, Map<List<?>, Set<String>>> PUBLISHED = Caffeine.newBuilder().executor(Runnable::run).weakKeys().expireAfterWrite(Duration.ofMinutes(5)).maximumSize(256).build();
+  /**
+   * The searches of published items, by the node of a namespace's items. Every scan repeats them.
+   */
+  private static final Cache<Node, Map<List<?>, Set<String>>> PUBLISHED =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakKeys()
+          .expireAfterWrite(Duration.ofMinutes(5))
+          .maximumSize(256)
+          .build();
 
   private final State state;
   private final String namespace;
@@ -63,9 +71,9 @@ private static final Cache<Node, Map<List<?>, Set<String>>> PUBLISHED = Caffeine
   private final String owner;
 
   /** The last change to what a search depends on apart from the items. */
-private final long rulesRevision;
+  private final long rulesRevision;
 
-private Map<List<?>, Set<String>> searched = new HashMap<>();
+  private Map<List<?>, Set<String>> searched = new HashMap<>();
 
   /**
    * Prepares the checks.
@@ -81,15 +89,22 @@ private Map<List<?>, Set<String>> searched = new HashMap<>();
     this.secrets = secrets;
     this.edits = edits;
     this.owner = SharedLabel.ownerOf(state, namespace);
-this.rulesRevision = Math.max(Processes.lastChange(state, Roles.PATH), Processes.lastChange(state, NamespaceNodes.path(namespace))); }
+    this.rulesRevision =
+        Math.max(
+            Processes.lastChange(state, Roles.PATH),
+            Processes.lastChange(state, NamespaceNodes.path(namespace)));
+  }
 
-/** Checks the published items, including what their secrets import. */
-static ProcessAccess ofPublished(State state, String namespace, EffectiveConfigs configs) {
-SecretReader secrets = (client, item, node) -> configs.readSecret(state, client, item, node);
-var access = new ProcessAccess(state, namespace, secrets, Map.of());
-Node items = state.tree().find(NamespaceNodes.configs(namespace));
-if (items != null) { access.searched = PUBLISHED.get(items, any -> new ConcurrentHashMap<>()); }
-return access; }
+  /** Checks the published items, including what their secrets import. */
+  static ProcessAccess ofPublished(State state, String namespace, EffectiveConfigs configs) {
+    SecretReader secrets = (client, item, node) -> configs.readSecret(state, client, item, node);
+    var access = new ProcessAccess(state, namespace, secrets, Map.of());
+    Node items = state.tree().find(NamespaceNodes.configs(namespace));
+    if (items != null) {
+      access.searched = PUBLISHED.get(items, any -> new ConcurrentHashMap<>());
+    }
+    return access;
+  }
 
   /** Returns the grants that a process lacks to read its configuration, as {@code verb:address}. */
   Set<String> missing(ClientProcess process, Credential credential, Identity caller) {

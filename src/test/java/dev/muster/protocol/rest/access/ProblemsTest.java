@@ -135,13 +135,15 @@ class ProblemsTest extends AccessFixture {
         .body("checks.complete", not(hasItem(true)));
   }
 
-  @Test void theReasonOfASharedRolloutNamesNoOtherTeam() {
-put(admin, "rollouts/db.yml?percent=1&state=halted&message=till", "pool: 2");
-as(admin).get(PROBLEMS).then().body(own() + ".summary", contains(containsString("till")));
-String other = tokenWithGrant("read", "/namespaces/" + namespace + "/configs/db.yml");
-as(other).get(PROBLEMS).then().body("total", equalTo(1)).body(not(containsString("till"))); }
+  @Test
+  void theReasonOfASharedRolloutNamesNoOtherTeam() {
+    put(admin, "rollouts/db.yml?percent=1&state=halted&message=till", "pool: 2");
+    as(admin).get(PROBLEMS).then().body(own() + ".summary", contains(containsString("till")));
+    String other = tokenWithGrant("read", "/namespaces/" + namespace + "/configs/db.yml");
+    as(other).get(PROBLEMS).then().body("total", equalTo(1)).body(not(containsString("till")));
+  }
 
-@Test
+  @Test
   void aRevokedTokenCountsUntilTheProcessHasTheNewOne() {
     as(admin).delete(ACCESS + "/tokens/" + namespace).then().statusCode(200);
     read(till).statusCode(401);
