@@ -10,6 +10,7 @@ import { Software } from "../ui/Software";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { ConfigStatus } from "../ui/ConfigStatus";
 import { keyOf, nameOf, type Application, type Process } from "./api";
+import { UnusedKeys } from "./UnusedKeys";
 
 interface Props {
   readonly namespace: string;
@@ -79,7 +80,8 @@ function ProcessTable({
           title={`Showing the ${rows.length} processes with the worst status, of ${counts.total}.`}
         />
       )}
-      {rows.length === 0 ? (
+      <UnusedKeys processes={processes} />
+{rows.length === 0 ? (
         <EmptyHelp title="No processes">
           A process appears here when it registers as the service {application.name} or loads this
           application's configuration.

@@ -24,7 +24,7 @@ export function DeliverySummary({
       <ul className="item-deliveries" aria-label="Deliveries by release">
         {revisions
           .slice(0, isExpanded ? undefined : SHOWN_MAX)
-          .map(({ revision, received, applied, needsRestart, failed }) => (
+          .map(({ revision, received, applied, needsRestart, overridden, failed }) => (
             <li key={revision}>
               <Button variant="link" isInline onClick={() => onChoose(revision, "")}>
                 {labelOf(revision)}
@@ -56,7 +56,8 @@ export function DeliverySummary({
                 {formatNumber(received)} received
                 {applied > 0 && ` · ${formatNumber(applied)} applied`}
                 {needsRestart > 0 && ` · ${formatNumber(needsRestart)} waiting for a restart`}
-                {failed > 0 && (
+                {overridden > 0 && ` · ${formatNumber(overridden)} overridden`}
+{failed > 0 && (
                   <>
                     {" · "}
                     <Button

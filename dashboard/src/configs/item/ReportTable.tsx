@@ -88,7 +88,8 @@ export function ReportTable({
 const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
   applied: "green",
   "needs-restart": "yellow",
-  failed: "red",
+  overridden: "yellow",
+failed: "red",
 };
 
 /** The result of a delivery, with the failure message if there is one. */

@@ -330,6 +330,8 @@ ApplicationProcess:
   ended: Whether it has ended. Such a process is listed only because it rejected what is still published
   profiles: The profiles that it requests
   revision: The newest revision of any item that it uses; 0 if there is none
+  restartKeys: The keys whose new values it uses only after a restart. A list that was cut ends with `…`. Keys of secret items are left out
+  overriddenKeys: The keys for which it has a higher source, such as its environment. They are limited like `restartKeys`
   items: Its items that are not current, those with the worst status first
 
 ProcessItem:

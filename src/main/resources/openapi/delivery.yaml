@@ -211,7 +211,7 @@ ClientReport, ReportRecorded, Confirmed:
 
 ClientReport, DeliveryStatus:
   revision: The item's revision that the client received
-  result: "The delivery status: `received`, `applied` (in use), `needs-restart` (valid, and in use after the client's next restart) or `failed`"
+  result: "The delivery status: `received`, `applied` (in use), `needs-restart` (valid, and in use after the client's next restart), `overridden` (valid, but the client has a higher source for a changed key) or `failed`"
   failure: Why the client could not apply the revision; absent unless it failed
   reported: When the client last received the revision (RFC 3339)
 
@@ -222,12 +222,17 @@ ClientReport:
 ReportRecorded, ItemReport, RejectedReport:
   revision: The item's revision that the client reported on
 
+ClientReport, ItemReport:
+  restartKeys: The keys whose new values the client uses only after a restart. A list that was cut ends with `…`. Keys of secret items are left out
+  overriddenKeys: The keys for which the client has a higher source, such as its environment. They are limited like `restartKeys`
+
 ReportsBody:
   reports: The reports, up to 1,000
 
 ItemReport:
   failed: The reason the content could not be applied; omit it to report success
   restart: The content is valid, but takes effect at the client's next restart
+  overridden: The content is valid, but the client has a higher source for a key that it changes. `failed` and `restart` take precedence
 
 ReportsRecorded:
   recorded: The number of reports that were recorded
@@ -251,6 +256,7 @@ RevisionCounts:
   received: The number of clients that received it, including those in the other counts
   applied: The number of clients that reported using it
   needsRestart: The number of clients that found it valid, but use it only after their next restart
+  overridden: The number of clients that found it valid, but have a higher source for a key that it changes
   failed: The number of clients that reported a failure
 
 ClientStatus, Listener, Subscriber:

@@ -38,6 +38,8 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
                 : Terminal.table(
                     processes, "client", "instance", "address", "health", "profiles", "status"));
     for (JsonNode process : processes) {
+      text.append(keyLine(process, "restartKeys", "needs a restart for"));
+      text.append(keyLine(process, "overriddenKeys", "overrides"));
       for (JsonNode item : process.path("items")) {
         if (item.has("failure")) {
           text.append(
@@ -85,6 +87,14 @@ record AppCommands(ConnectionOptions connection, Terminal terminal) {
     try (InputStream body = api.send(request).body()) {
       terminal.content(body.readAllBytes());
     }
+  }
+
+  private static String keyLine(JsonNode process, String field, String verb) {
+    String keys =
+        String.join(", ", process.path(field).valueStream().map(JsonNode::asText).toList());
+    return keys.isEmpty()
+        ? ""
+        : "\n%s %s %s".formatted(process.path("client").asText(), verb, keys);
   }
 
   private void noteOmissions(JsonNode response) {

@@ -67,6 +67,32 @@ class AppCommandsTest extends CliFixture {
   }
 
   @Test
+  void namesTheKeysThatAreNotInUse() throws IOException {
+    long own = put("cart.yaml", "pool: 1");
+    long shared = put("db.yaml", "host: db1");
+    read();
+    given()
+        .header("Muster-Client", "cart@one")
+        .contentType("application/json")
+        .body(
+            """
+            {"reports": [
+              {"name": "cart.yaml", "revision": %d, "restart": true, "restartKeys": ["pool", "zone"]},
+              {"name": "db.yaml", "revision": %d, "overridden": true, "overriddenKeys": ["host"]}]}
+            """
+                .formatted(own, shared))
+        .post(api("/reports"))
+        .then()
+        .statusCode(200);
+    assertContains(
+        "cart@one needs a restart for pool, zone\ncart@one overrides host",
+        awaitStatus("needs-restart").out());
+
+    report("cart.yaml?revision=" + own);
+    assertContains("cart@one overrides host", awaitStatus("current").out());
+  }
+
+  @Test
   void anUnknownApplicationIsAnError() throws IOException {
     put("application.yaml", "pool: 1");
 

@@ -45,7 +45,7 @@ public final class Deliveries {
   public enum Result {
     /** Sent to the client, which has not reported a result. */
     RECEIVED,
-    /** The client uses the values. */
+    /** The client uses the values, except for those that it overrides. */
     APPLIED,
     /** The client found the values valid, but uses some of them only after its next restart. */
     NEEDS_RESTART,
@@ -63,7 +63,16 @@ public final class Deliveries {
    * @param millis when the client last received it
    */
   public record DeliveryRecord(
-      String client, long revision, Result result, String failure, long millis) {
+      String client, long revision, Result result, String failure, UnusedKeys keys, long millis) {
+    public DeliveryRecord(
+        String client, long revision, Result result, String failure, long millis) {
+      this(client, revision, result, failure, UnusedKeys.NONE, millis);
+    }
+
+    public boolean isOverridden() {
+      return result == Result.APPLIED && keys.overridesChange();
+    }
+
     /** Creates a record from a client's report. A failure reason is shortened to one line. */
     static DeliveryRecord of(String client, long revision, @Nullable String failure, long millis) {
       return failure == null
@@ -77,21 +86,24 @@ public final class Deliveries {
     }
 
     private String encode() {
-      return revision + " " + millis + " " + result.text() + " " + client + " " + failure;
+      String detail = result == Result.FAILED ? failure : keys.encode();
+      return revision + " " + millis + " " + result.text() + " " + client + " " + detail;
     }
 
     static DeliveryRecord parse(String line) {
       String[] parts = line.split(" ", 5);
+      Result result = Result.valueOf(parts[2].toUpperCase(Locale.ROOT).replace('-', '_'));
       return new DeliveryRecord(
           parts[3],
           Long.parseLong(parts[0]),
-          Result.valueOf(parts[2].toUpperCase(Locale.ROOT).replace('-', '_')),
-          parts[4],
+          result,
+          result == Result.FAILED ? parts[4] : "",
+          result == Result.FAILED ? UnusedKeys.NONE : UnusedKeys.parse(parts[4]),
           Long.parseLong(parts[1]));
     }
 
     DeliveryRecord withMillis(long otherMillis) {
-      return new DeliveryRecord(client, revision, result, failure, otherMillis);
+      return new DeliveryRecord(client, revision, result, failure, keys, otherMillis);
     }
   }
 

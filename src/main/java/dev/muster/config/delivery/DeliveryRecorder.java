@@ -253,15 +253,29 @@ public final class DeliveryRecorder implements AutoCloseable {
    */
   public CompletableFuture<WriteResult> recordNeedsRestart(
       String namespace, String item, String client, long revision) {
-    if (!store.local().settings().has(Feature.WHOLE_CHANGES)) {
+    return recordValid(namespace, item, client, revision, true, UnusedKeys.NONE);
+  }
+
+  /** Records either result of a valid revision, with the keys that the client does not use. */
+  public CompletableFuture<WriteResult> recordValid(
+      String namespace,
+      String item,
+      String client,
+      long revision,
+      boolean needsRestart,
+      UnusedKeys keys) {
+    if (needsRestart && !store.local().settings().has(Feature.WHOLE_CHANGES)) {
       return CompletableFuture.completedFuture(
           new WriteResult.Rejected(
               ErrorCode.INAPPLICABLE_CHANGE,
               "Reporting a needed restart requires all members of the cluster to be upgraded."));
     }
+    Result result = needsRestart ? Result.NEEDS_RESTART : Result.APPLIED;
+    // An older member would show the keys as the reason of a failure.
+    UnusedKeys stored = store.local().settings().has(Feature.RETESTS) ? keys : UnusedKeys.NONE;
     return record(
         new Item(namespace, item),
-        new DeliveryRecord(client, revision, Result.NEEDS_RESTART, "", clock.millis()));
+        new DeliveryRecord(client, revision, result, "", stored, clock.millis()));
   }
 
   private CompletableFuture<WriteResult> record(Item item, DeliveryRecord report) {
@@ -284,15 +298,18 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   private CompletableFuture<WriteResult> enqueueReport(Item item, DeliveryRecord report) {
     CompletableFuture<WriteResult> reply = new CompletableFuture<>();
+    boolean isFailure = report.result() == Result.FAILED;
+    // A typing error can turn a secret value into part of a key.
     boolean mustRedact =
-        report.result() == Result.FAILED
+        (isFailure || !report.keys().equals(UnusedKeys.NONE))
             && Deliveries.mayQuoteSecret(store.local(), item.namespace, item.name);
     DeliveryRecord record =
         new DeliveryRecord(
             report.client(),
             report.revision(),
             report.result(),
-            mustRedact ? REDACTED_REASON : report.failure(),
+            mustRedact && isFailure ? REDACTED_REASON : report.failure(),
+            mustRedact ? UnusedKeys.of(null, null, report.isOverridden()) : report.keys(),
             clock.millis());
     var pending = new PendingRecord(record, reply);
     if (offer(item, pending, Heap.scaled(ConfigLimits.PENDING_DELIVERIES_MAX))) {

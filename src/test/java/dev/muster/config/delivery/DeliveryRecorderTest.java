@@ -26,6 +26,7 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.UnavailableException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -48,6 +49,19 @@ class DeliveryRecorderTest extends DeliveryFixture {
     runScheduled();
     assertEquals(List.of("cart: 7 needs-restart"), statusLines());
     assertEquals(List.of(), Deliveries.failures(store.local(), "n", "a/x", 7));
+  }
+
+  @Test
+  void storesABoundedListOfKeysOnceAllMembersCanReadIt() {
+    UnusedKeys keys =
+        UnusedKeys.of(null, Arrays.asList("a, b\nü", null, "x".repeat(400), "z"), true);
+    one.recordValid("n", "a/x", "before", 7, false, keys);
+    store.submit(new Command.EnableFeature(Feature.RETESTS)).join();
+    one.recordValid("n", "a/x", "later", 7, false, keys);
+    runScheduled();
+    assertEquals(
+        List.of(UnusedKeys.NONE, new UnusedKeys(List.of(), List.of("a, b ü", "…"), true)),
+        Deliveries.of(store.local(), "n", "a/x", 7).stream().map(each -> each.keys()).toList());
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.Layers;
 import dev.muster.config.history.Releases;
@@ -57,6 +58,7 @@ public final class ProcessStatuses {
       long inUse,
       long published,
       @Nullable String failure,
+      UnusedKeys keys,
       Status status) {}
 
   /**
@@ -192,7 +194,8 @@ public final class ProcessStatuses {
             Rollout canary = canary(item);
             Status status =
                 canary != null && canary.isDeletion() ? Status.ROLLING_OUT : Status.BEHIND;
-            items.put(item, new ItemStatus(item, 0, 0, published(item), null, status));
+            items.put(
+                item, new ItemStatus(item, 0, 0, published(item), null, UnusedKeys.NONE, status));
           }
         }
       }
@@ -257,7 +260,8 @@ public final class ProcessStatuses {
                 .mapToLong(DeliveryRecord::revision)
                 .findFirst()
                 .orElse(0);
-    return new ItemStatus(item, revision, inUse, published, failure, status);
+    UnusedKeys keys = last == null ? UnusedKeys.NONE : last.keys();
+    return new ItemStatus(item, revision, inUse, published, failure, keys, status);
   }
 
   /** A client that compares contents does not load a release that repeats what it has. */

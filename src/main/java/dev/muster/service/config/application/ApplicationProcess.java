@@ -27,6 +27,8 @@ public record ApplicationProcess(
     boolean ended,
     List<String> profiles,
     long revision,
+    List<String> restartKeys,
+    List<String> overriddenKeys,
     List<ProcessItem> items) {
 
   /** The revision of an item that a process has last received, and the published one. */
@@ -46,6 +48,7 @@ public record ApplicationProcess(
             ? row.instance()
             : null;
     String connection = process == null ? null : process.identity().address();
+    List<ItemStatus> visible = row.items().stream().filter(at -> seesItem.test(at.item())).toList();
     return new ApplicationProcess(
         row.status().text(),
         process == null ? null : process.client(),
@@ -57,8 +60,10 @@ public record ApplicationProcess(
         process != null && process.isEnded(),
         row.profiles(),
         row.items().stream().mapToLong(ItemStatus::inUse).max().orElse(0),
-        row.items().stream()
-            .filter(item -> item.status() != Status.CURRENT && seesItem.test(item.item()))
+        visible.stream().flatMap(item -> item.keys().restart().stream()).distinct().toList(),
+        visible.stream().flatMap(item -> item.keys().overridden().stream()).distinct().toList(),
+        visible.stream()
+            .filter(item -> item.status() != Status.CURRENT)
             .sorted(Comparator.comparing(ItemStatus::status).reversed())
             .map(ProcessItem::of)
             .toList());

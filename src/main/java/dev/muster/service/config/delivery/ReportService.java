@@ -6,6 +6,7 @@ import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
@@ -69,7 +70,11 @@ public class ReportService {
    * A client's verdict on one revision of an item. It has a failure unless the revision is valid.
    */
   public record Report(
-      ItemKey key, long revision, boolean needsRestart, @Nullable String failure) {}
+      ItemKey key,
+      long revision,
+      boolean needsRestart,
+      @Nullable String failure,
+      UnusedKeys keys) {}
 
   /** The result of several reports. Those that are not listed have been recorded. */
   public record ReportsRecorded(int recorded, List<RejectedReport> rejected) {}
@@ -78,14 +83,14 @@ public class ReportService {
 
   /**
    * The status of one revision at a client: {@code received}, {@code applied}, {@code
-   * needs-restart} or {@code failed}.
+   * needs-restart}, {@code overridden} or {@code failed}.
    */
   public record DeliveryStatus(
       long revision, String result, @Nullable String failure, String reported) {
     static DeliveryStatus of(DeliveryRecord delivery) {
       return new DeliveryStatus(
           delivery.revision(),
-          delivery.result().text(),
+          delivery.isOverridden() ? "overridden" : delivery.result().text(),
           delivery.failure().isEmpty() ? null : delivery.failure(),
           Instant.ofEpochMilli(delivery.millis()).toString());
     }
@@ -97,19 +102,22 @@ public class ReportService {
       long revision,
       String result,
       @Nullable String failure,
+      List<String> restartKeys,
+      List<String> overriddenKeys,
       String reported,
       boolean behind,
       List<DeliveryStatus> earlier) {}
 
   /** Client counts for one revision. {@code received} includes the others. */
   public record RevisionCounts(
-      long revision, int received, int applied, int needsRestart, int failed) {
+      long revision, int received, int applied, int needsRestart, int overridden, int failed) {
     static RevisionCounts of(DeliveryRecord delivery) {
       return new RevisionCounts(
           delivery.revision(),
           1,
-          delivery.result() == Result.APPLIED ? 1 : 0,
+          delivery.result() == Result.APPLIED && !delivery.isOverridden() ? 1 : 0,
           delivery.result() == Result.NEEDS_RESTART ? 1 : 0,
+          delivery.isOverridden() ? 1 : 0,
           delivery.result() == Result.FAILED ? 1 : 0);
     }
 
@@ -119,6 +127,7 @@ public class ReportService {
           received + other.received,
           applied + other.applied,
           needsRestart + other.needsRestart,
+          overridden + other.overridden,
           failed + other.failed);
     }
   }
@@ -160,8 +169,14 @@ public class ReportService {
     return call.perform(Action.DELIVERY_REPORT_PUT, key.address())
         .submit(
             () ->
-                report.needsRestart
-                    ? deliveries.recordNeedsRestart(key.namespace(), key.name(), client, revision)
+                report.failure == null
+                    ? deliveries.recordValid(
+                        key.namespace(),
+                        key.name(),
+                        client,
+                        revision,
+                        report.needsRestart,
+                        report.keys)
                     : deliveries.recordReport(
                         key.namespace(), key.name(), client, revision, report.failure),
             outcome -> {
@@ -289,6 +304,8 @@ public class ReportService {
         last.revision,
         last.result,
         last.failure,
+        recipient.last().keys().restart(),
+        recipient.last().keys().overridden(),
         last.reported,
         isBehind,
         recipient.records().stream().skip(1).map(DeliveryStatus::of).toList());

@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.config.delivery;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
@@ -39,7 +40,13 @@ public class ReportBatchResource {
       @Schema(maxItems = RequestLimits.REPORTS_MAX) List<@Nullable ItemReport> reports) {}
 
   public record ItemReport(
-      String name, long revision, @Nullable String failed, @Nullable Boolean restart) {}
+      String name,
+      long revision,
+      @Nullable String failed,
+      @Nullable Boolean restart,
+      @Nullable Boolean overridden,
+      @Nullable List<@Nullable String> restartKeys,
+      @Nullable List<@Nullable String> overriddenKeys) {}
 
   @POST
   @Operation(
@@ -71,7 +78,9 @@ public class ReportBatchResource {
     if (restart && report.failed != null) {
       throw MusterException.invalidField(field + ".restart", "cannot be combined with 'failed'");
     }
+    boolean overridden = Objects.requireNonNullElse(report.overridden, false);
+    UnusedKeys keys = UnusedKeys.of(report.restartKeys, report.overriddenKeys, overridden);
     return new ReportService.Report(
-        new ItemKey(namespace, report.name), report.revision, restart, report.failed);
+        new ItemKey(namespace, report.name), report.revision, restart, report.failed, keys);
   }
 }

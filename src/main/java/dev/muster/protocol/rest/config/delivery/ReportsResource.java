@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.config.delivery;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -69,7 +70,9 @@ public class ReportsResource {
           "revision", "is required. Send the content's ETag without the quotes");
     }
     return reports.report(
-        call(), client(), new ReportService.Report(path.key(), revision, restart, failed));
+        call(),
+        client(),
+        new ReportService.Report(path.key(), revision, restart, failed, UnusedKeys.NONE));
   }
 
   /** Returns the name of the reporting client, which is required. */
