@@ -35,12 +35,17 @@ final class BatchSupport {
    * suspends batches.
    */
   boolean isRefused(@Nullable ApiResponse response, @Nullable Throwable failure) {
-    int status = response == null ? Futures.toMusterException(failure).status() : response.status();
-    // A proxy's 403 is a failure. Muster's own is a response, and concerns one item.
-    boolean isRefused = REFUSALS.contains(status) || (response == null && status == 403);
+    boolean isRefused = isRefusal(response, failure);
     if (isRefused) {
       retryMillis = timer.nowMillis() + RETRY_MILLIS;
     }
     return isRefused;
+  }
+
+  /** Returns whether an older server or a proxy has refused the form of a request. */
+  static boolean isRefusal(@Nullable ApiResponse response, @Nullable Throwable failure) {
+    int status = response == null ? Futures.toMusterException(failure).status() : response.status();
+    // A proxy's 403 is a failure. Muster's own is a response, and concerns one item.
+    return REFUSALS.contains(status) || (response == null && status == 403);
   }
 }

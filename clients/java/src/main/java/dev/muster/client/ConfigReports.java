@@ -5,7 +5,10 @@ import dev.muster.client.internal.codec.Texts;
 import dev.muster.client.internal.transport.ApiPaths;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Call;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,22 +26,22 @@ import org.jspecify.annotations.Nullable;
  * a rollout. Unacknowledged reports are retried. Thread-safe.
  */
 final class ConfigReports {
+  private static final Logger LOG = System.getLogger(ConfigReports.class.getName());
+
+  /** The codes of rejections that end by themselves: a rate limit, and an unfinished upgrade. */
+  private static final Set<String> TEMPORARY = Set.of("too-many-requests", "inapplicable-change");
+
   /** Reports per request. Even with the longest names and reasons, they fit in the body limit. */
   private static final int BATCH_MAX = 250;
 
-  private record Report(
-      String item, String cluster, long revision, @Nullable String failure, boolean needsRestart) {
-    /** Ranks a failure above a needed restart, and that above success, which is 0. */
-    int severity() {
-      return failure != null ? 2 : needsRestart ? 1 : 0;
-    }
-
-    String toJson() {
-      String verdict =
-          failure != null
-              ? ",\"failed\":" + Json.quote(failure)
-              : needsRestart ? ",\"restart\":true" : "";
-      return "{\"name\":" + Json.quote(item) + ",\"revision\":" + revision + verdict + "}";
+  private record Report(String item, String cluster, long revision, Verdict verdict) {
+    String toJson(boolean withKeys) {
+      return "{\"name\":"
+          + Json.quote(item)
+          + ",\"revision\":"
+          + revision
+          + verdict.toJson(withKeys)
+          + "}";
     }
   }
 
@@ -56,23 +59,31 @@ final class ConfigReports {
   private final Map<String, Report> sent = new HashMap<>();
 
   private final Set<String> sending = new HashSet<>();
+
+  /** The code with which each item's last report was rejected, so that it is logged only once. */
+  private final Map<String, String> rejections = new HashMap<>();
+
+  /** When to send keys again, after an older server has refused them. */
+  private volatile long keysFromMillis;
+
   private boolean awaitsTurn;
   private CompletableFuture<@Nullable Void> idle = CompletableFuture.completedFuture(null);
 
   ConfigReports(Muster.ClientContext context) {
     this.context = context;
+    this.keysFromMillis = context.timer().nowMillis();
   }
 
   /** Runs the listener and reports the outcome, unless the content came from the cache. */
   void deliver(ConfigListener listener, Config config) {
-    String failure = null;
+    Verdict verdict = Verdict.APPLIED;
     try {
       listener.changed(config);
     } catch (RuntimeException | Error e) {
-      failure = String.valueOf(e);
+      verdict = Verdict.failed(String.valueOf(e));
       throw e;
     } finally {
-      record(listener, config.cluster(), config.item(), config.revision(), failure, false);
+      record(listener, config.cluster(), config.item(), config.revision(), verdict);
       reportIfConfirmed(config);
     }
   }
@@ -85,14 +96,8 @@ final class ConfigReports {
   }
 
   /** Reports that a revision was applied, needs a restart, or failed. Repeats are not sent. */
-  void report(
-      Object reporter,
-      String cluster,
-      String item,
-      long revision,
-      @Nullable String failure,
-      boolean needsRestart) {
-    record(reporter, cluster, item, revision, failure, needsRestart);
+  void report(Object reporter, String cluster, String item, long revision, Verdict verdict) {
+    record(reporter, cluster, item, revision, verdict);
     submit(item, revision);
   }
 
@@ -106,7 +111,9 @@ final class ConfigReports {
    * application restarts inside the JVM and keeps its client.
    */
   synchronized void forgetRestarts(Object reporter) {
-    latest.values().removeIf(each -> each.report.needsRestart && each.reporter.get() == reporter);
+    latest
+        .values()
+        .removeIf(each -> each.report.verdict.needsRestart() && each.reporter.get() == reporter);
   }
 
   /** Sends the queued reports now, because the client is closing, and waits briefly for them. */
@@ -128,29 +135,18 @@ final class ConfigReports {
   }
 
   private synchronized void record(
-      Object reporter,
-      String cluster,
-      String item,
-      long revision,
-      @Nullable String failure,
-      boolean needsRestart) {
+      Object reporter, String cluster, String item, long revision, Verdict verdict) {
     ListenerReport before = latest.get(item);
-    Report report = new Report(item, cluster, revision, reason(failure), needsRestart);
+    Report report = new Report(item, cluster, revision, verdict);
     boolean anotherIsWorse =
         before != null
             && before.report.cluster.equals(cluster)
             && before.report.revision == revision
-            && before.report.severity() >= Math.max(1, report.severity())
+            && before.report.verdict.severity() >= Math.max(1, verdict.severity())
             && before.reporter.get() != reporter;
     if (!anotherIsWorse) {
       latest.put(item, new ListenerReport(report, new WeakReference<>(reporter)));
     }
-  }
-
-  private static @Nullable String reason(@Nullable String failure) {
-    return failure == null
-        ? null
-        : Texts.truncate(failure.isBlank() ? "Rejected" : failure, Limits.OUTPUT_BYTES_MAX);
   }
 
   private void submit(String item, long revision) {
@@ -183,7 +179,8 @@ final class ConfigReports {
         return;
       }
       long pauseMillis = context.calls().pauseLeftMillis();
-      if (pauseMillis > 0 && unsent.values().stream().allMatch(report -> report.failure == null)) {
+      if (pauseMillis > 0
+          && unsent.values().stream().allMatch(report -> report.verdict.failure() == null)) {
         var unused = context.timer().after(pauseMillis, this::send);
         return;
       }
@@ -219,27 +216,34 @@ final class ConfigReports {
   }
 
   private CompletableFuture<ApiResponse> sendTogether(List<Report> reports) {
+    boolean withKeys =
+        context.timer().nowMillis() - keysFromMillis >= 0
+            && reports.stream().anyMatch(report -> report.verdict.hasKeys());
     Call call =
-        toCall(reports)
+        toCall(reports, withKeys)
             .inCluster(reports.get(0).cluster)
             .withHeader("Muster-Client", context.clientName());
     return context
         .calls()
         .callWithRetries(call, context.operationTimeoutMillis())
-        .whenComplete((response, error) -> onResponse(reports, response, error));
+        .whenComplete((response, error) -> onResponse(reports, withKeys, response, error));
   }
 
-  private Call toCall(List<Report> reports) {
+  private Call toCall(List<Report> reports, boolean withKeys) {
     Report first = reports.get(0);
-    if (reports.size() == 1) {
+    if (reports.size() == 1 && !withKeys) {
       String path =
           ApiPaths.report(
-              context.namespace(), first.item, first.revision, first.failure, first.needsRestart);
+              context.namespace(),
+              first.item,
+              first.revision,
+              first.verdict.failure(),
+              first.verdict.needsRestart());
       return Call.write("PUT", path, null, true);
     }
     String json =
         reports.stream()
-            .map(Report::toJson)
+            .map(report -> report.toJson(withKeys))
             .collect(Collectors.joining(",", "{\"reports\":[", "]}"));
     return Call.write(
             "POST", ApiPaths.namespace(context.namespace()) + "/reports", Texts.utf8(json), true)
@@ -253,17 +257,80 @@ final class ConfigReports {
   }
 
   private void onResponse(
-      List<Report> reports, @Nullable ApiResponse response, @Nullable Throwable error) {
-    if (reports.size() > 1 && context.calls().batches().isRefused(response, error)) {
+      List<Report> reports,
+      boolean withKeys,
+      @Nullable ApiResponse response,
+      @Nullable Throwable error) {
+    if (withKeys && BatchSupport.isRefusal(response, error)) {
+      keysFromMillis = context.timer().nowMillis() + BatchSupport.RETRY_MILLIS;
       retry(reports);
-    } else if (error == null || isFinal(Futures.toMusterException(error))) {
-      synchronized (this) {
-        reports.forEach(report -> sending.remove(report.item));
-      }
-      send();
+    } else if (reports.size() > 1 && context.calls().batches().isRefused(response, error)) {
+      retry(reports);
+    } else if (response != null && response.status() == 200) {
+      finish(reports, rejectedIn(response));
     } else {
-      var unused = context.timer().after(Limits.REPORT_AGAIN_MILLIS, () -> retry(reports));
+      MusterException failure =
+          response == null
+              ? Futures.toMusterException(error)
+              : MusterException.from(response, MusterException.Outcome.NOT_DONE);
+      if (isFinal(failure)) {
+        finish(reports, reports.stream().collect(Collectors.toMap(Report::item, any -> failure)));
+      } else {
+        retryLater(reports);
+      }
     }
+  }
+
+  /** Returns the reasons, by item, for which a server has not recorded some reports of a batch. */
+  private static Map<String, MusterException> rejectedIn(ApiResponse response) {
+    Map<String, MusterException> rejected = new HashMap<>();
+    try {
+      JsonBody body = JsonBody.of(response);
+      if (body.has("rejected")) {
+        for (JsonBody each : body.objects("rejected")) {
+          rejected.put(
+              each.text("name"), new MusterException(each.text("code"), each.text("detail")));
+        }
+      }
+    } catch (MusterException e) {
+      LOG.log(Level.WARNING, "Cannot read the response to a report: " + e.getMessage());
+    }
+    return rejected;
+  }
+
+  /** Ends a request. Logs the rejected reports, and repeats those that may be accepted later. */
+  private void finish(List<Report> reports, Map<String, MusterException> rejected) {
+    List<Report> repeated = new ArrayList<>();
+    synchronized (this) {
+      for (Report report : reports) {
+        MusterException reason = rejected.get(report.item);
+        if (reason == null || reason.code().equals(MusterException.CLOSED)) {
+          rejections.remove(report.item);
+        } else if (!reason.code().equals(rejections.put(report.item, reason.code()))) {
+          LOG.log(
+              Level.WARNING,
+              "Muster rejected the report on "
+                  + report.item
+                  + "@"
+                  + report.revision
+                  + ": "
+                  + reason.getMessage());
+        }
+        if (reason != null && TEMPORARY.contains(reason.code())) {
+          repeated.add(report);
+        } else {
+          sending.remove(report.item);
+        }
+      }
+    }
+    if (!repeated.isEmpty()) {
+      retryLater(repeated);
+    }
+    send();
+  }
+
+  private void retryLater(List<Report> reports) {
+    var unused = context.timer().after(Limits.REPORT_AGAIN_MILLIS, () -> retry(reports));
   }
 
   private void retry(List<Report> reports) {

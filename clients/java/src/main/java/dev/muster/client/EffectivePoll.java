@@ -26,6 +26,14 @@ final class EffectivePoll {
           EffectiveConfig.decode(json, false),
           new ResourceSnapshot(response.cluster(), revision, revision, "application/json", json));
     }
+
+    /** Compares two versions, whether they come from a server or from the cache. */
+    boolean hasValuesOf(@Nullable Version other) {
+      return other != null
+          && config.layers().equals(other.config.layers())
+          && config.properties().equals(other.config.properties())
+          && config.sources().equals(other.config.sources());
+    }
   }
 
   /**
@@ -76,6 +84,13 @@ final class EffectivePoll {
           new MusterException(
               MusterException.UNAVAILABLE,
               "No server responded within " + Limits.FIRST_ANSWER_MILLIS_MAX + " ms"));
+    }
+  }
+
+  /** Publishes the current state once more, as a new object. */
+  synchronized void repeat() {
+    if (state != null && !closed) {
+      publish(state.failure());
     }
   }
 

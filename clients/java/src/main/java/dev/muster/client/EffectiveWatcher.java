@@ -1,21 +1,28 @@
 package dev.muster.client;
 
+import dev.muster.client.CachedVersions.Slot;
 import dev.muster.client.EffectiveConfig.Layer;
 import dev.muster.client.EffectivePoll.State;
 import dev.muster.client.EffectivePoll.Version;
-import dev.muster.client.internal.cache.DiskCache;
 import dev.muster.client.internal.cache.ResourceSnapshot;
 import dev.muster.client.internal.concurrent.Mailbox;
+import dev.muster.client.internal.framework.FrameworkApplier;
+import dev.muster.client.internal.framework.FrameworkApplier.Phase;
+import dev.muster.client.internal.framework.FrameworkApplier.Unused;
 import dev.muster.client.internal.transport.ApiResponse;
 import dev.muster.client.internal.transport.Call;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +35,11 @@ final class EffectiveWatcher implements EffectiveWatch {
   private static final int FORBIDDEN = 403;
   private static final int UNMERGEABLE = 422;
 
-  /** The suffix of the cache key for the version that the listener rejected last. */
-  private static final String REJECTED = "#rejected";
+  /** The keys in {@link #deferred} that are not items. No item's name starts with a slash. */
+  private static final String CACHE_STEP = "/cache";
 
-  /** The suffix for an accepted version that the application has not yet started with. */
-  private static final String UNTRIED = "#untried";
+  private static final String START_STEP = "/start";
+  private static final String SKIP_STEP = "/skip";
 
   private final Muster.ClientContext context;
   private final ConfigReports reports;
@@ -42,19 +49,30 @@ final class EffectiveWatcher implements EffectiveWatch {
   private final Mailbox<State> mailbox;
   private final EffectivePoll poll;
   private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
-  private final PendingRestart pendingRestart = new PendingRestart();
+  private final LayerVerdicts verdicts = new LayerVerdicts();
+  private final CachedVersions cache;
+  private final Phase phase;
+  private final CompletableFuture<?> started;
+
+  /** Whether the application can fail to start with a version that the listener has accepted. */
+  private final boolean mayFailToStart;
+
+  private final AtomicBoolean hasReread = new AtomicBoolean();
   private final FailureCauses causes = new FailureCauses();
   private @Nullable EffectiveConfig accepted;
 
   /** The cluster that the revisions of the accepted version belong to. */
   private String acceptedCluster = "";
 
+  /** The newest cached version, while the application starts with an older one. */
+  private volatile @Nullable Version skipped;
+
   private boolean isClosed;
 
   /** Why the listener is being offered the cache. The poll may recover before it asks. */
   private volatile @Nullable MusterException fallbackCause;
 
-  /** The reports by item, and the cache write by "", that wait for the application's start. */
+  /** The reports by item, and the cache writes, that wait for the application's start. */
   private final Map<String, Runnable> deferred = new LinkedHashMap<>();
 
   /** Guarded by {@link #deferred}. */
@@ -72,16 +90,29 @@ final class EffectiveWatcher implements EffectiveWatch {
     this.path = query.path(context.namespace(), context.labels());
     this.listener = listener;
     this.onClose = onClose;
+    this.cache = new CachedVersions(context.cache(), path);
+    this.phase = listener instanceof FrameworkApplier framework ? framework.phase() : Phase.MAIN;
+    this.started = listener.started().toCompletableFuture();
+    this.mayFailToStart = listener.startsOnCanary() || !started.isDone();
     this.mailbox = context.mailbox(this::state, this::receive);
     this.poll = new EffectivePoll(context, emptyCluster, query, mailbox::signal);
   }
 
   void start() {
-    var unusedStart = listener.started().thenRun(this::runDeferred);
-    ResourceSnapshot cached = readCache();
+    var unusedStart = started.thenRun(this::runDeferred);
+    if (listener instanceof FrameworkApplier framework) {
+      framework.onReread(
+          () -> {
+            hasReread.set(true);
+            poll.repeat();
+          });
+    }
+    ResourceSnapshot cached =
+        cache.newestFirst().stream().findFirst().map(Version::raw).orElse(null);
     if (cached != null) {
       context.calls().cluster().observe(cached.cluster(), cached.asOf());
-      var unused = context.timer().after(Limits.FIRST_ANSWER_MILLIS_MAX, poll::markOverdue);
+      long waitMillis = phase == Phase.AFTER_CACHE ? 0 : Limits.FIRST_ANSWER_MILLIS_MAX;
+      var unused = context.timer().after(waitMillis, poll::markOverdue);
     }
     poll.start(cached);
   }
@@ -94,12 +125,18 @@ final class EffectiveWatcher implements EffectiveWatch {
     Version version = latest.version();
     MusterException failure = latest.failure();
     MusterException earlier = previous == null ? null : previous.failure();
-    if (version != null && (previous == null || version != previous.version())) {
+    boolean isReread = hasReread.getAndSet(false);
+    if (phase == Phase.EARLY) {
+      offerEarly(version, failure);
+      return;
+    }
+    if (version == null) {
+      catchUpWithCache();
+    } else if (previous == null
+        || version != previous.version()
+        || (isReread && version.config().equals(accepted))) {
       deliver(version);
-    } else if (earlier != null
-        && failure == null
-        && version != null
-        && version.config().equals(accepted)) {
+    } else if (earlier != null && failure == null && version.config().equals(accepted)) {
       report(version, null); // Supersedes a report about a canary that did not load.
     }
     if (failure != null) {
@@ -112,6 +149,24 @@ final class EffectiveWatcher implements EffectiveWatch {
     }
   }
 
+  /** Offers the version that the rest of the start is most likely to accept. */
+  private void offerEarly(@Nullable Version version, @Nullable MusterException failure) {
+    if (ready.isDone()) {
+      return;
+    }
+    if (version != null) {
+      boolean wasRejected = wasRejected(version);
+      // The main watch records it again. If the start fails first, the next one tries the version.
+      record(Slot.REJECTED, null);
+      if (!wasRejected || !offerCachedInsteadOf(version)) {
+        offer(version);
+      }
+      ready.complete(null);
+    } else if (failure != null) {
+      recover(failure);
+    }
+  }
+
   private void deliver(Version version) {
     if (accepted == null
         && !listener.startsOnCanary()
@@ -120,14 +175,17 @@ final class EffectiveWatcher implements EffectiveWatch {
       fetchStable().ifPresent(this::apply);
     }
     boolean triedCache =
-        !ready.isDone() && listener.startsOnCanary() && wasRejected(version) && offerCached();
+        !ready.isDone()
+            && listener.startsOnCanary()
+            && wasRejected(version)
+            && offerCachedInsteadOf(version);
     String rejection = apply(version);
     // If the cached version failed too, the next start tries the latest one again.
-    record(REJECTED, rejection == null || (triedCache && accepted == null) ? null : version);
-    if (accepted == null && !ready.isDone() && !triedCache && !offerCached()) {
+    record(Slot.REJECTED, rejection == null || (triedCache && accepted == null) ? null : version);
+    if (accepted == null && !ready.isDone() && !triedCache && !offerCachedInsteadOf(version)) {
       // If the application starts although its listener has rejected this version, an offline start
       // needs it too.
-      onceStarted("", () -> writeCache(version));
+      onceStarted(CACHE_STEP, () -> cache.write(Slot.IN_USE, version));
     }
     report(version, rejection);
     if (accepted == null) {
@@ -159,54 +217,93 @@ final class EffectiveWatcher implements EffectiveWatch {
   /** Returns whether the cache had a version to offer in place of the one that failed to load. */
   private boolean fallBackOnCache(MusterException failure) {
     fallbackCause = failure;
-    boolean wasOffered = offerUntried() || offerCached();
+    List<Version> versions = cache.inStartOrder(phase == Phase.AFTER_CACHE);
+    Version newest = cache.newestFirst().stream().findFirst().orElse(null);
+    if (!versions.isEmpty() && !versions.get(0).hasValuesOf(newest)) {
+      skipped = newest;
+      // If this start succeeds, later ones skip the same versions.
+      onceStarted(SKIP_STEP, () -> record(Slot.ATTEMPTED, versions.get(versions.size() - 1)));
+      if (phase != Phase.EARLY) {
+        LOG.log(
+            Level.WARNING,
+            "The last start from the cache did not finish. Starting with the older "
+                + versions.get(0).config().layers());
+      }
+    }
+    offerCached(versions);
     fallbackCause = null;
-    return wasOffered;
+    return !versions.isEmpty();
   }
 
   /**
-   * Offers a version and caches it if accepted. Returns the reason for a rejection.
-   *
-   * <p>If the listener validates a version by starting with it, one that waits for a restart is
-   * cached beside the last one that has run.
+   * Offers the versions that have run, in place of a rejected one. Returns whether there are any.
    */
-  private @Nullable String apply(Version version) {
-    String rejection = offer(version.config(), version.raw().cluster());
-    if (rejection == null && !listener.startsOnCanary()) {
-      onceStarted("", () -> writeCache(version));
-    } else if (rejection == null) {
-      boolean isUntried = pendingRestart.hasUntriedKeys();
-      record(isUntried ? UNTRIED : "", version);
-      if (!isUntried) {
-        record(UNTRIED, null);
+  private boolean offerCachedInsteadOf(Version rejected) {
+    List<Version> versions =
+        Stream.of(Slot.IN_USE, Slot.STARTED)
+            .map(cache::read)
+            .filter(Objects::nonNull)
+            .sorted(Comparator.comparing(rejected::hasValuesOf))
+            .toList();
+    offerCached(versions);
+    return !versions.isEmpty();
+  }
+
+  /** Offers cached versions until one is accepted, or the listener has used up its one start. */
+  private void offerCached(List<Version> versions) {
+    for (Version version : versions) {
+      if (!started.isDone()) {
+        record(Slot.ATTEMPTED, null); // A write alone would keep a newer version.
+        record(Slot.ATTEMPTED, version);
       }
+      if (offer(version) == null) {
+        onceStarted(CACHE_STEP, () -> record(Slot.IN_USE, version));
+        return;
+      } else if (listener.startsOnCanary()) {
+        return;
+      }
+    }
+  }
+
+  /** Gives an application that has started with older values the newest cached ones as a change. */
+  private void catchUpWithCache() {
+    Version newest = skipped;
+    if (newest != null && started.isDone()) {
+      skipped = null;
+      offer(newest);
+    }
+  }
+
+  /** Offers a version and caches it if accepted. Returns the reason for a rejection. */
+  private @Nullable String apply(Version version) {
+    String rejection = offer(version);
+    if (rejection == null && mayFailToStart && verdicts.hasUntriedKeys()) {
+      onceStarted(CACHE_STEP, () -> record(Slot.UNTRIED, version));
+    } else if (rejection == null) {
+      onceStarted(
+          CACHE_STEP,
+          () -> {
+            cache.write(Slot.IN_USE, version);
+            cache.write(Slot.UNTRIED, null);
+          });
     }
     return rejection;
   }
 
-  /**
-   * Offers the cached version that waited for a restart, and returns whether it was accepted. It
-   * gets only this one attempt.
-   */
-  private boolean offerUntried() {
-    DiskCache cache = context.cache();
-    ResourceSnapshot untried = cache == null ? null : cache.read(path + UNTRIED);
-    if (cache == null || untried == null) {
-      return false;
-    }
-    cache.delete(path + UNTRIED);
-    if (offer(EffectiveConfig.decode(untried.content(), true), untried.cluster()) != null) {
-      return false;
-    }
-    cache.writeWatched(path, untried);
-    return true;
-  }
-
-  private @Nullable String offer(EffectiveConfig config, String cluster) {
+  private @Nullable String offer(Version version) {
+    EffectiveConfig config = version.config();
+    boolean isStart = !ready.isDone() && !started.isDone();
     try {
-      pendingRestart.update(accepted, config, listener.apply(config));
+      Unused unused =
+          listener instanceof FrameworkApplier framework
+              ? framework.use(config)
+              : LayerVerdicts.unresolved(config, listener.apply(config));
+      verdicts.update(config, unused, isStart);
       accepted = config;
-      acceptedCluster = cluster;
+      acceptedCluster = version.raw().cluster();
+      if (isStart) {
+        onceStarted(START_STEP, () -> record(Slot.STARTED, version));
+      }
       return null;
     } catch (ConfigRejectedException e) {
       LOG.log(Level.ERROR, "Rejected configuration " + config.layers() + ": " + e.getMessage());
@@ -216,15 +313,6 @@ final class EffectiveWatcher implements EffectiveWatch {
       // The message could disclose a secret to the readers of another layer's reports.
       return e.getClass().getName();
     }
-  }
-
-  /** Returns whether the cache had a version to offer. */
-  private boolean offerCached() {
-    ResourceSnapshot cached = readCache();
-    if (cached != null) {
-      offer(EffectiveConfig.decode(cached.content(), true), cached.cluster());
-    }
-    return cached != null;
   }
 
   private List<Layer> acceptedLayers() {
@@ -249,10 +337,9 @@ final class EffectiveWatcher implements EffectiveWatch {
       boolean isBlamed =
           !running.contains(layer) || (carrier != null && carrier.item().equals(layer.item()));
       String failure = isBlamed ? rejection : null;
-      boolean needsRestart = failure == null && pendingRestart.affects(layer);
+      Verdict verdict = failure == null ? verdicts.of(layer) : Verdict.failed(failure);
       Runnable report =
-          () ->
-              reports.report(this, cluster, layer.item(), layer.revision(), failure, needsRestart);
+          () -> reports.report(this, cluster, layer.item(), layer.revision(), verdict);
       if (failure == null) {
         onceStarted(layer.item(), report);
       } else {
@@ -276,8 +363,12 @@ final class EffectiveWatcher implements EffectiveWatch {
   private void runDeferred() {
     synchronized (deferred) {
       isStarted = true;
+      record(Slot.ATTEMPTED, null);
       deferred.values().forEach(Runnable::run);
       deferred.clear();
+    }
+    if (skipped != null) {
+      poll.repeat();
     }
   }
 
@@ -304,40 +395,18 @@ final class EffectiveWatcher implements EffectiveWatch {
         .join();
   }
 
-  private @Nullable ResourceSnapshot readCache() {
-    DiskCache cache = context.cache();
-    return cache == null ? null : cache.read(path);
-  }
-
   /** Returns whether an earlier process that shares the cache rejected this version last. */
   private boolean wasRejected(Version version) {
-    DiskCache cache = context.cache();
-    ResourceSnapshot rejected = cache == null ? null : cache.read(path + REJECTED);
-    return rejected != null
-        && EffectiveConfig.decode(rejected.content(), false).equals(version.config());
+    return version.hasValuesOf(cache.read(Slot.REJECTED));
   }
 
   /**
-   * Caches a version under a suffix, or removes that entry. Only a listener that starts on whatever
-   * it is offered first needs these entries. Once the watch is closed nothing is recorded, because
-   * the listener of a stopping application may fail on any version.
+   * Fills or empties a slot, if the application's start can fail. Once the watch is closed nothing
+   * is recorded, because the listener of a stopping application may fail on any version.
    */
-  private synchronized void record(String suffix, @Nullable Version version) {
-    DiskCache cache = context.cache();
-    if (cache == null || isClosed || !listener.startsOnCanary()) {
-      return;
-    }
-    if (version == null) {
-      cache.delete(path + suffix);
-    } else {
-      cache.writeWatched(path + suffix, version.raw());
-    }
-  }
-
-  private void writeCache(Version version) {
-    DiskCache cache = context.cache();
-    if (cache != null) {
-      cache.writeWatched(path, version.raw());
+  private synchronized void record(Slot slot, @Nullable Version version) {
+    if (mayFailToStart && !isClosed) {
+      cache.write(slot, version);
     }
   }
 

@@ -95,6 +95,11 @@ class EffectiveWatchTest extends ClientFixture {
     expectReport("revision=7");
     respond("\"v7\"", version(9, 9, "4"));
     server.respondTo(
+        request ->
+            request.method().equals("POST")
+                && request.body().contains("\"restartKeys\":[\"retries\"]"),
+        FakeServer.problem(400, "unknown-field", ""));
+    server.respondTo(
         request -> request.path().endsWith("?revision=9&restart=true"),
         FakeServer.problem(400, "unknown-parameter", ""));
     respond("\"v9\"", version(12, 12, "3"));
@@ -158,6 +163,29 @@ class EffectiveWatchTest extends ClientFixture {
       }
     }
     assertEquals(List.of(false, false), wasCached);
+  }
+
+  @Test
+  void repeatsARejectedReportOnlyIfThatCanHelp() throws Exception {
+    client.applyEffective(EffectiveQuery.ofApp("cart"), config -> Set.of("retries"));
+    respond(null, version(7, 7, "3"));
+    rejectReport(7, "too-many-requests");
+    Await.until("a retry is due", () -> timer.delays().contains(Limits.REPORT_AGAIN_MILLIS));
+    timer.advance(Limits.REPORT_AGAIN_MILLIS);
+    rejectReport(7, "unknown-release");
+    // A waiting retry would hold back the item's next report.
+    respond("\"v7\"", version(9, 9, "4"));
+    rejectReport(9, "unknown-release");
+  }
+
+  private void rejectReport(long revision, String code) throws InterruptedException {
+    server.respondTo(
+        request ->
+            request.method().equals("POST") && request.body().contains("\"revision\":" + revision),
+        FakeServer.json(
+            200,
+            7,
+            "{\"rejected\":[{\"name\":\"a.yaml\",\"code\":\"" + code + "\",\"detail\":\"\"}]}"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Publishes items and rollouts on a real node and reads the clients' reports. */
 public record Operator(URI uri, String namespace) {
@@ -72,7 +73,35 @@ public record Operator(URI uri, String namespace) {
         });
   }
 
-  private Map<?, ?> rollout(String item) {
+  /**
+   * Waits for a client's report on the item's canary or, without one, on its published revision.
+   */
+  public Map<?, ?> awaitReportOf(String client, String item) throws InterruptedException {
+    AtomicReference<Map<?, ?>> found = new AtomicReference<>();
+    Await.until(
+        client + " reports on " + item,
+        () -> {
+          Map<String, Object> page = get("/reports/" + item);
+          Object revision = page.getOrDefault("ofRollout", page.get("current"));
+          for (Object each : (List<?>) page.get("reports")) {
+            if (each instanceof Map<?, ?> report
+                && report.get("client").equals(client)
+                && report.get("revision").equals(revision)
+                && !report.get("result").equals("received")) {
+              found.set(report);
+            }
+          }
+          return found.get() != null;
+        });
+    return found.get();
+  }
+
+  /** Starts a rollout that is published once its canary has tried it for a second. */
+  public Operator trial(String item, String content) {
+    return send("PUT", "/rollouts/" + item + "?steps=50:1s,100", content);
+  }
+
+  public Map<?, ?> rollout(String item) {
     return (Map<?, ?>) get("/rollouts/" + item).get("rollout");
   }
 

@@ -1,23 +1,27 @@
 package dev.muster.spring.config;
 
+import java.lang.StackWalker.StackFrame;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
  * Records which keys each bean reads while it is created, and which keys the rest of startup reads.
- * These readers keep the values, so a change does not reach them unless they are refreshed. Other
- * reads are not recorded, because they are repeated with the new value.
+ * These readers keep the values, so a change does not reach them unless they are refreshed or read
+ * the key again. Other reads are not recorded, because they are repeated with the new value.
  */
 final class KeyReaders implements InstantiationAwareBeanPostProcessor {
   /** The name of the empty property source that sees each lookup before the others do. */
@@ -25,6 +29,38 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
 
   /** The name of the reader for conditions, logging and other parts of startup. */
   private static final String STARTUP = "";
+
+  /** Starts the name of a reader that is a class, such as a runner, and not a bean in creation. */
+  static final String CLASS_PREFIX = "class ";
+
+  /** The classes that pass a lookup on. */
+  private static final Pattern PLUMBING =
+      Pattern.compile("(java|jdk|org\\.springframework|dev\\.muster\\.spring)\\..*");
+
+  /** A runner may never return, so only this many of the starting thread's later reads count. */
+  private static final int RUNNER_READS_MAX = 10_000;
+
+  /** Sees each lookup, and has no values. */
+  final class Source extends MapPropertySource {
+    Source() {
+      super(SOURCE_NAME, Map.of());
+    }
+
+    /** Starts to record, and moves in front of the other sources. */
+    void activate(ConfigurableEnvironment environment) {
+      startingThread = Thread.currentThread();
+      environment.getPropertySources().addFirst(this);
+      if (processedSources.isEmpty()) {
+        environment.getPropertySources().forEach(source -> processedSources.add(source.getName()));
+      }
+    }
+
+    @Override
+    public @Nullable Object getProperty(String key) {
+      record(key);
+      return null;
+    }
+  }
 
   /**
    * The names that a reader has looked up.
@@ -44,28 +80,27 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
   @SuppressWarnings("ThreadLocalUsage") // A JVM can run several applications.
   private final ThreadLocal<Deque<String>> creating = ThreadLocal.withInitial(ArrayDeque::new);
 
+  private final Set<String> processedSources = ConcurrentHashMap.newKeySet();
+  private final Rereads rereads = new Rereads();
+  private volatile boolean areBeansCreated;
+  private int runnerReadsLeft = RUNNER_READS_MAX;
   private volatile @Nullable Values current;
   private volatile @Nullable Thread startingThread;
 
   /** The bean that startup binds a second time, as Spring Cloud does if it has a bootstrap. */
-  private String reboundAtStartup = STARTUP;
+  private volatile String reboundAtStartup = STARTUP;
 
   private volatile Predicate<String> isInCreation = bean -> false;
 
+  /** Adds the source, which records nothing until {@link EarlyReads} activates it. */
+  void addTo(ConfigurableEnvironment environment) {
+    environment.getPropertySources().addFirst(new Source());
+  }
+
   void observe(ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
-    startingThread = Thread.currentThread();
     isInCreation = beans::isCurrentlyInCreation;
     beans.addBeanPostProcessor(this);
-    environment
-        .getPropertySources()
-        .addFirst(
-            new MapPropertySource(SOURCE_NAME, Map.of()) {
-              @Override
-              public @Nullable Object getProperty(String key) {
-                record(key);
-                return null;
-              }
-            });
+    new Source().activate(environment);
     // Spring Boot has already used these keys.
     Stream.of(
             "debug",
@@ -79,8 +114,17 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
         .forEach(this::record);
   }
 
-  void endStartup() {
-    startingThread = null;
+  void onBeansCreated() {
+    areBeansCreated = true;
+  }
+
+  /** Returns whether the environment had a source when its post-processors had just run. */
+  boolean isProcessed(String source) {
+    return processedSources.contains(source);
+  }
+
+  Rereads rereads() {
+    return rereads;
   }
 
   @Override
@@ -115,17 +159,47 @@ final class KeyReaders implements InstantiationAwareBeanPostProcessor {
 
   private void record(String key) {
     Deque<String> beans = beansInCreation();
-    if (!beans.isEmpty() || Thread.currentThread() == startingThread) {
+    if (beans.isEmpty()) {
+      rereads.record(key);
+    }
+    String reader = beans.isEmpty() ? startupReader() : beans.getFirst();
+    if (reader != null) {
       ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
       if (!name.isEmpty()) {
         reads
-            .computeIfAbsent(
-                beans.isEmpty() ? reboundAtStartup : beans.getFirst(),
-                bean -> new Reads(ConcurrentHashMap.newKeySet(), current))
+            .computeIfAbsent(reader, any -> new Reads(ConcurrentHashMap.newKeySet(), current))
             .names
             .add(name);
       }
     }
+  }
+
+  /**
+   * Names the reader of a lookup outside the creation of beans, or returns null if it is not part
+   * of startup. Startup includes other threads until the beans exist, and the starting thread until
+   * its runners and listeners have returned.
+   */
+  private @Nullable String startupReader() {
+    Thread starting = startingThread;
+    boolean isStarting = Thread.currentThread() == starting;
+    if (starting == null || (areBeansCreated && !isStarting)) {
+      return null;
+    } else if (isStarting && !areBeansCreated) {
+      return reboundAtStartup;
+    }
+    List<String> stack =
+        StackWalker.getInstance().walk(frames -> frames.map(StackFrame::getClassName).toList());
+    int run = stack.indexOf(SpringApplication.class.getName());
+    if (isStarting && (run < 0 || --runnerReadsLeft < 0)) {
+      startingThread = null;
+      return null;
+    }
+    return stack.stream()
+        .limit(run < 0 ? stack.size() : run)
+        .filter(PLUMBING.asMatchPredicate().negate())
+        .findFirst()
+        .map(CLASS_PREFIX::concat)
+        .orElse(reboundAtStartup);
   }
 
   /** Sets the values that readers get from now on. */

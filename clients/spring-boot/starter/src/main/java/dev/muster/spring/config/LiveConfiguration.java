@@ -1,12 +1,12 @@
 package dev.muster.spring.config;
 
-import dev.muster.client.ConfigApplier;
 import dev.muster.client.ConfigRejectedException;
 import dev.muster.client.EffectiveConfig;
 import dev.muster.client.EffectiveQuery;
 import dev.muster.client.EffectiveWatch;
 import dev.muster.client.Muster;
 import dev.muster.client.MusterException;
+import dev.muster.client.internal.framework.FrameworkApplier;
 import dev.muster.spring.internal.Environments;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -80,6 +80,7 @@ public final class LiveConfiguration {
     imported = Documents.of(sources(config), activating);
     Environments.setImport(environment, this::imported);
     MusterImport.addIfProcessed(environment, imported);
+    readers.addTo(environment);
     config.ifPresent(this::onLoaded);
   }
 
@@ -156,14 +157,14 @@ public final class LiveConfiguration {
     beans.registerSingleton("musterConfiguration", this);
   }
 
-  /** Stops counting the starting thread's reads as part of startup. */
+  /** Stops counting the reads of other threads than the starting one as part of startup. */
   public void onBeansCreated() {
-    readers.endStartup();
+    readers.onBeansCreated();
   }
 
   /** Reports the initial version, and starts to apply changes. */
   public void start(ConfigurableApplicationContext context) {
-    readers.endStartup();
+    readers.onBeansCreated();
     try {
       started.complete(new Refresher(context, new Reloader(context, environments), readers, scope));
     } catch (RuntimeException e) {
@@ -220,7 +221,7 @@ public final class LiveConfiguration {
   }
 
   /** Hands the first version to the starting thread, and applies the later ones. */
-  private final class Watch implements ConfigApplier {
+  private final class Watch implements FrameworkApplier {
     final CompletableFuture<Optional<EffectiveConfig>> first = new CompletableFuture<>();
     final EffectiveWatch subscription;
     volatile CompletableFuture<@Nullable Void> applying = CompletableFuture.completedFuture(null);
@@ -252,21 +253,28 @@ public final class LiveConfiguration {
     }
 
     @Override
-    public Set<String> apply(EffectiveConfig config) {
+    public void onReread(Runnable action) {
+      readers.rereads().onReread(action);
+    }
+
+    @Override
+    public Unused use(EffectiveConfig config) {
       boolean isFirst = first.complete(Optional.of(config));
       Refresher refresher = awaitStart();
       applying = new CompletableFuture<>();
       try {
+        Map<String, String> pending = Map.of();
         if (isFirst) {
           refresher.validateUncreatedBeans();
         } else {
           ConfigData documents = Documents.of(config.sources(), List.of());
-          restartKeys = refresher.refresh(documents);
+          pending = refresher.refresh(documents);
+          restartKeys = pending.keySet();
           imported = documents;
           layers = config.layers();
           rejection = null;
         }
-        return restartKeys;
+        return new Unused(pending, refresher.overridden(config.properties().keySet()));
       } catch (ConfigRejectedException e) {
         rejection = e.getMessage();
         throw e;

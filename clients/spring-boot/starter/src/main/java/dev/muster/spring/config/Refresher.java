@@ -30,6 +30,7 @@ final class Refresher {
   private final LogLevels logLevels;
   private final FieldAccesses code;
   private final RestartKeys restartKeys;
+  private final Overrides overrides;
 
   /** Whether the values in use are known to suit the beans that have not been created yet. */
   private boolean isValidated;
@@ -46,6 +47,12 @@ final class Refresher {
     this.logLevels = new LogLevels(context);
     this.code = new FieldAccesses(context);
     this.restartKeys = new RestartKeys(context, readers, code, new Values(reloader.current()));
+    this.overrides = new Overrides(reloader, readers);
+  }
+
+  /** Returns those of the keys in use that a higher source overrides. */
+  Set<String> overridden(Set<String> keys) {
+    return overrides.find(reloader.current(), keys);
   }
 
   /**
@@ -75,15 +82,15 @@ final class Refresher {
   }
 
   /**
-   * Applies a version, and returns the keys that need a restart.
+   * Applies a version, and returns the keys that need a restart with their new values.
    *
    * @throws ConfigRejectedException if it is invalid; the application then has the previous values
    */
-  Set<String> refresh(ConfigData documents) {
+  Map<String, String> refresh(ConfigData documents) {
     return withApplicationClassLoader(() -> validateAndApply(documents));
   }
 
-  private Set<String> withApplicationClassLoader(Supplier<Set<String>> action) {
+  private <T> T withApplicationClassLoader(Supplier<T> action) {
     Thread thread = Thread.currentThread();
     ClassLoader original = thread.getContextClassLoader();
     thread.setContextClassLoader(context.getClassLoader());
@@ -94,7 +101,7 @@ final class Refresher {
     }
   }
 
-  private Set<String> validateAndApply(ConfigData documents) {
+  private Map<String, String> validateAndApply(ConfigData documents) {
     ConfigurableEnvironment previous = reloader.current();
     ConfigurableEnvironment next;
     try {
@@ -136,8 +143,14 @@ final class Refresher {
     }
     isValidated = true;
     logLevels.update();
-    Set<String> pending = restartKeys.find(all, change.after());
-    announce(change, pending);
+    Map<String, String> pending = restartKeys.find(all, change.after());
+    announce(change);
+    if (!pending.isEmpty()) {
+      pending = restartKeys.find(all, change.after()); // A listener may have read keys again.
+    }
+    if (!pending.isEmpty()) {
+      LOG.warn("These keys take effect at the next restart: " + pending.keySet());
+    }
     return pending;
   }
 
@@ -244,11 +257,8 @@ final class Refresher {
     }
   }
 
-  private void announce(Change change, Set<String> pending) {
+  private void announce(Change change) {
     LOG.info("Configuration changed: " + change.keys());
-    if (!pending.isEmpty()) {
-      LOG.warn("These keys take effect at the next restart: " + pending);
-    }
     // With the context as its source, the first event would make Spring Cloud rebind every bean.
     for (Object event :
         List.of(

@@ -1,13 +1,15 @@
 package dev.muster.spring.config;
 
 import dev.muster.spring.config.KeyReaders.Reads;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -68,8 +70,8 @@ final class RestartKeys {
                 new Property(bean.name(), name), new Reads(Set.of(name), change.before())));
   }
 
-  /** Returns the keys that a reader holds with another value than the given one. */
-  Set<String> find(List<ConfiguredBean> beans, Values current) {
+  /** Returns the keys that a reader holds with an old value, each with its current one. */
+  Map<String, String> find(List<ConfiguredBean> beans, Values current) {
     Map<String, Reads> held = new HashMap<>(readers.all());
     for (ConfiguredBean bean : beans) {
       if (bean.isRecreated()) {
@@ -80,22 +82,54 @@ final class RestartKeys {
       }
     }
     Map<Values, Change> changes = new HashMap<>();
-    Set<String> keys = new TreeSet<>();
+    Function<Reads, Change> since =
+        reads ->
+            changes.computeIfAbsent(
+                Objects.requireNonNullElse(reads.values(), initial),
+                old -> Change.between(old, current));
+    Map<String, String> keys = new TreeMap<>();
+    Map<ConfigurationPropertyName, Set<String>> awaited = new HashMap<>();
+    held.forEach(
+        (reader, reads) -> {
+          Change change = since.apply(reads);
+          for (ConfigurationPropertyName name : outdated(reads, change)) {
+            Optional<String> type = lookingUp(reader, name, beans);
+            if (type.isEmpty() || !readers.rereads().follows(type.get(), name)) {
+              keys.put(change.key(name), current.comparable(name));
+              type.ifPresent(
+                  each -> awaited.computeIfAbsent(name, any -> new HashSet<>()).add(each));
+            }
+          }
+        });
+    readers.rereads().await(awaited);
     for (Reads reads :
-        Stream.of(held.values(), copies.values(), unapplied.values())
-            .flatMap(Collection::stream)
-            .toList()) {
-      Change change =
-          changes.computeIfAbsent(
-              Objects.requireNonNullElse(reads.values(), initial),
-              old -> Change.between(old, current));
-      change.names().stream()
-          .filter(reads::include)
-          .filter(name -> !LogLevels.PREFIX.isAncestorOf(name))
-          .filter(name -> !Libraries.follows(context, name, change))
-          .forEach(name -> keys.add(change.key(name)));
+        Stream.concat(copies.values().stream(), unapplied.values().stream()).toList()) {
+      Change change = since.apply(reads);
+      outdated(reads, change).forEach(name -> keys.put(change.key(name), current.comparable(name)));
     }
     return keys;
+  }
+
+  private List<ConfigurationPropertyName> outdated(Reads reads, Change change) {
+    return change.names().stream()
+        .filter(reads::include)
+        .filter(name -> !LogLevels.PREFIX.isAncestorOf(name))
+        .filter(name -> !Libraries.follows(context, name, change))
+        .toList();
+  }
+
+  /** Returns a reader's class if its own code has looked the name up, and so can do that again. */
+  private static Optional<String> lookingUp(
+      String reader, ConfigurationPropertyName name, List<ConfiguredBean> beans) {
+    if (reader.startsWith(KeyReaders.CLASS_PREFIX)) {
+      return Optional.of(reader.substring(KeyReaders.CLASS_PREFIX.length()));
+    }
+    return beans.stream()
+        .filter(bean -> bean.name().equals(reader) && bean.isOwn() && bean.prefix() == null)
+        .filter(
+            bean -> ValuePoint.of(bean).stream().flatMap(ValuePoint::names).noneMatch(name::equals))
+        .map(bean -> bean.type().getName())
+        .findFirst();
   }
 
   /** Rebinding does not inject {@code @Value} again. */

@@ -8,24 +8,46 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class PendingRestartTest {
-  private final PendingRestart pending = new PendingRestart();
-  private @Nullable EffectiveConfig accepted;
+class LayerVerdictsTest {
+  private final LayerVerdicts verdicts = new LayerVerdicts();
+  private boolean isCanary;
 
   /** Accepts the items "shared" and, overriding it, "own". Returns those that need a restart. */
   private List<String> accept(Map<String, String> shared, Map<String, String> own, String... keys) {
     Layer low = new Layer("shared", shared.hashCode(), false, false);
-    Layer high = new Layer("own", own.hashCode(), false, false);
+    Layer high = new Layer("own", own.hashCode(), isCanary, false);
     Map<String, Property> properties = new HashMap<>();
     shared.forEach((key, value) -> properties.put(key, new Property(value, low)));
     own.forEach((key, value) -> properties.put(key, new Property(value, high)));
     EffectiveConfig config = new EffectiveConfig(List.of(low, high), properties, false);
-    pending.update(accepted, config, Set.of(keys));
-    accepted = config;
-    return config.layers().stream().filter(pending::affects).map(Layer::item).toList();
+    verdicts.update(config, LayerVerdicts.unresolved(config, Set.of(keys)), false);
+    return config.layers().stream()
+        .filter(layer -> verdicts.of(layer).needsRestart())
+        .map(Layer::item)
+        .toList();
+  }
+
+  @Test
+  void aCanaryIsComparedWithThePublishedContent() {
+    accept(Map.of(), Map.of("pool", "1"));
+    accept(Map.of(), Map.of("pool", "2"), "pool");
+    isCanary = true;
+    assertEquals(List.of(), accept(Map.of(), Map.of("pool", "2", "text", "a"), "pool"));
+    assertEquals(List.of("own"), accept(Map.of(), Map.of("pool", "3"), "pool"));
+    assertEquals(List.of("own"), accept(Map.of(), Map.of("pool", "3", "text", "a"), "pool"));
+    isCanary = false;
+    assertEquals(List.of("own"), accept(Map.of(), Map.of("pool", "2"), "pool"));
+  }
+
+  @Test
+  void aDeletedItemIsReportedOnARemainingOne() {
+    accept(Map.of(), Map.of("pool", "1"));
+    Layer shared = new Layer("shared", 0, false, false);
+    EffectiveConfig rest = new EffectiveConfig(List.of(shared), Map.of(), false);
+    verdicts.update(rest, LayerVerdicts.unresolved(rest, Set.of("pool")), false);
+    assertEquals(List.of("pool"), verdicts.of(shared).restartKeys());
   }
 
   @Test

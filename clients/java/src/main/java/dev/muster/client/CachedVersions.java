@@ -1,0 +1,81 @@
+package dev.muster.client;
+
+import dev.muster.client.EffectivePoll.Version;
+import dev.muster.client.internal.cache.DiskCache;
+import dev.muster.client.internal.cache.ResourceSnapshot;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The versions of one effective configuration on disk. A value can be accepted at run time and
+ * still prevent a start, so the cache also keeps older versions, and remembers which one a start
+ * has tried.
+ */
+record CachedVersions(@Nullable DiskCache cache, String path) {
+  /** A cache file. The suffixes are permanent. */
+  enum Slot {
+    /** An accepted version with values that wait for a restart. */
+    UNTRIED("#untried"),
+    /** The last version that the application has used in full. */
+    IN_USE(""),
+    /** The last version with which the application has started. */
+    STARTED("#started"),
+    /** The cached version of a start that has not finished. */
+    ATTEMPTED("#attempted"),
+    /** The latest version, if the application has rejected it. */
+    REJECTED("#rejected");
+
+    private final String suffix;
+
+    Slot(String suffix) {
+      this.suffix = suffix;
+    }
+  }
+
+  @Nullable Version read(Slot slot) {
+    ResourceSnapshot raw = cache == null ? null : cache.read(path + slot.suffix);
+    return raw == null ? null : new Version(EffectiveConfig.decode(raw.content(), true), raw);
+  }
+
+  /** Stores a version unless the slot has a newer one. With null, empties the slot. */
+  void write(Slot slot, @Nullable Version version) {
+    if (cache != null && version == null) {
+      cache.delete(path + slot.suffix);
+    } else if (cache != null && version != null) {
+      cache.writeWatched(path + slot.suffix, version.raw());
+    }
+  }
+
+  /** Returns the different versions to start with, newest first. */
+  List<Version> newestFirst() {
+    List<Version> versions = new ArrayList<>();
+    for (Slot slot : List.of(Slot.UNTRIED, Slot.IN_USE, Slot.STARTED)) {
+      Version version = read(slot);
+      if (version != null && versions.stream().noneMatch(version::hasValuesOf)) {
+        versions.add(version);
+      }
+    }
+    return versions;
+  }
+
+  /**
+   * Returns the versions in the order in which a start tries them. After a failed start, the next
+   * older one comes first. After the oldest, the newest gets another attempt, because the starts
+   * may have failed for another reason.
+   *
+   * @param isSameStart whether the unfinished start is the caller's own
+   */
+  List<Version> inStartOrder(boolean isSameStart) {
+    List<Version> versions = newestFirst();
+    Version attempted = read(Slot.ATTEMPTED);
+    for (int i = 0; i < versions.size(); i++) {
+      if (versions.get(i).hasValuesOf(attempted)) {
+        Collections.rotate(versions, isSameStart ? -i : -i - 1);
+        break;
+      }
+    }
+    return versions;
+  }
+}
