@@ -24,6 +24,7 @@
     <module>quarkus-deployment</module>
     <module>quarkus-tests</module>
     <module>quarkus-call-tests</module>
+    <module>quarkus-report-tests</module>
     <module>spring-boot</module>
   </modules>
 

@@ -7,6 +7,7 @@ import io.quarkus.deployment.IsDevelopment;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.builditem.ApplicationInfoBuildItem;
+import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.ConfigurationBuildItem;
 import io.quarkus.deployment.builditem.DevServicesLauncherConfigResultBuildItem;
 import io.quarkus.deployment.builditem.FeatureBuildItem;
@@ -38,14 +39,25 @@ public final class MusterProcessor {
   /** Records only names, because a value such as a registry's password must stay out of the jar. */
   @BuildStep
   GeneratedResourceBuildItem buildTimeSettings(
-      ConfigurationBuildItem configuration, BuildProducer<NativeImageResourceBuildItem> included) {
+      ConfigurationBuildItem configuration,
+      CombinedIndexBuildItem index,
+      BuildProducer<NativeImageResourceBuildItem> included) {
     var read = configuration.getReadResult();
-    String names =
+    Stream<String> mapped =
         Stream.concat(
                 read.getBuildTimeMappings().stream(), read.getBuildTimeRunTimeMappings().stream())
-            .flatMap(mapping -> mapping.getProperties().keySet().stream())
-            .sorted()
-            .collect(Collectors.joining("\n"));
+            .flatMap(mapping -> mapping.getProperties().keySet().stream());
+    Stream<String> conditions =
+        Stream.of("IfBuildProperty", "UnlessBuildProperty")
+            .map(name -> "io.quarkus.arc.properties." + name)
+            .flatMap(
+                name ->
+                    Stream.concat(
+                        index.getIndex().getAnnotations(name).stream(),
+                        index.getIndex().getAnnotations(name + "$List").stream()
+                            .flatMap(repeated -> Stream.of(repeated.value().asNestedArray()))))
+            .map(condition -> condition.value("name").asString());
+    String names = Stream.concat(mapped, conditions).sorted().collect(Collectors.joining("\n"));
     included.produce(new NativeImageResourceBuildItem(BuildTimeSettings.RESOURCE));
     return new GeneratedResourceBuildItem(
         BuildTimeSettings.RESOURCE, names.getBytes(StandardCharsets.UTF_8));

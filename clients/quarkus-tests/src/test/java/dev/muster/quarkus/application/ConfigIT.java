@@ -122,7 +122,7 @@ class ConfigIT {
           relay.port: 26                              | needs-restart
           stock.floors: 3                             | needs-restart
           stock.shelves: [1, 2]                       | needs-restart
-          quarkus.log.category."io.acme".level: DEBUG | needs-restart
+          quarkus.log.category."io.acme".level: DEBUG | applied
           quarkus.http.root-path: /shop               | needs-restart
           quarkus.application.name: other             | needs-restart
           quarkus.http.root-path: /                   | applied

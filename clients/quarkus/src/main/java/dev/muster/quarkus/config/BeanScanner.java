@@ -2,16 +2,12 @@ package dev.muster.quarkus.config;
 
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
-import io.quarkus.arc.InjectableContext;
 import io.quarkus.arc.impl.ArcContainerImpl;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValue;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
-import jakarta.inject.Singleton;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.AnnotatedElement;
@@ -24,7 +20,6 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperties;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -43,9 +38,6 @@ final class BeanScanner {
   private final Set<InjectionPoints.Property> properties = new HashSet<>();
   private final Set<ConfigClass> configClasses = new HashSet<>();
 
-  /** Applies to the bean that is being scanned. */
-  private BooleanSupplier holdsValues = () -> true;
-
   private BeanScanner() {}
 
   static InjectionPoints scan() {
@@ -59,21 +51,7 @@ final class BeanScanner {
     return new InjectionPoints(scanner.properties, scanner.configClasses);
   }
 
-  /**
-   * Returns whether a long-lived instance of the bean may exist. The instances of a dependent bean
-   * or of a custom scope cannot be listed, so they are assumed to.
-   */
-  private static boolean hasLastingInstance(InjectableBean<?> bean) {
-    Class<?> scope = bean.getScope();
-    if (scope == Singleton.class || scope == ApplicationScoped.class) {
-      InjectableContext context = Arc.container().getActiveContext(bean.getScope());
-      return context == null || context.get(bean) != null;
-    }
-    return scope != RequestScoped.class;
-  }
-
   private void scanBean(InjectableBean<?> bean) {
-    holdsValues = () -> hasLastingInstance(bean);
     try {
       switch (bean.getKind()) {
         case CLASS, INTERCEPTOR, DECORATOR -> scanClass(bean.getBeanClass());
@@ -131,8 +109,7 @@ final class BeanScanner {
           property.defaultValue().equals(ConfigProperty.UNCONFIGURED_VALUE)
               ? null
               : property.defaultValue();
-      properties.add(
-          new InjectionPoints.Property(name, type, defaultValue, type != declared, holdsValues));
+      properties.add(new InjectionPoints.Property(name, type, defaultValue, type != declared));
     }
     ConfigProperties group = element.getAnnotation(ConfigProperties.class);
     if (group != null && type instanceof Class<?> configClass) {

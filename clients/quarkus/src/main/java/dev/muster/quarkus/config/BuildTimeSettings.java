@@ -28,13 +28,17 @@ public final class BuildTimeSettings {
     }
   }
 
+  boolean includes(String key) {
+    return names.contains(PropertyName.name(key));
+  }
+
   /**
    * Returns the build-time keys to which a version gives another value than the application has.
    */
   Set<String> ignoredIn(ConfigValues version, TrialConfigs trials) {
     List<String> keys =
         version.values().keySet().stream()
-            .filter(key -> names.contains(PropertyName.name(trials.withoutProfile(key))))
+            .filter(key -> includes(trials.withoutProfile(key)))
             .toList();
     Set<String> ignored = new TreeSet<>();
     if (!keys.isEmpty()) {

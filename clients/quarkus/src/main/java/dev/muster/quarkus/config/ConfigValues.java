@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -19,9 +20,14 @@ import java.util.regex.Pattern;
  * @param values by name and by alias. Aliases are not listed, because config mappings would reject
  *     them as unknown
  * @param secretNames the names defined by secret items
+ * @param lists the answers to {@link ListReplacement}
  */
-record ConfigValues(Set<String> names, Map<String, ConfigValue> values, Set<String> secretNames) {
-  static final ConfigValues EMPTY = new ConfigValues(Set.of(), Map.of(), Set.of());
+record ConfigValues(
+    Set<String> names,
+    Map<String, ConfigValue> values,
+    Set<String> secretNames,
+    Map<String, ConfigValue> lists) {
+  static final ConfigValues EMPTY = new ConfigValues(Set.of(), Map.of(), Set.of(), Map.of());
 
   /** Matches a quoted segment, to skip it, or a bracketed name that is not a list index. */
   private static final Pattern BRACKET_NAME =
@@ -37,8 +43,7 @@ record ConfigValues(Set<String> names, Map<String, ConfigValue> values, Set<Stri
         .properties()
         .forEach(
             (key, property) -> {
-              String name =
-                  renameBrackets(key, part -> part.contains(".") ? '"' + part + '"' : part);
+              String name = nameOf(key);
               ConfigValue value =
                   ConfigValue.builder()
                       .withName(name)
@@ -69,7 +74,27 @@ record ConfigValues(Set<String> names, Map<String, ConfigValue> values, Set<Stri
           }
         });
     aliases.forEach((alias, value) -> values.putIfAbsent(alias, value.withName(alias)));
-    return new ConfigValues(names, Map.copyOf(values), Set.copyOf(secretNames));
+    return new ConfigValues(names, Map.copyOf(values), Set.copyOf(secretNames), lists(values));
+  }
+
+  /** Returns SmallRye's name for a key of the effective configuration. */
+  static String nameOf(String key) {
+    return renameBrackets(key, part -> part.contains(".") ? '"' + part + '"' : part);
+  }
+
+  /** A first element defines a list, and so does a plain value, such as the empty one. */
+  private static Map<String, ConfigValue> lists(Map<String, ConfigValue> values) {
+    Map<String, ConfigValue> lists = new HashMap<>();
+    values.forEach(
+        (name, value) -> {
+          String list = Objects.requireNonNullElse(ListReplacement.listOf(name), name);
+          if (name.equals(list) || name.startsWith(list + FIRST_ELEMENT)) {
+            ConfigValue answer = value.from().withValue("true").withRawValue("true").build();
+            lists.put(list + ListReplacement.NAMES, answer);
+            lists.put(list + ListReplacement.VALUES, answer);
+          }
+        });
+    return lists;
   }
 
   private static String renameBrackets(String key, Function<String, String> segment) {
@@ -97,6 +122,10 @@ record ConfigValues(Set<String> names, Map<String, ConfigValue> values, Set<Stri
   ConfigValues over(ConfigValues previous) {
     Map<String, ConfigValue> both = new HashMap<>(previous.values);
     both.putAll(values);
-    return new ConfigValues(names, both, secretNames);
+    Map<String, ConfigValue> unlisted = new HashMap<>(lists);
+    unlisted
+        .keySet()
+        .removeIf(key -> key.endsWith(ListReplacement.VALUES) && !previous.lists.containsKey(key));
+    return new ConfigValues(names, both, secretNames, unlisted);
   }
 }

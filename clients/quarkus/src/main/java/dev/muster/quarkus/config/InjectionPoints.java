@@ -3,7 +3,6 @@ package dev.muster.quarkus.config;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import java.lang.reflect.Type;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,17 +13,15 @@ import org.jspecify.annotations.Nullable;
 record InjectionPoints(Set<Property> properties, Set<ConfigClass> configClasses) {
   static final InjectionPoints NONE = new InjectionPoints(Set.of(), Set.of());
 
+  boolean names(String key) {
+    return properties.stream().anyMatch(point -> point.name.equals(key));
+  }
+
   /**
    * A {@code @ConfigProperty} injection point.
    *
    * @param type without an enclosing {@code Provider}, {@code Instance} or {@code Supplier}
    * @param isLazy whether it has such a wrapper and is therefore read on demand
-   * @param holdsValue whether a bean may exist now that keeps the value that was injected into it
    */
-  record Property(
-      String name,
-      Type type,
-      @Nullable String defaultValue,
-      boolean isLazy,
-      BooleanSupplier holdsValue) {}
+  record Property(String name, Type type, @Nullable String defaultValue, boolean isLazy) {}
 }

@@ -6,7 +6,8 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
  * Gives the source factory the application's config builder, whose mappings, converters and
- * interceptors are needed for validation. Loaded as a service.
+ * interceptors are needed for validation, and adds the extension's own interceptors. Loaded as a
+ * service.
  */
 public final class MusterConfigCustomizer implements SmallRyeConfigBuilderCustomizer {
   @Override
@@ -14,7 +15,9 @@ public final class MusterConfigCustomizer implements SmallRyeConfigBuilderCustom
     // Applications may keep their own keys under the prefix of the extension's config mapping.
     builder.withMappingIgnore("muster.**");
     if (builder.getSources().removeIf(MusterConfigCustomizer::isMusterFactory)) {
-      builder.withSources(new MusterConfigSourceFactory(builder));
+      StaticInitValues early = StaticInitValues.take();
+      builder.withInterceptors(early.reads().interceptor(), new ListReplacement());
+      builder.withSources(new MusterConfigSourceFactory(builder, early));
     }
   }
 

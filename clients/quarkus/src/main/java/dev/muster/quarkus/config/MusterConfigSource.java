@@ -1,9 +1,12 @@
 package dev.muster.quarkus.config;
 
-import dev.muster.client.ConfigApplier;
 import dev.muster.client.ConfigRejectedException;
 import dev.muster.client.EffectiveConfig;
 import dev.muster.client.EffectiveWatch;
+import dev.muster.client.internal.framework.FrameworkApplier;
+import dev.muster.client.internal.framework.FrameworkApplier.Unused;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.Expressions;
 import io.smallrye.config.SecretKeys;
 import io.smallrye.config.SmallRyeConfig;
 import java.lang.System.Logger;
@@ -14,11 +17,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +35,11 @@ final class MusterConfigSource extends ValuesConfigSource {
   private final Settings settings;
   private final TrialConfigs trials;
   private final UpdateValidator validator;
-  private final StartupValues startupValues;
+  private final InjectionPoints points;
+  private final StaticInitValues early;
+  private final ConfigReads reads;
+  private final BoundValues bound;
+  private final LogLevels logLevels = new LogLevels();
   private final ClassLoader applicationLoader = Thread.currentThread().getContextClassLoader();
   private final BuildTimeSettings buildTime = new BuildTimeSettings(applicationLoader);
   private volatile Cleaner.Cleanable subscription = () -> {};
@@ -43,12 +50,16 @@ final class MusterConfigSource extends ValuesConfigSource {
   private Set<String> needingBuild = Set.of();
   private boolean isStarted;
 
-  MusterConfigSource(Settings settings, TrialConfigs trials, InjectionPoints points) {
-    super(settings, ConfigValues.EMPTY);
+  MusterConfigSource(
+      Settings settings, TrialConfigs trials, InjectionPoints points, StaticInitValues early) {
+    super(settings, early.current());
     this.settings = settings;
     this.trials = trials;
     this.validator = new UpdateValidator(trials, points);
-    this.startupValues = new StartupValues(trials.mappings(), points);
+    this.points = points;
+    this.early = early;
+    this.reads = early.reads();
+    this.bound = new BoundValues(trials.mappings(), points);
   }
 
   /** Watches the configuration until this source is closed or garbage collected. */
@@ -58,18 +69,28 @@ final class MusterConfigSource extends ValuesConfigSource {
             .connection()
             .client()
             .applyEffective(
-                settings.query(profiles), new Applier(new WeakReference<>(this), started));
+                settings.query(profiles),
+                new Applier(new WeakReference<>(this), started, reads, early.nextPhase(settings)));
     subscription = CLEANER.register(this, watch::close);
     return watch;
   }
 
   /** Without CDI nothing closes a source, so the shared client must not keep it reachable. */
-  private record Applier(WeakReference<MusterConfigSource> self, CompletionStage<?> started)
-      implements ConfigApplier {
+  private record Applier(
+      WeakReference<MusterConfigSource> self,
+      CompletionStage<?> started,
+      ConfigReads reads,
+      Phase phase)
+      implements FrameworkApplier {
     @Override
-    public Set<String> apply(EffectiveConfig config) {
+    public Unused use(EffectiveConfig config) {
       MusterConfigSource source = self.get();
-      return source == null ? Set.of() : source.update(config);
+      return source == null ? Unused.NONE : source.update(config);
+    }
+
+    @Override
+    public void onReread(Runnable action) {
+      reads.onReread(action);
     }
   }
 
@@ -83,6 +104,15 @@ final class MusterConfigSource extends ValuesConfigSource {
       replace(values(firstOffered));
     }
     isStarted = true;
+    reads.enable();
+    Set<String> late = reads.outdatedKeys();
+    if (!late.isEmpty()) {
+      LOG.log(
+          Level.WARNING,
+          "Static initialization has read these keys before their values from Muster arrived: {0}. {1}",
+          list(late),
+          early.remedy());
+    }
     return Optional.ofNullable(applied);
   }
 
@@ -98,28 +128,39 @@ final class MusterConfigSource extends ValuesConfigSource {
     subscription.clean();
   }
 
-  /** The keys that an update changed, and all keys whose current value is not in use after it. */
-  private record Update(Set<String> changed, Set<String> needingRestart) {}
+  /**
+   * What an update has changed. It is announced if the application has begun to read its config.
+   */
+  private record Update(ValueChange change, Set<String> overridden, boolean isAnnounced) {}
 
-  /** Applies a version and returns the keys that need a restart. */
-  private Set<String> update(EffectiveConfig config) {
+  /** Applies a version and returns the keys whose values are not in use. */
+  private Unused update(EffectiveConfig config) {
     Thread thread = Thread.currentThread();
     ClassLoader original = thread.getContextClassLoader();
     thread.setContextClassLoader(applicationLoader); // The client's threads outlive a live reload.
     try {
-      Update update = validateAndApply(config);
-      if (!update.changed.isEmpty()) {
-        LOG.log(Level.INFO, "Configuration changed: {0}", list(update.changed));
-        if (!update.needingRestart.isEmpty()) {
-          LOG.log(
-              Level.WARNING, "Restart the application to apply: {0}", list(update.needingRestart));
-        }
-        observer.accept(new ConfigChangeEvent(update.changed));
+      Update update = ConfigReads.unobserved(() -> validateAndApply(config));
+      if (update.isAnnounced) {
+        LOG.log(Level.INFO, "Configuration changed: {0}", list(update.change.keys()));
+        observer.accept(new ConfigChangeEvent(update.change.keys()));
       }
-      return update.needingRestart;
+      Map<String, String> pending = pending(update.change); // An observer may have read keys again.
+      if (update.isAnnounced && !pending.isEmpty()) {
+        LOG.log(Level.WARNING, "Restart the application to apply: {0}", list(pending.keySet()));
+      }
+      return new Unused(pending, update.overridden);
     } finally {
       thread.setContextClassLoader(original);
     }
+  }
+
+  /** Returns the keys whose old values are in use, each with its new one. */
+  private synchronized Map<String, String> pending(ValueChange change) {
+    Map<String, String> pending = new HashMap<>();
+    Stream.concat(reads.outdatedKeys().stream(), bound.outdatedKeys().stream())
+        .forEach(key -> pending.put(key, change.after(key).toString()));
+    needingBuild.forEach(key -> pending.put(key, String.valueOf(getValue(key))));
+    return pending;
   }
 
   private static String list(Set<String> keys) {
@@ -141,26 +182,48 @@ final class MusterConfigSource extends ValuesConfigSource {
     ConfigValues next = values(config);
     validator.validate(next, applied == null ? null : current());
 
-    Map<String, String> before = resolve();
-    if (application != null) {
-      // SmallRye caches names. Until they are refreshed, it still reads removed list elements.
-      replace(next.over(current()));
-      application.getLatestPropertyNames();
-    }
-    replace(next);
+    // The first version is usually the one that static initialization has had.
+    boolean isKnown = applied == null && !isStarted && next.equals(current());
+    Map<String, String> before = isKnown ? Map.of() : resolve(view());
+    replace(next, application);
+    early.update(next);
     applied = config;
-    Map<String, String> after = resolve();
-    Set<String> changed =
-        Stream.concat(before.keySet().stream(), after.keySet().stream())
-            .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+    SmallRyeConfig view = view();
+    ValueChange change = new ValueChange(before, isKnown ? Map.of() : resolve(view));
+    reads.update(change, points::names);
+    if (isStarted) {
+      bound.update(change, application == null ? Set.of() : logLevels.apply(change.keys(), view));
+    }
+    checkBuildTimeKeys(next, view);
+    Set<String> overridden =
+        config.properties().keySet().stream()
+            .filter(key -> isOverridden(key, view))
             .collect(Collectors.toSet());
-    Set<String> unused = new HashSet<>(startupValues.update(changed, before, after));
-    unused.addAll(checkBuildTimeKeys(next));
-    return new Update(changed, unused);
+    return new Update(change, overridden, isStarted && !change.keys().isEmpty());
   }
 
-  /** Returns the keys that not even a restart applies, and warns about new ones. */
-  private Set<String> checkBuildTimeKeys(ConfigValues values) {
+  /** Returns a config with the current values, as the application would have it after a restart. */
+  private SmallRyeConfig view() {
+    return trials.build(current());
+  }
+
+  /** Returns whether a higher source has the key, or the whole list that it belongs to. */
+  private boolean isOverridden(String key, SmallRyeConfig config) {
+    String name = trials.withoutProfile(ConfigValues.nameOf(key));
+    Predicate<String> isHigher =
+        each -> {
+          ConfigValue value =
+              SecretKeys.doUnlocked(
+                  () -> Expressions.withoutExpansion(() -> config.getConfigValue(each)));
+          return value.getValue() != null && value.getConfigSourceOrdinal() > getOrdinal();
+        };
+    String list = ListReplacement.listOf(name);
+    return !buildTime.includes(name)
+        && (isHigher.test(name) || (list != null && isHigher.test(list)));
+  }
+
+  /** Finds the keys that not even a restart applies, and warns about new ones. */
+  private void checkBuildTimeKeys(ConfigValues values, SmallRyeConfig config) {
     Set<String> keys = buildTime.ignoredIn(values, trials);
     if (!needingBuild.containsAll(keys)) {
       LOG.log(
@@ -168,19 +231,22 @@ final class MusterConfigSource extends ValuesConfigSource {
           "Quarkus reads these keys only at build time. Set them in the application and rebuild it: {0}",
           list(keys));
     }
+    for (String key : values.names()) {
+      if (LogLevels.isBelowMinimum(trials.withoutProfile(key), config)) {
+        keys.add(key);
+        if (!needingBuild.contains(key)) {
+          LOG.log(
+              Level.WARNING,
+              "To apply {0}, rebuild the application with a lower quarkus.log.min-level",
+              key);
+        }
+      }
+    }
     needingBuild = keys;
-    return keys;
   }
 
-  /**
-   * Returns the values that the application sees, after overrides and expressions; none until it
-   * starts to read them.
-   */
-  private Map<String, String> resolve() {
-    if (!isStarted) {
-      return Map.of();
-    }
-    SmallRyeConfig config = application == null ? trials.build(current()) : application;
+  /** Returns the values that the application sees, after overrides and expressions. */
+  private Map<String, String> resolve(SmallRyeConfig config) {
     Map<String, String> resolved = new HashMap<>();
     SecretKeys.doUnlocked(
         () -> {

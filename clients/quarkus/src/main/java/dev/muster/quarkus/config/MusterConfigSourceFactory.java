@@ -6,7 +6,6 @@ import dev.muster.client.MusterException;
 import dev.muster.quarkus.internal.ApplicationStart;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigSourceFactory;
-import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -32,14 +31,16 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
   private static final int UNMERGEABLE = 422;
 
   private final SmallRyeConfigBuilder template;
+  private final StaticInitValues early;
 
   /** For the service loader. */
   public MusterConfigSourceFactory() {
-    this(new SmallRyeConfigBuilder());
+    this(new SmallRyeConfigBuilder(), new StaticInitValues());
   }
 
-  MusterConfigSourceFactory(SmallRyeConfigBuilder template) {
+  MusterConfigSourceFactory(SmallRyeConfigBuilder template, StaticInitValues early) {
     this.template = template;
+    this.early = early;
   }
 
   @Override
@@ -56,13 +57,7 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
   }
 
   List<ConfigSource> sources(ConfigSourceContext context, Supplier<InjectionPoints> points) {
-    return Settings.of(
-            key ->
-                Optional.ofNullable(context.getValue(key))
-                    .map(ConfigValue::getValue)
-                    .filter(value -> !value.isBlank()))
-        .map(settings -> start(settings, context, points.get()))
-        .stream()
+    return Settings.from(context).map(settings -> start(settings, context, points.get())).stream()
         .toList();
   }
 
@@ -77,10 +72,9 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
 
   private ConfigSource start(
       Settings settings, ConfigSourceContext context, InjectionPoints points) {
-    List<String> profiles = new ArrayList<>(context.getProfiles());
-    Collections.reverse(profiles); // SmallRye lists the highest precedence first.
+    List<String> profiles = profiles(context);
     TrialConfigs trials = new TrialConfigs(settings, template, profiles, context);
-    MusterConfigSource source = new MusterConfigSource(settings, trials, points);
+    MusterConfigSource source = new MusterConfigSource(settings, trials, points, early);
     EffectiveWatch watch =
         source.watch(
             profiles,
@@ -88,7 +82,8 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
                 ? ApplicationStart.completion()
                 : CompletableFuture.completedStage(true));
     try {
-      Optional<MusterException> failure = await(watch, settings.startTimeout());
+      Optional<MusterException> failure =
+          early.hasFailedWith(settings) ? early.failure() : await(watch, settings.startTimeout());
       source
           .start()
           .ifPresentOrElse(
@@ -100,8 +95,14 @@ public final class MusterConfigSourceFactory implements ConfigSourceFactory {
     }
   }
 
+  static List<String> profiles(ConfigSourceContext context) {
+    List<String> profiles = new ArrayList<>(context.getProfiles());
+    Collections.reverse(profiles); // SmallRye lists the highest precedence first.
+    return profiles;
+  }
+
   /** Waits for the initial configuration and returns the latest request failure, if any. */
-  private static Optional<MusterException> await(EffectiveWatch watch, Duration timeout) {
+  static Optional<MusterException> await(EffectiveWatch watch, Duration timeout) {
     try {
       watch.ready().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return Optional.empty();

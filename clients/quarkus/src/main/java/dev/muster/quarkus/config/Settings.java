@@ -3,6 +3,8 @@ package dev.muster.quarkus.config;
 import dev.muster.client.EffectiveQuery;
 import dev.muster.quarkus.Connection;
 import dev.muster.quarkus.internal.DevServicesSettings;
+import io.smallrye.config.ConfigSourceContext;
+import io.smallrye.config.ConfigValue;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -75,6 +77,15 @@ record Settings(
                     START_TIMEOUT_MILLIS_DEFAULT,
                     1,
                     START_TIMEOUT_MILLIS_MAX))));
+  }
+
+  /** Reads the settings from the other sources of a config that is being built. */
+  static Optional<Settings> from(ConfigSourceContext context) {
+    return of(
+        key ->
+            Optional.ofNullable(context.getValue(key))
+                .map(ConfigValue::getValue)
+                .filter(value -> !value.isBlank()));
   }
 
   EffectiveQuery query(List<String> profiles) {

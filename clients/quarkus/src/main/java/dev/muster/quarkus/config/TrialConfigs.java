@@ -131,7 +131,11 @@ final class TrialConfigs {
   }
 
   private static List<ConfigSource> isolate(List<ConfigSource> sources) {
-    return sources.stream().map(TrialConfigs::copyIfEnvironment).toList();
+    // This source has what the running application has bound, and would hide a change of its port.
+    return sources.stream()
+        .filter(source -> !"ValueRegistryConfigSource".equals(source.getName()))
+        .map(TrialConfigs::copyIfEnvironment)
+        .toList();
   }
 
   /** Building a config modifies its environment sources, which are not thread-safe. */

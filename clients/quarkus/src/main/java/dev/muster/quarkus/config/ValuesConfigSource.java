@@ -2,6 +2,7 @@ package dev.muster.quarkus.config;
 
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.ConfigValueConfigSource;
+import io.smallrye.config.SmallRyeConfig;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -27,9 +28,21 @@ class ValuesConfigSource implements ConfigValueConfigSource {
     current = values;
   }
 
+  /** Replaces the values while a config that has this source may be read. */
+  final void replace(ConfigValues values, @Nullable SmallRyeConfig config) {
+    if (config != null) {
+      // SmallRye caches names. Until they are refreshed, it still reads removed list elements.
+      replace(values.over(current));
+      config.getLatestPropertyNames();
+    }
+    replace(values);
+  }
+
   @Override
   public @Nullable ConfigValue getConfigValue(String key) {
-    return current.values().get(key);
+    ConfigValues version = current;
+    ConfigValue value = version.values().get(key);
+    return value == null ? version.lists().get(key) : value;
   }
 
   @Override

@@ -70,8 +70,7 @@ class SourceIT {
   private void injectInteger(String key) {
     points =
         new InjectionPoints(
-            Set.of(new InjectionPoints.Property(key, Integer.class, null, false, () -> false)),
-            Set.of());
+            Set.of(new InjectionPoints.Property(key, Integer.class, null, false)), Set.of());
   }
 
   private String value(String key, URI server, String... settings) {
@@ -91,7 +90,8 @@ class SourceIT {
     ConfigSourceFactory factory =
         context -> {
           List<ConfigSource> created =
-              new MusterConfigSourceFactory(builder).sources(context, () -> points);
+              new MusterConfigSourceFactory(builder, new StaticInitValues())
+                  .sources(context, () -> points);
           sources.addAll(created);
           return created;
         };

@@ -1,0 +1,199 @@
+package dev.muster.quarkus.depot;
+
+import static dev.muster.quarkus.depot.DepotProcess.ITEM;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.client.Await;
+import dev.muster.client.MusterNode;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares the reports of a packaged application with what it does. */
+class ReportsIT {
+  private static MusterNode node;
+  private static DepotProcess depot;
+  private static Properties initial;
+
+  /** A change, its report, and the behavior that shows whether the application uses it. */
+  private record Case(String yaml, String result, String aspect, String changed) {}
+
+  static List<Case> cases() {
+    return """
+        inventory.cron: 0 0 0 1 2 ?                          | needs-restart | inventory | FEBRUARY
+        dev.muster.quarkus.depot.Libraries/attempt/Retry/maxRetries: 1 | needs-restart | attempts | 2
+        quarkus.rest-client.echo.url: ${self}/echo/b         | needs-restart | echo      | b
+        quarkus.datasource.jdbc.url: jdbc:h2:mem:b           | needs-restart | database  | B
+        quarkus.cache.caffeine.prices.expire-after-write: 0s | needs-restart | cached    | false
+        filter.stamp: 2                                      | needs-restart | stamp     | 2
+        fleet.trucks: [{name: bus, seats: 5}]                | needs-restart | trucks    | [bus5]
+        zone: Europe/Rome                                    | needs-restart | zone      | Europe/Rome
+        rates.us: 2                                          | needs-restart | rates     | 2
+        lazy: b                                              | needs-restart | lazy      | b
+        busy: b                                              | needs-restart | busy      | b
+        live: b                                              | applied       | live      | b
+        followed: b                                          | applied       | followed  | b
+        filter.tags: [b, c]                                  | applied       | tags      | [b, c]
+        admins: [ann]                                        | applied       | admins    | [ann]
+        quarkus.log.category."com.acme".level: DEBUG         | applied       | debug     | true
+        """
+        .lines()
+        .map(line -> line.split(" +\\| ", -1))
+        .map(cells -> new Case(cells[0], cells[1], cells[2], cells[3]))
+        .toList();
+  }
+
+  @BeforeAll
+  static void start(@TempDir Path data, @TempDir Path directory) throws Exception {
+    node = new MusterNode(data).start();
+    depot = new DepotProcess(node, "shared", directory);
+    assertTrue(depot.restart(node.uri()), depot::log);
+    initial = depot.behavior();
+    assertEquals(initial, depot.behavior());
+    assertEquals("applied", depot.report().get("result"));
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    depot.stop();
+    node.close();
+  }
+
+  @AfterEach
+  void undo() throws Exception {
+    depot.publish("{}");
+    assertEquals(initial, depot.behavior());
+    depot.operator.awaitReport(ITEM, "applied");
+  }
+
+  @Test
+  void staticInitializationAndListsHaveMustersValues() {
+    assertEquals("1", initial.get("stamp"));
+    assertEquals("[van2]", initial.get("trucks"));
+    assertEquals("[ann, bo, cy]", initial.get("admins"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void aReportSaysAppliedOnlyIfTheBehaviorHasChanged(Case change) throws Exception {
+    Map<?, ?> report = depot.publish(change.yaml);
+    assertEquals(change.result, report.get("result"), report::toString);
+    boolean isApplied = change.result.equals("applied");
+    assertEquals(isApplied, change.changed.equals(depot.behavior().get(change.aspect)));
+    String key = change.yaml.substring(0, change.yaml.indexOf(':'));
+    assertEquals(!isApplied, report.get("restartKeys").toString().contains(key), report::toString);
+    // Using the application must not make an old value pass as applied.
+    assertEquals(change.result, depot.publish(change.yaml + "\nother: 1").get("result"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "beta: true",
+        "quarkus.http.port: 1",
+        "quarkus.log.category.low.level: TRACE",
+        "Retry/maxRetries: 1"
+      })
+  void aValueWithoutAnEffectIsNotApplied(String yaml) throws Exception {
+    assertEquals("needs-restart", depot.publish(yaml).get("result"));
+    assertEquals(initial, depot.behavior());
+  }
+
+  @Test
+  void theRootLogLevelIsLive() throws Exception {
+    assertEquals("applied", depot.publish("quarkus.log.level: error").get("result"));
+    assertEquals("false", depot.behavior().get("warn"));
+  }
+
+  @Test
+  void aKeyIsAppliedOnceItsReaderHasReadItAgain() throws Exception {
+    assertEquals("needs-restart", depot.publish("logged: b").get("result"));
+    assertEquals("b", depot.behavior().get("logged"));
+    depot.operator.awaitReport(ITEM, "applied");
+  }
+
+  @Test
+  void anOverriddenKeyIsNamedAndHoldsNoRollout() throws Exception {
+    awaitPublication("region: us");
+    assertEquals("overridden", depot.report().get("result"));
+    assertEquals("eu", depot.behavior().get("region"));
+
+    Map<?, ?> next = depot.publish("{region: us, live: b}");
+    assertEquals("applied", next.get("result"));
+    assertEquals(List.of("region"), next.get("overriddenKeys"));
+  }
+
+  @Test
+  void aCanaryIsJudgedByItsOwnKeys() throws Exception {
+    assertEquals("needs-restart", depot.publish("zone: Europe/Rome").get("result"));
+    awaitPublication("{zone: Europe/Rome, live: b}");
+    assertEquals(List.of("zone"), depot.report().get("restartKeys"));
+  }
+
+  private static void awaitPublication(String yaml) throws InterruptedException {
+    depot.operator.trial(ITEM, yaml);
+    Await.until(
+        "the change is published",
+        () -> !depot.operator.get("/reports/" + ITEM).containsKey("ofRollout"));
+  }
+
+  @Test
+  void aCronWithFiveFieldsIsNotPublished() throws Exception {
+    depot.operator.trial(ITEM, "inventory.cron: 0 0 1 2 *");
+    assertEquals(List.of("inventory.cron"), depot.report().get("restartKeys"));
+    Await.until(
+        "the rollout asks for a restart",
+        () -> String.valueOf(depot.operator.rollout(ITEM).get("why")).startsWith("Restart"));
+    depot.operator.abort(ITEM);
+  }
+
+  @Test
+  void aRestartAppliesEveryKeyAndFallsBackOnValuesThatHaveStarted(@TempDir Path directory)
+      throws Exception {
+    DepotProcess own = new DepotProcess(node, "restarts", directory);
+    URI away = URI.create("http://127.0.0.1:" + MusterNode.freePort());
+    String all = cases().stream().map(Case::yaml).collect(Collectors.joining("\n"));
+    try {
+      own.operator.put(ITEM, all);
+      assertTrue(own.restart(node.uri()), own::log);
+      assertEquals("applied", own.report().get("result"));
+      Properties behavior = own.behavior();
+      cases().forEach(each -> assertEquals(each.changed, behavior.get(each.aspect), each.yaml));
+
+      String bad = all.replace("Rome", "Pariss").replace("live: b", "live: c");
+      assertEquals("needs-restart", own.publish(bad).get("result"));
+      assertFalse(own.restart(away), own::log);
+      assertTrue(own.restart(away), own::log);
+      assertEquals("Europe/Rome", own.behavior().get("zone"));
+      Await.until("the newer live value is back", () -> own.behavior().get("live").equals("c"));
+    } finally {
+      own.stop();
+    }
+  }
+
+  @Test
+  void aFilterThatGotARejectedValueIsNamedAtStartup(@TempDir Path directory) throws Exception {
+    DepotProcess own = new DepotProcess(node, "late", directory);
+    try {
+      own.operator.canary(ITEM, "{filter.stamp: 2, quarkus.http.idle-timeout: banana}");
+      assertTrue(own.restart(node.uri()), own::log);
+      assertTrue(own.log().contains("filter.stamp. Restart the application"), own::log);
+      own.operator.awaitReport("application.yaml", "needs-restart");
+    } finally {
+      own.stop();
+    }
+  }
+}
