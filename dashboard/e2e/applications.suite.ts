@@ -234,8 +234,13 @@ test("processes show their software version and configuration status", async () 
   await api("PUT", "fleet/configs/application.yaml", "timeout: 6\n");
   await report("billing-1", "application.yaml");
   await report("batch-job", item);
-const unused = { restart: true, restartKeys: ["pool"], overriddenKeys: ["region"] };
-await api("POST", "fleet/reports", { reports: [{ name: item, revision: Number(stable), ...unused }] }, "pod-2");
+  const unused = { restart: true, restartKeys: ["pool"], overriddenKeys: ["region"] };
+  await api(
+    "POST",
+    "fleet/reports",
+    { reports: [{ name: item, revision: Number(stable), ...unused }] },
+    "pod-2",
+  );
   await api("PUT", `fleet/rollouts/${item}?clients=pod-3,pod-4&failures=5`, "pool: many\n");
   const canary = await report("pod-3", item, "ofRollout");
   await report("pod-4", item, "ofRollout", "&failed=pool+is+not+a+number");
@@ -253,8 +258,8 @@ await api("POST", "fleet/reports", { reports: [{ name: item, revision: Number(st
     await page.getByRole("row", { name }).waitFor();
   }
   await page.getByRole("list", { name: "need a restart" }).getByText("pool in cart-2").waitFor();
-await page.getByRole("list", { name: "overrides" }).getByText("region in cart-2").waitFor();
-expect(await page.getByText("billing-1").count()).toBe(0);
+  await page.getByRole("list", { name: "overrides" }).getByText("region in cart-2").waitFor();
+  expect(await page.getByText("billing-1").count()).toBe(0);
   await browser.checkAccessibility("application-instances");
   browser.expectNoErrors();
 });

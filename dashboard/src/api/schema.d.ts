@@ -2733,10 +2733,14 @@ export interface components {
             instance?: string;
             /** @description Its items that are not current, those with the worst status first */
             items: components["schemas"]["ProcessItem"][];
+            /** @description The keys for which it has a higher source, such as its environment. They are limited like `restartKeys` */
+            overriddenKeys: string[];
             /** @description The profiles that it requests */
             profiles: string[];
             /** @description How it reads its configuration: `rest`, `spring`, `consul`, `nacos` or `apollo` */
             protocol?: string;
+            /** @description The keys whose new values it uses only after a restart. A list that was cut ends with `…`. Keys of secret items are left out */
+            restartKeys: string[];
             /**
              * Format: int64
              * @description The newest revision of any item that it uses; 0 if there is none
@@ -3498,9 +3502,13 @@ export interface components {
             earlier: components["schemas"]["DeliveryStatus"][];
             /** @description Why the client could not apply the revision; absent unless it failed */
             failure?: string;
+            /** @description The keys for which the client has a higher source, such as its environment. They are limited like `restartKeys` */
+            overriddenKeys: string[];
             /** @description When the client last received the revision (RFC 3339) */
             reported: string;
-            /** @description The delivery status: `received`, `applied` (in use), `needs-restart` (valid, and in use after the client's next restart) or `failed` */
+            /** @description The keys whose new values the client uses only after a restart. A list that was cut ends with `…`. Keys of secret items are left out */
+            restartKeys: string[];
+            /** @description The delivery status: `received`, `applied` (in use), `needs-restart` (valid, and in use after the client's next restart), `overridden` (valid, but the client has a higher source for a changed key) or `failed` */
             result: string;
             /**
              * Format: int64
@@ -3988,7 +3996,7 @@ export interface components {
             failure?: string;
             /** @description When the client last received the revision (RFC 3339) */
             reported: string;
-            /** @description The delivery status: `received`, `applied` (in use), `needs-restart` (valid, and in use after the client's next restart) or `failed` */
+            /** @description The delivery status: `received`, `applied` (in use), `needs-restart` (valid, and in use after the client's next restart), `overridden` (valid, but the client has a higher source for a changed key) or `failed` */
             result: string;
             /**
              * Format: int64
@@ -5067,8 +5075,14 @@ export interface components {
             failed?: string;
             /** @description The item's name */
             name: string;
+            /** @description The content is valid, but the client has a higher source for a key that it changes. `failed` and `restart` take precedence */
+            overridden?: boolean;
+            /** @description The keys for which the client has a higher source, such as its environment. They are limited like `restartKeys` */
+            overriddenKeys?: string[];
             /** @description The content is valid, but takes effect at the client's next restart */
             restart?: boolean;
+            /** @description The keys whose new values the client uses only after a restart. A list that was cut ends with `…`. Keys of secret items are left out */
+            restartKeys?: string[];
             /**
              * Format: int64
              * @description The item's revision that the client reported on
@@ -6991,6 +7005,11 @@ export interface components {
              * @description The number of clients that found it valid, but use it only after their next restart
              */
             needsRestart: number;
+            /**
+             * Format: int32
+             * @description The number of clients that found it valid, but have a higher source for a key that it changes
+             */
+            overridden: number;
             /**
              * Format: int32
              * @description The number of clients that received it, including those in the other counts

@@ -81,7 +81,7 @@ function ProcessTable({
         />
       )}
       <UnusedKeys processes={processes} />
-{rows.length === 0 ? (
+      {rows.length === 0 ? (
         <EmptyHelp title="No processes">
           A process appears here when it registers as the service {application.name} or loads this
           application's configuration.

@@ -13,16 +13,18 @@ const LISTS = [
 export function UnusedKeys({ processes }: { readonly processes: readonly Process[] }) {
   return LISTS.map(({ field, title, variant }) => {
     const keys = [...new Set(processes.flatMap((process) => process[field]))].sort();
-    return keys.length > 0 && (
-      <Alert key={field} isInline component="p" variant={variant} title={title}>
-        <ul aria-label={title}>
-          {keys.map((key) => (
-            <li key={key}>
-              <code>{key}</code> in {names(processes.filter((each) => each[field].includes(key)))}
-            </li>
-          ))}
-        </ul>
-      </Alert>
+    return (
+      keys.length > 0 && (
+        <Alert key={field} isInline component="p" variant={variant} title={title}>
+          <ul aria-label={title}>
+            {keys.map((key) => (
+              <li key={key}>
+                <code>{key}</code> in {names(processes.filter((each) => each[field].includes(key)))}
+              </li>
+            ))}
+          </ul>
+        </Alert>
+      )
     );
   });
 }

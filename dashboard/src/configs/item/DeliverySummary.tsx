@@ -57,7 +57,7 @@ export function DeliverySummary({
                 {applied > 0 && ` · ${formatNumber(applied)} applied`}
                 {needsRestart > 0 && ` · ${formatNumber(needsRestart)} waiting for a restart`}
                 {overridden > 0 && ` · ${formatNumber(overridden)} overridden`}
-{failed > 0 && (
+                {failed > 0 && (
                   <>
                     {" · "}
                     <Button

@@ -89,7 +89,7 @@ const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
   applied: "green",
   "needs-restart": "yellow",
   overridden: "yellow",
-failed: "red",
+  failed: "red",
 };
 
 /** The result of a delivery, with the failure message if there is one. */
