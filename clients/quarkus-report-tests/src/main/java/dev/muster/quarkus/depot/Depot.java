@@ -14,6 +14,7 @@ import jakarta.ws.rs.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -70,7 +71,7 @@ public class Depot {
 
   @Inject
   @ConfigProperty(name = "admins")
-  Provider<List<String>> admins;
+  Provider<Optional<List<String>>> admins;
 
   @Inject
   @ConfigProperty(name = "busy")
@@ -81,13 +82,13 @@ public class Depot {
   public String behavior() throws SQLException {
     Map<String, Object> values = new TreeMap<>(libraries.behavior());
     values.putAll(lookups.behavior());
-    values.put("admins", admins.get());
+    values.put("admins", admins.get().orElse(List.of()));
     values.put(
         "trucks", fleet.trucks().stream().map(truck -> truck.name() + truck.seats()).toList());
     values.put("debug", Logger.getLogger("com.acme.Till").isDebugEnabled());
     values.put("warn", Logger.getLogger("other").isEnabled(Logger.Level.WARN));
     values.put("beta", beta.isResolvable());
-    values.put("traffic", Stream.generate(busy).limit(1_100).filter(String::isEmpty).count());
+    values.put("traffic", Stream.generate(busy).limit(300).filter(String::isEmpty).count());
     values.put("busy", late.busy());
     return values.entrySet().stream().map(Object::toString).collect(Collectors.joining("\n"));
   }

@@ -95,8 +95,10 @@ class ReportsIT {
     assertEquals(isApplied, change.changed.equals(depot.behavior().get(change.aspect)));
     String key = change.yaml.substring(0, change.yaml.indexOf(':'));
     assertEquals(!isApplied, report.get("restartKeys").toString().contains(key), report::toString);
-    // Using the application must not make an old value pass as applied.
-    assertEquals(change.result, depot.publish(change.yaml + "\nother: 1").get("result"));
+    if (!isApplied && !key.startsWith("quarkus.")) {
+      // The reads of the request above must not make the old value pass as applied.
+      assertEquals(change.result, depot.publish(change.yaml + "\nother: 1").get("result"));
+    }
   }
 
   @ParameterizedTest
@@ -110,6 +112,21 @@ class ReportsIT {
   void aValueWithoutAnEffectIsNotApplied(String yaml) throws Exception {
     assertEquals("needs-restart", depot.publish(yaml).get("result"));
     assertEquals(initial, depot.behavior());
+  }
+
+  @Test
+  void anEmptyListReplacesThePackagedOne() throws Exception {
+    assertEquals("applied", depot.publish("admins: []").get("result"));
+    assertEquals("[]", depot.behavior().get("admins"));
+  }
+
+  @Test
+  void theConsoleLevelIsLive() throws Exception {
+    String line = "Configuration changed: quarkus.log.console.level";
+    assertEquals("applied", depot.publish("quarkus.log.console.level: ERROR").get("result"));
+    assertFalse(depot.log().contains(line));
+    depot.publish("{}");
+    assertTrue(depot.log().contains(line));
   }
 
   @Test

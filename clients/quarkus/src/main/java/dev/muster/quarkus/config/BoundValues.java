@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 final class BoundValues {
   private static final Pattern FRAMEWORK_KEY =
-      Pattern.compile("(quarkus|smallrye|mp|stork|kafka|muster)\\..*|.*/mp-rest/.*");
+      Pattern.compile("(quarkus|smallrye|mp|stork|kafka|otel|camel|muster)\\..*|.*/mp-rest/.*");
 
   private final List<ConfigClass> mappings;
 

@@ -23,14 +23,15 @@ import org.jspecify.annotations.Nullable;
  * Observes who reads each key, and so knows which readers still have an old value after a change.
  * Thread-safe.
  *
- * <p>A read is classified by its stack. That is done for a key's first reads after each change, and
- * while a long-lived bean is created. Any other read costs one lookup in a map.
+ * <p>A read is classified by its stack. That is done for a key's first reads after each change,
+ * while a long-lived bean is created, and in the observers of a change. Any other read costs one
+ * lookup in a map.
  */
 final class ConfigReads {
-  static final int INSPECTIONS_MAX = 1_000;
+  static final int INSPECTIONS_MAX = 200;
 
   /** An application may build keys from its input. Further keys count as kept by some reader. */
-  static final int KEYS_MAX = 20_000;
+  static final int KEYS_MAX = 10_000;
 
   /** Stands for a reader that was not seen. Any later read of the key replaces it. */
   private static final String UNSEEN = "?";
@@ -59,6 +60,7 @@ final class ConfigReads {
   /** The values that were read and have changed since; empty for a key that was not set. */
   private final Map<Holding, Optional<String>> outdated = new HashMap<>();
 
+  private volatile @Nullable Thread announcing;
   private volatile boolean isEnabled;
   private volatile boolean toleratesLateValues;
   private volatile Runnable rereadListener = () -> {};
@@ -71,6 +73,16 @@ final class ConfigReads {
       return reads.get();
     } finally {
       IS_OWN_READ.set(wasOwn);
+    }
+  }
+
+  /** Runs the observers of a change. Their reads count even if other threads keep the key busy. */
+  void announce(Runnable observers) {
+    announcing = Thread.currentThread();
+    try {
+      observers.run();
+    } finally {
+      announcing = null;
     }
   }
 
@@ -124,7 +136,9 @@ final class ConfigReads {
     boolean isDue =
         readers == null
             ? byKey.size() < KEYS_MAX
-            : readers.inspectionsLeft.get() > 0 || BeanCreations.isCreating();
+            : readers.inspectionsLeft.get() > 0
+                || BeanCreations.isCreating()
+                || Thread.currentThread() == announcing;
     if (!isDue || IS_OWN_READ.get()) {
       return null;
     }

@@ -1,20 +1,30 @@
 package dev.muster.quarkus.config;
 
+import io.quarkus.bootstrap.logging.InitialConfigurator;
 import io.smallrye.config.SmallRyeConfig;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jboss.logmanager.handlers.ConsoleHandler;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the levels of the root logger and of categories to a running Quarkus application. */
+/**
+ * Applies the levels of the root logger, of categories and of the console to a running Quarkus
+ * application.
+ */
 final class LogLevels {
   private static final Pattern LEVEL =
       Pattern.compile("quarkus\\.log(?:\\.category\\.(\"[^\"]+\"|[^.\"\\[]+))?\\.level");
+
+  private static final String CONSOLE_LEVEL = "quarkus.log.console.level";
 
   /** A logger that nothing refers to may be collected, and would lose its level. */
   private final Set<Logger> configured = new HashSet<>();
@@ -35,7 +45,27 @@ final class LogLevels {
         applied.add(key);
       }
     }
+    if (changed.contains(CONSOLE_LEVEL) && Console.setLevel(config)) {
+      applied.add(CONSOLE_LEVEL);
+    }
     return applied;
+  }
+
+  /** A class of its own, because an application without Quarkus lacks these types. */
+  private static final class Console {
+    /** Returns false if the handler is absent, wrapped, or cannot be told from a named one. */
+    static boolean setLevel(SmallRyeConfig config) {
+      List<Handler> consoles =
+          Stream.of(InitialConfigurator.DELAYED_HANDLER.getHandlers())
+              .filter(ConsoleHandler.class::isInstance)
+              .toList();
+      if (consoles.size() != 1
+          || config.getOptionalValues("quarkus.log.handlers", String.class).isPresent()) {
+        return false;
+      }
+      consoles.get(0).setLevel(level(CONSOLE_LEVEL, config).orElse(Level.ALL));
+      return true;
+    }
   }
 
   /** Returns whether a key asks for messages that the build has removed from the application. */

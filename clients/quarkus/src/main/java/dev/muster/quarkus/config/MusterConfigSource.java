@@ -142,7 +142,7 @@ final class MusterConfigSource extends ValuesConfigSource {
       Update update = ConfigReads.unobserved(() -> validateAndApply(config));
       if (update.isAnnounced) {
         LOG.log(Level.INFO, "Configuration changed: {0}", list(update.change.keys()));
-        observer.accept(new ConfigChangeEvent(update.change.keys()));
+        reads.announce(() -> observer.accept(new ConfigChangeEvent(update.change.keys())));
       }
       Map<String, String> pending = pending(update.change); // An observer may have read keys again.
       if (update.isAnnounced && !pending.isEmpty()) {

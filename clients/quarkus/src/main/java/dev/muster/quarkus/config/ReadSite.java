@@ -3,7 +3,10 @@ package dev.muster.quarkus.config;
 import java.lang.StackWalker.StackFrame;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
@@ -40,12 +43,16 @@ record ReadSite(Kind kind, String reader, Set<String> callers, boolean isMapEntr
   private static final Set<String> MAP_READS =
       Set.of("getMapValues", "getMapIndexedValues", "convertMapValues");
   private static final String REQUEST_SCOPE = "io.quarkus.arc.impl.CurrentManagedContext";
-  private static final Pattern INJECTORS =
-      Pattern.compile(
-          "io\\.smallrye\\.config\\.(inject\\.ConfigProducerUtil|ConfigMappingContext)");
+  private static final Set<String> INJECTORS =
+      Set.of(
+          "io.smallrye.config.inject.ConfigProducerUtil",
+          "io.smallrye.config.ConfigMappingContext");
   private static final Pattern PLUMBING =
       Pattern.compile(
           "(java|jdk|io\\.smallrye\\.config|org\\.eclipse\\.microprofile\\.config|io\\.quarkus\\.arc)\\.|dev\\.muster\\.quarkus\\.config\\.(ReadSite|ConfigReads)\\b|.*_(ClientProxy|Subclass|Synthetic_Bean)");
+
+  /** Matching the pattern would take most of the time of an inspection. */
+  private static final Map<String, Boolean> IS_PLUMBING = new ConcurrentHashMap<>();
 
   static ReadSite ofCaller() {
     return StackWalker.getInstance().walk(frames -> of(frames.iterator()));
@@ -54,7 +61,7 @@ record ReadSite(Kind kind, String reader, Set<String> callers, boolean isMapEntr
   /** Goes outwards from the read, up to the first frame that shows how long the reader lives. */
   private static ReadSite of(Iterator<StackFrame> frames) {
     Set<String> callers = new HashSet<>();
-    StringBuilder place = new StringBuilder();
+    int place = 0;
     String owner = "";
     boolean isOwnerKnown = false;
     boolean isInjected = false;
@@ -71,17 +78,11 @@ record ReadSite(Kind kind, String reader, Set<String> callers, boolean isMapEntr
       // The place includes a second caller, because the first may be a helper that many classes
       // share.
       if (callers.size() < 2 && !type.startsWith("jdk.")) {
-        place
-            .append(type)
-            .append('.')
-            .append(frame.getMethodName())
-            .append(':')
-            .append(frame.getByteCodeIndex())
-            .append(' ');
+        place = Objects.hash(place, type, frame.getMethodName(), frame.getByteCodeIndex());
       }
       isMapEntry |= MAP_READS.contains(frame.getMethodName()) && callers.isEmpty();
-      isInjected |= INJECTORS.matcher(type).lookingAt();
-      if (!PLUMBING.matcher(type).lookingAt()) {
+      isInjected |= INJECTORS.contains(type);
+      if (!IS_PLUMBING.computeIfAbsent(type, name -> PLUMBING.matcher(name).lookingAt())) {
         // The owner is the class that ArC's generated code has called. A dependent bean counts as
         // long-lived, unless it turns out to belong to a request.
         boolean isGenerated = type.endsWith("_Bean") || type.contains("_Observer_");
@@ -98,9 +99,6 @@ record ReadSite(Kind kind, String reader, Set<String> callers, boolean isMapEntr
     return isSetup
         ? new ReadSite(isInjected ? Kind.INJECTION : Kind.SETUP, owner, callers, isMapEntry)
         : new ReadSite(
-            isInjected ? Kind.LIVE : Kind.LOOKUP,
-            Integer.toHexString(place.toString().hashCode()),
-            callers,
-            isMapEntry);
+            isInjected ? Kind.LIVE : Kind.LOOKUP, Integer.toHexString(place), callers, isMapEntry);
   }
 }

@@ -84,7 +84,7 @@ final class StaticInitValues {
             .connection()
             .client()
             .applyEffective(settings.query(MusterConfigSourceFactory.profiles(context)), first)) {
-      failure = MusterConfigSourceFactory.await(watch, settings.startTimeout());
+      failure = MusterConfigSourceFactory.await(watch, settings.startTimeout()).or(watch::failure);
     }
     used = settings;
     Source created = new Source(settings);
@@ -118,7 +118,7 @@ final class StaticInitValues {
   }
 
   Phase nextPhase(Settings settings) {
-    return loaded != null && loaded.isStale() && settings.equals(used)
+    return loaded != null && loaded.isStale() && failure.isPresent() && settings.equals(used)
         ? Phase.AFTER_CACHE
         : Phase.MAIN;
   }

@@ -33,7 +33,10 @@ public interface FrameworkApplier extends ConfigApplier {
      * neither reports nor caches.
      */
     EARLY,
-    /** The rest of a start whose early part ran on the cache. It gets the same version at once. */
+    /**
+     * The rest of a start whose early part could not read from a server, and ran on the cache. It
+     * gets the same version at once.
+     */
     AFTER_CACHE,
     /** A whole start, or the rest of one that has reached a server. */
     MAIN
