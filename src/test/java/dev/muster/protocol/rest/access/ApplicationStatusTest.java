@@ -65,6 +65,37 @@ class ApplicationStatusTest extends AccessFixture {
   }
 
   @Test
+  void anOverriddenKeyIsNamedUnlessItsItemIsSecret() {
+    for (boolean isSecret : List.of(false, true)) {
+      String item = isSecret + ".yaml";
+      long revision = write("/configs/" + item + "?secret=" + isSecret, "pin: 1");
+      Map<String, Object> report =
+          Map.of(
+              "name",
+              item,
+              "revision",
+              revision,
+              "overridden",
+              true,
+              "overriddenKeys",
+              List.of("pin"));
+      client("cart")
+          .contentType(ContentType.JSON)
+          .body(Map.of("reports", List.of(report)))
+          .post(base + "/reports")
+          .then()
+          .statusCode(200);
+      as(admin)
+          .get(base + "/reports/" + item)
+          .then()
+          .body("reports.result", contains("overridden"))
+          .body("reports[0].overriddenKeys", equalTo(isSecret ? List.of() : List.of("pin")))
+          .body("revisions.applied", contains(0))
+          .body("revisions.overridden", contains(1));
+    }
+  }
+
+  @Test
   void aRejectedImportIsOneFailedRowAndIsListed() {
     register("till", as(admin));
     load("till@i1", "");

@@ -13,7 +13,6 @@ import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.LongPollTestBase;
 import io.quarkus.test.junit.QuarkusTest;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -118,43 +117,6 @@ class ReportsResourceTest extends LongPollTestBase {
         .then()
         .body("reports.result", contains("applied"))
         .body("revisions.needsRestart", contains(0));
-  }
-
-  @Test
-  void anOverriddenKeyIsNamedUnlessItsItemIsSecret() {
-    String base = reports.substring(0, reports.indexOf("/reports/"));
-    for (boolean isSecret : List.of(false, true)) {
-      String item = isSecret + ".yaml";
-      int revision =
-          given()
-              .body("pin: 1")
-              .put(base + "/configs/" + item + "?secret=" + isSecret)
-              .path("revision");
-      var report =
-          Map.of(
-              "name",
-              item,
-              "revision",
-              revision,
-              "overridden",
-              true,
-              "overriddenKeys",
-              List.of("pin"));
-      given()
-          .header("Muster-Client", "cart")
-          .contentType("application/json")
-          .body(Map.of("reports", List.of(report)))
-          .post(base + "/reports")
-          .then()
-          .statusCode(200);
-      given()
-          .get(base + "/reports/" + item)
-          .then()
-          .body("reports.result", contains("overridden"))
-          .body("reports[0].overriddenKeys", equalTo(isSecret ? List.of() : List.of("pin")))
-          .body("revisions.applied", contains(0))
-          .body("revisions.overridden", contains(1));
-    }
   }
 
   /** A client might send the release number instead of the revision, for example. */
