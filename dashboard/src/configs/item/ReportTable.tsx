@@ -88,6 +88,7 @@ export function ReportTable({
 const COLORS: Readonly<Record<string, LabelProps["color"]>> = {
   applied: "green",
   "needs-restart": "yellow",
+  overridden: "yellow",
   failed: "red",
 };
 
