@@ -4,9 +4,11 @@ import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
+import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.State;
 import java.util.HashMap;
 import java.util.List;
@@ -87,8 +89,30 @@ final class OtherChanges {
     return process
         .items()
         .filter(item -> trial.isBake() || !trial.revisions().containsKey(item))
-        .flatMap(item -> earlierRejections.computeIfAbsent(item, this::rejectionsBefore).stream())
-        .anyMatch(report -> report.client().equals(process.client()));
+        .flatMap(
+            item ->
+                earlierRejections.computeIfAbsent(item, this::rejectionsBefore).stream()
+                    .filter(
+                        report ->
+                            report.client().equals(process.client())
+                                && !usedUntilTrial(item, report)))
+        .findAny()
+        .isPresent();
+  }
+
+  /**
+   * A client that gets several items at once rejects them all, even one that it has used before.
+   */
+  private boolean usedUntilTrial(String item, DeliveryRecord rejection) {
+    Roster.Entry entry = trial.roster().canaries().get(rejection.client());
+    long sinceMillis = entry == null ? trial.sinceMillis() : entry.sinceMillis();
+    List<Result> before =
+        Deliveries.history(state, trial.namespace(), item, rejection.revision(), rejection.client())
+            .filter(record -> record.millis() < sinceMillis)
+            .map(DeliveryRecord::result)
+            .toList();
+    return !before.contains(Result.FAILED)
+        && (before.contains(Result.APPLIED) || before.contains(Result.NEEDS_RESTART));
   }
 
   private List<DeliveryRecord> rejectionsBefore(String item) {

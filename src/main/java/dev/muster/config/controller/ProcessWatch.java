@@ -80,6 +80,7 @@ final class ProcessWatch {
     /** Whether its start has been counted as failed, or belongs to an earlier phase. */
     boolean isStartCounted;
 
+    long ageMillis;
     long waitedMillis;
     long wellMillis;
     long onsetMillis;
@@ -253,9 +254,17 @@ final class ProcessWatch {
     returns = needsStart || last.isRegistered() || !life.hadChange;
     if (!life.hadChange) {
       departures++;
-      // It has come and gone like a job, or is in a crash loop of its own.
-      shortLives += life.isNew && retest != null && retest.phase() == Phase.WITHDRAWN ? 1 : 0;
-      if ((life.isNew && !registers) || shortLives > Math.max(1, wellBefore)) {
+      // It has come and gone like a job, or is in a crash loop that needs no change.
+      boolean isShort =
+          life.isNew
+              && retest != null
+              && life.ageMillis <= retest.onsetMillis() + Verdict.RECOVERY_MILLIS;
+      shortLives += isShort ? 1 : 0;
+      boolean isJob =
+          life.isNew
+              && !registers
+              && lives.values().stream().allMatch(each -> each.isNew || each.isGone);
+      if (isJob || shortLives > Math.max(1, wellBefore)) {
         unrelated.add(Cause.EXITED);
       }
     } else if (last.isCanary() && !last.hasNewerChange() && life.standing != Standing.UNWELL) {
@@ -270,6 +279,7 @@ final class ProcessWatch {
 
   private void advance(Life life, Member member, RolloutPlan plan, long elapsedMillis) {
     Standing before = life.standing;
+    boolean wasSeen = life.last != member;
     boolean isSameContent = member.isCanary() == life.last.isCanary();
     life.last = member;
     life.hadChange |= member.use() != Use.NONE;
@@ -286,10 +296,13 @@ final class ProcessWatch {
     life.standing = life.isUp ? standing(life, elapsedMillis) : starting(life, plan, elapsedMillis);
     boolean staysWell = isSameContent && before == life.standing && observed(life).isWell();
     life.wellMillis = staysWell ? life.wellMillis + elapsedMillis : 0;
+    life.ageMillis += life.isUp && wasSeen ? elapsedMillis : 0;
     if (staysWell) {
+      // A new process may have been on its way out since before it was selected.
       life.onsetMillis =
           Math.min(
-              life.wellMillis, Math.max(hasPassed ? 0 : plan.stepMillis(), 2 * START_MILLIS_MIN));
+              life.isNew ? life.ageMillis : life.wellMillis,
+              Math.max(hasPassed ? 0 : plan.stepMillis(), 2 * START_MILLIS_MIN));
     }
   }
 

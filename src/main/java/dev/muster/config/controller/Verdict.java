@@ -160,7 +160,10 @@ record Verdict(
 
   private Retest awaitRecovery(Retest retest) {
     // A process that exits late looks well until then, so its successor must outlive it.
-    long outliveMillis = Math.min(retest.onsetMillis(), PATIENCE_MILLIS / 2) + PROBATION_MILLIS;
+    // The end of one without an instance is noticed late.
+    long marginMillis =
+        cohort.count(each -> each.member().isRegistered()) > 0 ? RECOVERY_MILLIS : PROBATION_MILLIS;
+    long outliveMillis = Math.min(retest.onsetMillis(), PATIENCE_MILLIS / 2) + marginMillis;
     long wellMillis = retest.cause() == Cause.EXITED ? outliveMillis : RECOVERY_MILLIS;
     boolean isMetricWell = retest.cause() != Cause.METRIC || (metric != null && metric.passes());
     Predicate<Observed> isTested = each -> !trial.isBake() || !each.member().isCanary();

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +134,17 @@ public final class Deliveries {
   /** Returns the records of one revision, sorted by client name. */
   public static List<DeliveryRecord> of(State state, String namespace, String item, long revision) {
     return latestPerClient(pages(state, namespace, item, revision), revision, ParsedPage::records);
+  }
+
+  /**
+   * Returns the retained reports of one client on a revision, including those that later ones
+   * replace.
+   */
+  public static Stream<DeliveryRecord> history(
+      State state, String namespace, String item, long revision, String client) {
+    return pages(state, namespace, item, revision).stream()
+        .flatMap(page -> page.recordsOf(client).stream())
+        .filter(record -> record.revision == revision);
   }
 
   /** Returns one client's record of a revision, without reading those of the others. */

@@ -336,7 +336,7 @@ class CanaryEvidenceTest {
     fleet.run(10 * SECOND);
     assertEquals(2, fleet.canaries().size());
     fleet.canaries().forEach(fleet::redeploy);
-    fleet.run(4 * MINUTE);
+    fleet.run(3 * MINUTE);
     assertOutcome("published");
   }
 

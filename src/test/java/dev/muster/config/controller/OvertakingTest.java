@@ -244,6 +244,17 @@ class OvertakingTest {
   }
 
   @Test
+  void aProcessThatMovesFromOneCanaryToABadOneHaltsThat() {
+    deploy(Style.OWN, 1);
+    commit(SHARED, Effect.GOOD);
+    run(1);
+    fleet.abort();
+    commit(TILL, Effect.WRONG_TYPE);
+    run(1);
+    assertPending("[application.yml] aborted", "[till.yml] halted");
+  }
+
+  @Test
   void aSharedCanaryThatWaitsGivesUpAnApplicationsOnlyProcess() {
     deploy(Style.OWN, 0);
     commit(TILL, Effect.GOOD, "typo: [");
