@@ -1,5 +1,6 @@
 package dev.muster.gitsource;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.config.DisplayText;
 import dev.muster.config.effective.layer.RepositoryLayout;
 import dev.muster.config.rollout.RolloutChecks;
@@ -50,7 +51,7 @@ public record SourceSettings(
     List<SourceRepository> repositories,
     List<String> labels,
     int labelsMax,
-    @Nullable Boolean overtaking) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean overtaking) {
   public static final String REF_DEFAULT = "HEAD";
   public static final int INTERVAL_SECONDS_DEFAULT = 30;
   public static final int INTERVAL_SECONDS_MAX = 86_400;

@@ -255,11 +255,12 @@ final class ProcessWatch {
     if (!life.hadChange) {
       departures++;
       // It has come and gone like a job, or is in a crash loop that needs no change.
-      boolean isShort =
+      boolean endsAlike =
           life.isNew
               && retest != null
+              && life.ageMillis >= retest.onsetMillis() / 2
               && life.ageMillis <= retest.onsetMillis() + Verdict.RECOVERY_MILLIS;
-      shortLives += isShort ? 1 : 0;
+      shortLives += endsAlike ? 1 : 0;
       boolean isJob =
           life.isNew
               && !registers

@@ -479,7 +479,7 @@ final class Fleet implements AutoCloseable {
       String failure = pod.effects.contains(Effect.WRONG_TYPE) ? "not a number" : null;
       news.forEach(
           (item, revision) ->
-              (isPutOff
+              (isPutOff && failure == null
                       ? deliveries.recordNeedsRestart(NS, item, pod.client(), revision)
                       : deliveries.recordReport(NS, item, pod.client(), revision, failure))
                   .join());
