@@ -3062,6 +3062,8 @@ export interface components {
             intervalSeconds?: number;
             /** @description Whether to follow another region's Spring labels, which needs `admin` on `/namespaces`; by default if the caller has that */
             labels?: boolean;
+            /** @description Whether another region's change may be published before an earlier one, once their common applications have tried it; true for a new standby, and kept if omitted */
+            overtaking?: boolean;
             /** @description The key prefixes to follow; empty for all keys */
             prefixes?: string[];
             /** @description The canary that delivers each change of another region; without it, all clients get a change at once */
@@ -3417,6 +3419,8 @@ export interface components {
              * @description The change request's number in its namespace
              */
             number: number;
+            /** @description Items of the earlier changes of its source that it is published before, if its applications try it */
+            overtakes: string[];
             /**
              * Format: int64
              * @description The revision that published the whole change, to pass to `rollback`; absent until then
@@ -3852,6 +3856,8 @@ export interface components {
             intervalSeconds: number;
             /** @description Whether to follow another region's Spring labels, which needs `admin` on `/namespaces`; by default if the caller has that */
             labels?: boolean;
+            /** @description Whether another region's change may be published before an earlier one, once their common applications have tried it; true for a new standby, and kept if omitted */
+            overtaking?: boolean;
             /** @description The key prefixes to follow; empty for all keys */
             prefixes: string[];
             /** @description The canary that delivers each change of another region; without it, all clients get a change at once */
@@ -4429,6 +4435,8 @@ export interface components {
             labelsMax: number;
             /** @description The namespace's name */
             namespace: string;
+            /** @description Whether a commit may be published before an earlier one, once their common applications have tried it; true for a new source, and kept if omitted */
+            overtaking: boolean;
             /** @description The namespace whose source has created this one for a label; absent otherwise */
             owner?: string;
             /** @description The full id of a commit to stay at; empty for the newest commit of `ref` */
@@ -7460,7 +7468,7 @@ export interface components {
             protectionMaxSeconds: number;
             /**
              * Format: double
-             * @description Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 0.5 by default, and 1 disables it
+             * @description Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 1 disables it. If omitted, it is 0.5, and at least three must expire
              */
             protectionThreshold: number;
             /**
@@ -7492,7 +7500,7 @@ export interface components {
             protectionMaxSeconds?: number;
             /**
              * Format: double
-             * @description Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 0.5 by default, and 1 disables it
+             * @description Mass-failure protection starts when more than this fraction of the serving instances expires within one TTL; 1 disables it. If omitted, it is 0.5, and at least three must expire
              */
             protectionThreshold?: number;
             /** @description Up to 16 rules, of which the first that matches overrides an instance's registered weight */
@@ -7876,6 +7884,8 @@ export interface components {
              * @description How many labels get a namespace; 100 by default
              */
             labelsMax?: number;
+            /** @description Whether a commit may be published before an earlier one, once their common applications have tried it; true for a new source, and kept if omitted */
+            overtaking?: boolean;
             /** @description The full id of a commit to stay at; empty for the newest commit of `ref` */
             pin?: string;
             /** @description The branch or tag to follow; the default `HEAD` is the repository's default branch */
@@ -8326,16 +8336,18 @@ export interface components {
              * @description The number of its items
              */
             itemCount: number;
-            /** @description The first 20 of its items; empty without `read` permission on all items */
+            /** @description The first 20 of its items that the caller may read */
             items: string[];
-            /** @description Why it does not go on by itself */
+            /** @description Items of the earlier changes that it is published before, if its applications try it */
+            overtakes: string[];
+            /** @description Why it does not go on by itself, or what its canary waits for */
             reason?: string;
             /**
              * Format: int64
              * @description The number of its change request
              */
             request?: number;
-            /** @description One of `syncing`, `in-review`, `rolling-out`, `blocked`, `failed`, `halted`, `aborted`, `rejected`, `overridden` and `rolled-back` */
+            /** @description One of `syncing`, `queued`, `in-review`, `rolling-out`, `blocked`, `failed`, `halted`, `aborted`, `rejected`, `overridden` and `rolled-back` */
             state: string;
         };
         Unresolved: {
@@ -15449,6 +15461,8 @@ export interface operations {
                 revision?: number;
                 /** @description The service of the clients that do not reveal their application */
                 service?: string;
+                /** @description With `app`, `false` leaves the shared files as they are */
+                shared?: boolean;
                 /** @description Opens a change request whose changes start as one canary, with steps such as `5:10m,25:1h,100`. `none` declines the namespace's default rollout */
                 steps?: string;
                 /** @description Goes back to the state after this revision, or at a time such as `2027-01-31T14:00:00Z` */
