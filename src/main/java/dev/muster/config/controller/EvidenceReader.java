@@ -175,6 +175,15 @@ final class EvidenceReader {
         process.instances().isEmpty() && !process.isEnded()
             ? processes.instancesOf(client, application)
             : process.instances();
+    boolean owesReport =
+        identity.kind() == Kind.OWN
+            && spec != null
+            && deliveries.clients().contains(client)
+            && !deliveries.hasReported(client);
+    Condition condition =
+        instances.isEmpty() && owesReport
+            ? Condition.UNREPORTED
+            : condition(client, cohort, instances);
     return new Member(
         client,
         cohort,
@@ -187,7 +196,7 @@ final class EvidenceReader {
         startMillis,
         result,
         use,
-        processes.isAmbiguous(process) ? Condition.AMBIGUOUS : condition(client, cohort, instances),
+        processes.isAmbiguous(process) ? Condition.AMBIGUOUS : condition,
         process.isEnded(),
         identity.address(),
         instances);

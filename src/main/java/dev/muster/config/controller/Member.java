@@ -56,6 +56,8 @@ record Member(
   /** The state of its instances, from best to worst. */
   enum Condition {
     UNREGISTERED,
+    /** It has no instance, and has yet to send the report that follows its start. */
+    UNREPORTED,
     HEALTHY,
     /** It was critical before it got the change, which may be the cure. */
     ALREADY_CRITICAL,
@@ -69,7 +71,7 @@ record Member(
   }
 
   boolean isRegistered() {
-    return condition != Condition.UNREGISTERED;
+    return condition != Condition.UNREGISTERED && condition != Condition.UNREPORTED;
   }
 
   boolean isCritical() {

@@ -315,6 +315,9 @@ final class ProcessWatch {
     Use use = member.use();
     boolean needsReport = life.startedWithChange && (member.isCanary() || !member.isRegistered());
     boolean isConfirmed = !needsReport || use.isInUse() || use == Use.NEEDS_RESTART;
+    if (retest != null && member.condition() == Condition.UNREPORTED) {
+      return false; // It may be dead already, which is no recovery.
+    }
     return member.isRegistered()
         ? isConfirmed && !member.isCritical() && !member.isLeaseExpired()
         : use == Use.APPLIED || (isConfirmed && !registers);

@@ -174,10 +174,14 @@ record Verdict(
             .toList();
     var background = cohort.background();
     if (!trial.isBake()) {
+      // Lost processes cannot return while starts fail without the change, which may be the cure.
+      boolean isComplete =
+          background.unrelated().contains(Cause.NOT_STARTED)
+              || (!(recovered.isEmpty() && cohort.busy().isEmpty())
+                  && recovered.size() + background.departures() >= retest.wellBefore());
       boolean hasRecovered =
           isMetricWell
-              && !(recovered.isEmpty() && cohort.busy().isEmpty())
-              && recovered.size() + background.departures() >= retest.wellBefore()
+              && isComplete
               && cohort.count(
                       each ->
                           retest.clients().contains(each.member().client())

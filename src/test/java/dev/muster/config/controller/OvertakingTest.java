@@ -20,6 +20,7 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.RolloutChecks;
+import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Bytes;
 import java.util.List;
@@ -252,6 +253,21 @@ class OvertakingTest {
     commit(TILL, Effect.WRONG_TYPE);
     run(1);
     assertPending("[application.yml] aborted", "[till.yml] halted");
+  }
+
+  @Test
+  void aWorkerThatCannotStartWithItsOwnFileRollsBackNoSharedOne() {
+    Pod pod = deploy(Style.JOB, 1).get(0);
+    fleet.publish(TILL, Effect.CRASH_AT_START);
+    fleet.configure(
+        ChangeRule.Update.NONE,
+        RolloutPlan.NONE.withChecks(new RolloutChecks(true, null, 10 * MINUTE)));
+    fleet.publish(SHARED, Effect.GOOD);
+    for (int i = 0; i < 12; i++) {
+      run(1);
+      pod = fleet.redeploy(pod);
+    }
+    assertEquals(0, fleet.rollbacks.completed());
   }
 
   @Test

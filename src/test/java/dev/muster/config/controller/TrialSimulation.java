@@ -177,6 +177,7 @@ final class TrialSimulation implements AutoCloseable {
 
     /**
      * A value that acts only at a start meets a slow deployment, which replaces broken pods first.
+     * It does not replace a healthy pod that has only just started.
      */
     private void observeHarm() {
       boolean failsAtStart =
@@ -188,7 +189,11 @@ final class TrialSimulation implements AutoCloseable {
               .toList();
       hasHarmed |= harmed.stream().anyMatch(pod -> !pod.isUnready && (isDirect || pod.hasCanary));
       if ((failsAtStart || owner.style == Style.READS_ONCE)
-          && fleet.now() - restartedMillis >= 100 * SECOND) {
+          && fleet.now()
+                  - Math.max(
+                      restartedMillis,
+                      harmed.isEmpty() && !failsAtStart ? owner.pods.get(0).affectedMillis : 0)
+              >= 100 * SECOND) {
         restartedMillis = fleet.now();
         world.replace(owner, (harmed.isEmpty() ? owner.pods : harmed).get(0));
       }
