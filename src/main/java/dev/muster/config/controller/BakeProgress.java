@@ -33,6 +33,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 
 /**
  * Finds the changes that are in their bake time during one leader's term, and carries out what
@@ -43,7 +44,7 @@ final class BakeProgress {
   private final Guard fence;
   private final AutomaticRollback rollback;
   private final RegisteredInstance.Decoder registry;
-  private final MetricSource metrics;
+  private final Supplier<TrialWatch> newWatch;
 
   /** A finished write removes its entry, on another thread. */
   private final Queue<Watched> bakes = new ConcurrentLinkedQueue<>();
@@ -58,12 +59,12 @@ final class BakeProgress {
       Guard fence,
       AutomaticRollback rollback,
       RegisteredInstance.Decoder registry,
-      MetricSource metrics) {
+      Supplier<TrialWatch> newWatch) {
     this.store = store;
     this.fence = fence;
     this.rollback = rollback;
     this.registry = registry;
-    this.metrics = metrics;
+    this.newWatch = newWatch;
   }
 
   /** Returns whether a round would have nothing to do, and then counts the state as scanned. */
@@ -95,7 +96,7 @@ final class BakeProgress {
         Release latest = Releases.latest(state, namespace, item);
         if (latest != null && latest.revision() > scannedRevision && seen.add(latest.revision())) {
           Optional.ofNullable(Bake.find(state, namespace, latest))
-              .ifPresent(bake -> bakes.add(new Watched(latest, bake, new TrialWatch(metrics))));
+              .ifPresent(bake -> bakes.add(new Watched(latest, bake, newWatch.get())));
         }
       }
     }

@@ -3,6 +3,7 @@ package dev.muster.config.controller;
 import dev.muster.audit.AuditEntry;
 import dev.muster.concurrent.Scheduler;
 import dev.muster.config.WriteResult.Rejected;
+import dev.muster.config.application.process.ProcessLimits;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
 import dev.muster.config.change.source.Overtaking;
@@ -124,11 +125,16 @@ public final class RolloutProgress implements LeaderTask {
     private final BakeProgress bakes;
     private final Rounds rounds = new Rounds(store, worker);
     private Map<Path, Watch> watches = Map.of();
+    private final Map<List<Object>, Long> registeredMillis = new HashMap<>();
     private long scannedRevision = -1;
 
     Term(LeaderTerm leaderTerm) {
       this.fence = leaderTerm.fence();
-      this.bakes = new BakeProgress(store, fence, rollback, registry, metrics);
+      this.bakes = new BakeProgress(store, fence, rollback, registry, this::newWatch);
+    }
+
+    private TrialWatch newWatch() {
+      return new TrialWatch(metrics, registeredMillis);
     }
 
     void tick(long termMillis) {
@@ -147,6 +153,9 @@ public final class RolloutProgress implements LeaderTask {
     }
 
     private CompletableFuture<?> round(State state, long elapsedMillis) {
+      registeredMillis
+          .values()
+          .removeIf(seen -> clock.ageMillis(seen) > ProcessLimits.UNOBSERVED_MILLIS);
       Map<Path, Watch> next = new HashMap<>();
       List<CompletableFuture<?>> writes = new ArrayList<>();
       Map<String, CanaryClaims> claims = new HashMap<>();
@@ -156,7 +165,7 @@ public final class RolloutProgress implements LeaderTask {
           Watch watch =
               known != null && known.revision == rollout.first().revision()
                   ? known
-                  : new Watch(state, rollout);
+                  : new Watch(state, rollout, newWatch());
           watch.enterRound(
               rollout, claims.computeIfAbsent(rollout.namespace(), first -> new CanaryClaims()));
           next.put(rollout.path(), watch);
@@ -175,7 +184,7 @@ public final class RolloutProgress implements LeaderTask {
   /** The observation of one rollout's content. */
   private final class Watch {
     private final long revision;
-    private final TrialWatch canaries = new TrialWatch(metrics);
+    private final TrialWatch canaries;
     private RolloutPlan lastPlan;
     private long planRevision = -1;
 
@@ -193,7 +202,8 @@ public final class RolloutProgress implements LeaderTask {
     /** How much longer it takes to repeat the step for the applications that have last changed. */
     private long repeatMillis;
 
-    Watch(State state, ChangeRollout rollout) {
+    Watch(State state, ChangeRollout rollout, TrialWatch canaries) {
+      this.canaries = canaries;
       this.revision = rollout.first().revision();
       this.lastPlan = rollout.plan();
       this.rollout = rollout;

@@ -26,10 +26,18 @@ final class TrialWatch {
   private final SortedMap<Cohort, ProcessWatch> cohorts = new TreeMap<>();
   private final Map<Cohort, MetricWatch> metrics = new HashMap<>();
   private final MetricSource source;
+  private final Map<List<Object>, Long> registeredMillis;
   private boolean isFirst = true;
   private long stepMillis;
 
-  TrialWatch(MetricSource source) {
+  /**
+   * Starts to watch a trial.
+   *
+   * @param registeredMillis when any trial of this term last saw an instance, by namespace and
+   *     cohort
+   */
+  TrialWatch(MetricSource source, Map<List<Object>, Long> registeredMillis) {
+    this.registeredMillis = registeredMillis;
     this.source = source;
   }
 
@@ -65,6 +73,11 @@ final class TrialWatch {
     Set<Cohort> known = new TreeSet<>(members.keySet());
     known.addAll(retests.keySet());
     for (Cohort cohort : known) {
+      // If no process can start, only this memory shows that they would register.
+      List<Object> key = List.of(trial.namespace(), cohort);
+      if (members.getOrDefault(cohort, List.of()).stream().anyMatch(Member::isRegistered)) {
+        registeredMillis.put(key, nowMillis);
+      }
       if (!cohorts.containsKey(cohort)) {
         // The first process to show itself stands for the application's unidentified instances.
         Cohort unidentified = Cohort.unidentified(cohort.application());
@@ -72,6 +85,7 @@ final class TrialWatch {
             !members.containsKey(unidentified) && cohorts.remove(unidentified) != null;
         boolean registers =
             identifies
+                || registeredMillis.containsKey(key)
                 || cohort.application().equals(plan.service())
                 || trial.hasLostAllInstances(state, cohort.application());
         cohorts.put(cohort, new ProcessWatch(cohort, registers, wasDue && !identifies));
