@@ -140,7 +140,9 @@ final class CanarySelection {
             .filter(this::isListed)
             .sorted(Comparator.comparing(Observed::standing))
             .toList()) {
-      if (stays(process, chosen.size(), pool.size(), hasSubstitute)) {
+      if (process.member().use() == Use.OVERRIDDEN) {
+        keepIfListed(process); // It cannot try the change for the others, so one more is selected.
+      } else if (stays(process, chosen.size(), pool.size(), hasSubstitute)) {
         keepIfListed(process);
         chosen.add(process);
       }

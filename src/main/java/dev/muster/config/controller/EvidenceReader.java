@@ -153,6 +153,8 @@ final class EvidenceReader {
             identity.kind() == Kind.OWN && (spec != null || deliveries.hasReported(client)));
     if (result == null && isTargeted && trial.deletions().containsAll(items)) {
       use = useOfDeletions(process, items, spec != null);
+    } else if (use == Use.APPLIED && deliveries.isOverridden(client)) {
+      use = Use.OVERRIDDEN;
     }
     // The roster has the last word on a client that it has dropped, unless that cannot return.
     boolean mayBeTargeted =

@@ -46,10 +46,12 @@ record Member(
     /** It has applied the change or, if it cannot report, received it. */
     RECEIVED,
     APPLIED,
+    /** It has accepted the change, but a higher source overrides the changed keys. */
+    OVERRIDDEN,
     REJECTED;
 
     boolean isInUse() {
-      return this == RECEIVED || this == APPLIED;
+      return this == RECEIVED || this == APPLIED || this == OVERRIDDEN;
     }
   }
 

@@ -320,7 +320,7 @@ final class ProcessWatch {
     }
     return member.isRegistered()
         ? isConfirmed && !member.isCritical() && !member.isLeaseExpired()
-        : use == Use.APPLIED || (isConfirmed && !registers);
+        : use == Use.APPLIED || use == Use.OVERRIDDEN || (isConfirmed && !registers);
   }
 
   private Standing starting(Life life, RolloutPlan plan, long elapsedMillis) {

@@ -80,6 +80,11 @@ final class TrialDeliveries {
         .anyMatch(records -> records.get(0).result() == Result.NEEDS_RESTART);
   }
 
+  boolean isOverridden(String client) {
+    return deliveriesTo(client).values().stream()
+        .anyMatch(records -> records.get(0).isOverridden());
+  }
+
   /** Returns whether a client has shown that it reports results. */
   boolean hasReported(String client) {
     return deliveriesTo(client).values().stream()

@@ -329,6 +329,15 @@ class CanaryEvidenceTest {
     assertHalted("exited");
   }
 
+  @ParameterizedTest
+  @CsvSource({"7, halted", "8, published"})
+  void aCanaryThatOverridesTheChangeDoesNotPassItForOthers(int overriding, String outcome) {
+    fleet.deploy("cart", Style.OWN, 8).subList(0, overriding).forEach(pod -> pod.overrides = true);
+    fleet.commit(Fleet.plan("10:2m,100"), Effect.WRONG_TYPE, "cart.yml");
+    fleet.run(3 * MINUTE);
+    assertOutcome(outcome);
+  }
+
   @Test
   void redeployingTheCanariesIsNoFailure() {
     fleet.deploy("cart", Style.OWN, 4);

@@ -15,6 +15,7 @@ import dev.muster.config.change.request.Proposal;
 import dev.muster.config.controller.Pod.Effect;
 import dev.muster.config.controller.Pod.Style;
 import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.delivery.UnusedKeys;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
@@ -435,7 +436,8 @@ final class Fleet implements AutoCloseable {
                     .orElseThrow()
                     .substring("effect: ".length()));
         boolean isNew = !revisions.get(item).equals(pod.revisions.get(item));
-        if (isNew || (effect != Effect.RESTART && effect != Effect.CRASH_AT_START)) {
+        if (!pod.overrides
+            && (isNew || (effect != Effect.RESTART && effect != Effect.CRASH_AT_START))) {
           effects.add(effect);
         }
       }
@@ -479,8 +481,14 @@ final class Fleet implements AutoCloseable {
       String failure = pod.effects.contains(Effect.WRONG_TYPE) ? "not a number" : null;
       news.forEach(
           (item, revision) ->
-              (isPutOff && failure == null
-                      ? deliveries.recordNeedsRestart(NS, item, pod.client(), revision)
+              (failure == null
+                      ? deliveries.recordValid(
+                          NS,
+                          item,
+                          pod.client(),
+                          revision,
+                          isPutOff,
+                          UnusedKeys.of(null, null, pod.overrides))
                       : deliveries.recordReport(NS, item, pod.client(), revision, failure))
                   .join());
     }

@@ -61,6 +61,9 @@ final class Pod {
   /** Whether something other than its configuration makes it unready. */
   boolean isUnready;
 
+  /** Whether its environment overrides every key. */
+  boolean overrides;
+
   /** Whether its code cannot start with any configuration. */
   boolean isBadBuild;
 
