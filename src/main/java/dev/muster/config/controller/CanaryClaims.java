@@ -34,11 +34,15 @@ final class CanaryClaims {
         .forEach(cohort -> wanted.add(cohort.busy().get(0).client()));
   }
 
-  /** Returns a test for the clients that a rollout must leave to others. */
-  Predicate<String> busyFor(ChangeRollout rollout, Pace pace) {
+  /**
+   * Returns a test for the clients that a rollout must leave to others.
+   *
+   * @param spare its canaries whose application has passed the last step
+   */
+  Predicate<String> busyFor(ChangeRollout rollout, Pace pace, Set<String> spare) {
     return client ->
         holders.getOrDefault(client, rollout) != rollout
-            || (pace != Pace.RUNNING && wanted.contains(client));
+            || ((pace != Pace.RUNNING || spare.contains(client)) && wanted.contains(client));
   }
 
   /** Keeps the rollouts that follow from being published to these applications in this round. */

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +122,12 @@ final class ProcessWatch {
    */
   void markPassed() {
     hasPassed = true;
+  }
+
+  Stream<String> passedClients() {
+    return hasPassed && (retest == null || !retest.awaitsResult())
+        ? lives.keySet().stream()
+        : Stream.empty();
   }
 
   private void resetTime() {

@@ -195,6 +195,7 @@ public final class RolloutProgress implements LeaderTask {
     private ChangeRollout rollout;
     private CanaryClaims claims = new CanaryClaims();
     private Pace pace = Pace.RUNNING;
+    private Set<String> spare = Set.of();
 
     /** Whether the rollout's applications have had other changes since it was last found valid. */
     private boolean needsCheck;
@@ -237,7 +238,12 @@ public final class RolloutProgress implements LeaderTask {
       Set<String> applications = evidence.applications().keySet();
       Findings findings =
           canaries.observe(
-              state, trial, evidence, claims.busyFor(rollout, pace), elapsedMillis, clock.millis());
+              state,
+              trial,
+              evidence,
+              claims.busyFor(rollout, pace, spare),
+              elapsedMillis,
+              clock.millis());
       String obstacle =
           plan.promotesNext() && claims.isReserved(applications)
               ? Overtaking.EARLIER_STEP
@@ -257,6 +263,7 @@ public final class RolloutProgress implements LeaderTask {
         Roster roster =
             CanarySelection.next(trial, findings, rollout.first().seed(), clock.millis());
         pace = wait.pace();
+        spare = plan.promotesNext() ? canaries.passedClients() : Set.of();
         claims.hold(rollout, roster);
         if (pace == Pace.QUEUED) {
           claims.want(findings);
@@ -272,7 +279,10 @@ public final class RolloutProgress implements LeaderTask {
       claims.reserve(applications); // Their other changes have not been tried on top of this one.
       Set<Cohort> passed =
           findings.cohorts().stream()
-              .filter(cohort -> Decision.hasPassed(plan, findings, cohort))
+              .filter(
+                  cohort ->
+                      Decision.hasPassed(plan, findings, cohort)
+                          || (cohort.isQueued() && cohort.healthyMillis() >= plan.stepMillis()))
               .map(CohortFindings::cohort)
               .collect(Collectors.toSet());
       Set<String> untried = evidence.untried(passed);

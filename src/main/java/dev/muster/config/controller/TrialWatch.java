@@ -57,6 +57,13 @@ final class TrialWatch {
         });
   }
 
+  /** Returns the clients of the cohorts that have passed the current step. */
+  Set<String> passedClients() {
+    return cohorts.values().stream()
+        .flatMap(ProcessWatch::passedClients)
+        .collect(Collectors.toSet());
+  }
+
   /** Takes one round's evidence, which stands for the time since the previous round. */
   Findings observe(
       State state,
