@@ -231,7 +231,13 @@ class ProblemsTest extends AccessFixture {
     }
     var created = json(admin, bridge).put(base + "/bridges/east");
     assertEquals(201, created.statusCode(), created::asString);
-    String list = as(admin).get(PROBLEMS).asString();
+    // An administrator's list is cut off among the namespaces of other tests.
+    var own = Map.of("verbs", List.of("read"), "on", "/namespaces/" + namespace);
+    json(admin, Map.of("grants", List.of(own)))
+        .put(ACCESS + "/roles/" + namespace)
+        .then()
+        .statusCode(200);
+    String list = as(till).get(PROBLEMS).then().statusCode(200).extract().asString();
     submit(new Change.DeleteSubtree(NamespaceNodes.bridges(namespace)));
     assertEquals(isAdvised, list.contains(namespace + " has no default rollout"));
   }

@@ -209,7 +209,8 @@ class NamespacesResourceTest {
 
   @Test
   void listIncludesCountsOnRequest() {
-    String name = Http.createNamespace();
+    String name = "a-counted"; // It is on the first page, however many other tests have created.
+    given().put(ALL + "/" + name).then().statusCode(201);
     Http.put(name, "a", "x");
     Http.put(name, "a/b/c", "x");
     Http.put(name, "gone", "x");
