@@ -480,8 +480,8 @@ public final class Muster implements AutoCloseable {
 
   /**
    * Closes all subscriptions and sessions and deregisters all instances. Waits for the
-   * acknowledgements, up to the close timeout. In-flight calls on other threads then fail with
-   * {@link MusterException#CLOSED}. Later calls do nothing.
+   * acknowledgements and for writes to the cache, up to the close timeout. In-flight calls on other
+   * threads then fail with {@link MusterException#CLOSED}. Later calls do nothing.
    */
   @Override
   public void close() {
@@ -494,6 +494,9 @@ public final class Muster implements AutoCloseable {
     context.calls.close(); // Before the timer, whose timeouts in-flight calls rely on.
     if (context.ownTimer != null) {
       context.ownTimer.close();
+    }
+    if (context.cache != null) {
+      context.cache.close(context.closeTimeoutMillis);
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.client.FakeServer.Response;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -67,6 +68,33 @@ class EffectiveWatchTest extends ClientFixture {
     assertEquals(
         "/api/v1/namespaces/shop/effective/cart?resolve=false&profile=prod,eu",
         server.awaitRequest(0).path());
+  }
+
+  @Test
+  void aClosedClientLeavesItsCacheDirectoryAlone(@TempDir Path directory) throws Exception {
+    CompletableFuture<Void> start = new CompletableFuture<>();
+    try (Muster process = builder().cacheDirectory(directory).build()) {
+      EffectiveWatch watch =
+          process.applyEffective(
+              EffectiveQuery.ofApp("cart"),
+              new ConfigApplier() {
+                @Override
+                public Set<String> apply(EffectiveConfig config) {
+                  return Set.of();
+                }
+
+                @Override
+                public CompletionStage<?> started() {
+                  return start;
+                }
+              });
+      respond(null, version(7, 7, "3"));
+      watch.ready().get();
+    }
+    start.complete(null); // This would cache the accepted version.
+    try (var files = Files.list(directory)) {
+      assertEquals(List.of(), files.toList());
+    }
   }
 
   @Test

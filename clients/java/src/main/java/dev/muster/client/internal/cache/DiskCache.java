@@ -24,7 +24,10 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +61,11 @@ public final class DiskCache {
 
   /** The resources whose write failure has already been logged. */
   private final Set<String> failing = ConcurrentHashMap.newKeySet();
+
+  /** Changes to the directory share the read lock, so that {@link #close} can wait for them. */
+  private final ReadWriteLock changes = new ReentrantReadWriteLock();
+
+  private volatile boolean isClosed;
 
   /** Creates the directory if needed, accessible only to its owner. */
   public DiskCache(Path directory) throws IOException {
@@ -106,7 +114,7 @@ public final class DiskCache {
    * @param resource its path below {@code /api/v1/}
    */
   public void write(String resource, ResourceSnapshot snapshot) {
-    write(resource, snapshot, false);
+    unlessClosed(() -> write(resource, snapshot, false));
   }
 
   /**
@@ -115,7 +123,7 @@ public final class DiskCache {
    * names would fill the disk.
    */
   public void writeWatched(String resource, ResourceSnapshot snapshot) {
-    write(resource, snapshot, true);
+    unlessClosed(() -> write(resource, snapshot, true));
   }
 
   private void write(String resource, ResourceSnapshot snapshot, boolean cacheAbsence) {
@@ -197,6 +205,10 @@ public final class DiskCache {
 
   /** Removes a resource from the cache, if it is there. */
   public void delete(String resource) {
+    unlessClosed(() -> remove(resource));
+  }
+
+  private void remove(String resource) {
     known.remove(resource);
     try {
       if (Files.deleteIfExists(file(resource))) {
@@ -204,6 +216,29 @@ public final class DiskCache {
       }
     } catch (IOException e) {
       LOG.log(Level.WARNING, "Cannot remove " + resource + " from the cache", e);
+    }
+  }
+
+  private void unlessClosed(Runnable change) {
+    changes.readLock().lock();
+    try {
+      if (!isClosed) {
+        change.run();
+      }
+    } finally {
+      changes.readLock().unlock();
+    }
+  }
+
+  /** Waits for the writes in progress and ignores later ones, so the directory can be removed. */
+  public void close(long timeoutMillis) {
+    isClosed = true;
+    try {
+      if (changes.writeLock().tryLock(timeoutMillis, TimeUnit.MILLISECONDS)) {
+        changes.writeLock().unlock();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
