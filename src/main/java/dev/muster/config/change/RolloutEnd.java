@@ -11,15 +11,20 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The changes that store how a rollout has ended, in its change request and in the timeline. */
@@ -97,9 +102,53 @@ public final class RolloutEnd {
             end,
             first.revision(),
             reason.isEmpty() ? cause : reason,
-            List.copyOf(rollout.suspects()));
+            List.copyOf(rollout.suspects()),
+            failed(first));
     return new ChangeRecord(
         origin(state, rollout), first.publication(), first.request(), rollout.itemNames(), canary);
+  }
+
+  /** Before a halt, only a failed start is suspicious enough to be held against a later version. */
+  private static List<String> failed(Rollout rollout) {
+    return rollout.roster().retests().entrySet().stream()
+        .filter(each -> each.getValue().awaitsResult())
+        .filter(each -> rollout.isHalted() || each.getValue().cause() == Retest.Cause.NOT_STARTED)
+        .map(each -> each.getKey().application())
+        .toList();
+  }
+
+  /**
+   * Returns the applications in which the rollouts that this one replaces have failed. It may still
+   * contain the value that was at fault.
+   */
+  public static Set<String> failedBefore(State state, ChangeRollout rollout) {
+    List<Origin.GitCommit> commits = origin(state, rollout).commits();
+    Set<String> applications = new HashSet<>();
+    for (Node node :
+        ChangeRecord.newestFirst(state, rollout.namespace())
+            .filter(each -> !ChangeRecord.hasReleases(each))
+            .toList()) {
+      ChangeRecord earlier = ChangeRecord.read(node);
+      ChangeRecord.Canary canary = earlier.canary();
+      if (canary == null || canary.failed() == null) {
+        continue;
+      }
+      // Without commits, a change is known by an item that has not been published since.
+      Predicate<String> isStillPending =
+          item ->
+              earlier.items().contains(item)
+                  && Configs.revision(state, Configs.path(rollout.namespace(), item))
+                      < canary.revision();
+      boolean isSameChange =
+          commits.isEmpty()
+              ? canary.end() == End.REPLACED
+                  && rollout.itemNames().stream().anyMatch(isStillPending)
+              : !Collections.disjoint(commits, earlier.origin().commits());
+      if (isSameChange) {
+        applications.addAll(canary.failed());
+      }
+    }
+    return applications;
   }
 
   /** Returns where the change of a rollout comes from. */

@@ -159,8 +159,24 @@ final class CanarySelection {
     boolean isUntaken =
         cohort.idleMillis() >= ProcessWatch.CONFIRM_MILLIS
             && (cohort.count(Observed::isWell) == 0 || cohort.count(each -> !each.isNew()) == 0);
-    if ((cohort.needsStart() || isUntaken) && freeSeats > 0 && hasRoom(chosen.size())) {
+    // If it is no cure, the next starts are left to a change that may be one.
+    boolean givesWay =
+        cohort.background().hasFailedToStart()
+            && cohort.idleMillis() < ProcessWatch.START_MILLIS_MAX
+            && cohort.background().unrelated().contains(Cause.NOT_STARTED);
+    if ((cohort.needsStart() || isUntaken)
+        && !givesWay
+        && freeSeats > 0
+        && hasRoom(chosen.size())) {
       seats.put(cohort.cohort(), freeSeats);
+    } else if (cohort.count(
+            each ->
+                isListed(each)
+                    && each.member().use() == Use.RECEIVED
+                    && each.member().isLeaseExpired())
+        > 0) {
+      // A dead canary may return under its name. If it cannot report, only a seat shows that start.
+      seats.put(cohort.cohort(), 1);
     }
     for (Observed candidate : candidates) {
       if (chosen.size() < quota && hasRoom(chosen.size())) {

@@ -62,13 +62,15 @@ sealed interface Decision {
    *
    * @param obstacle what else would prevent the next step, such as a freeze; or null
    * @param overtaken see {@link Overtaking#overtaken}
+   * @param failedBefore the applications in which an earlier version of the change has failed
    */
   static Decision of(
       Trial trial,
       Evidence evidence,
       Findings findings,
       @Nullable String obstacle,
-      Map<String, String> overtaken) {
+      Map<String, String> overtaken,
+      Set<String> failedBefore) {
     RolloutPlan plan = trial.plan();
     Halt halt = halt(trial, evidence, findings);
     if (halt != null) {
@@ -98,6 +100,16 @@ sealed interface Decision {
       Wait wait = waitFor(plan, findings, cohort, isDue);
       if (wait != null) {
         waits.add(wait);
+      } else if (failedBefore.contains(cohort.cohort().application())
+          && cohort.needsStart()
+          && cohort.healthyMillis() == 0
+          && !cohort.background().hasStartedWith()
+          && !isScript(findings, cohort)
+          && canBeTried(plan, cohort)) {
+        waits.add(
+            new Wait(
+                "Restart one instance of %s, where an earlier version of the change has failed."
+                    .formatted(cohort.cohort().describe())));
       }
     }
     if (isDue && waits.isEmpty()) {
@@ -148,8 +160,13 @@ sealed interface Decision {
           cohort.count(each -> each.member().readsOnce() && each.member().isCanary()) > 0;
       return keepsChange ? "Restart the canaries of %s without the change. ".formatted(name) : "";
     }
-    boolean needsStart = cohort.needsStart() || retest.cause() == Cause.NOT_STARTED;
-    return needsStart && !cohort.isInDoubt() && !cohort.background().hasStartedWith()
+    boolean needsStart =
+        (cohort.needsStart() && retest.wasInUse() && !cohort.has(Standing.TRYING))
+            || retest.cause() == Cause.NOT_STARTED;
+    return needsStart
+            && !cohort.isQueued()
+            && !cohort.isInDoubt()
+            && !cohort.background().hasStartedWith()
         ? "Restart one instance of %s to try the change again. ".formatted(name)
         : "";
   }

@@ -256,11 +256,14 @@ final class EvidenceReader {
               }
             });
     for (String client : deliveries.clients()) {
-      SortedSet<String> items = deliveries.items(client);
+      if (recorded.contains(client)) {
+        continue;
+      }
       boolean isNewCanary =
-          deliveries.result(client, items) != null
+          deliveries.result(client, trial.revisions().keySet()) != null
               && deliveries.ageMillis(client, ageMillis) < ProcessLimits.OWN_SILENCE_MILLIS;
-      if (!recorded.contains(client) && (!hasRecords || isNewCanary)) {
+      if (!hasRecords || isNewCanary) {
+        SortedSet<String> items = deliveries.items(client);
         members.add(
             unrecorded(client, Cohort.ofItems(application(client, items), items), items, null));
       }

@@ -88,6 +88,7 @@ record Findings(
    * @param departures how many have ended in this phase without ever having the change, or are busy
    * @param hasStartedWith whether one has come up with the change since it was taken away
    * @param hasStartedWithout whether one has come up without it since then
+   * @param hasFailedToStart whether the latest start with the change has failed
    * @param unrelated the ways in which processes without the change fail too
    */
   record Background(
@@ -96,6 +97,7 @@ record Findings(
       int departures,
       boolean hasStartedWith,
       boolean hasStartedWithout,
+      boolean hasFailedToStart,
       Set<Cause> unrelated) {}
 
   /**
@@ -151,7 +153,7 @@ record Findings(
       return !busy.isEmpty()
           && !hasCanary()
           && count(Observed::isWell) == 0
-          && (!needsStart || busy.get(0).readsOnce());
+          && (!needsStart || background.hasFailedToStart || busy.get(0).readsOnce());
     }
 
     boolean hasCanary() {

@@ -32,7 +32,7 @@ final class ProcessWatch {
   static final long CONFIRM_MILLIS = 30_000;
 
   private static final long START_MILLIS_MIN = 60_000;
-  private static final long START_MILLIS_MAX = 300_000;
+  static final long START_MILLIS_MAX = 300_000;
 
   /** A record can still say "ended" for a moment after a restart under the same name. */
   private static final long RECORD_DELAY_MILLIS = 10_000;
@@ -54,12 +54,16 @@ final class ProcessWatch {
   private boolean isExcused;
   private boolean hasStartedWith;
   private boolean hasStartedWithout;
+  private boolean hasFailedToStart;
   private int wellBefore;
   private int departures;
   private int shortLives;
   private long phaseMillis;
   private long idleMillis;
   private long emptyMillis;
+
+  /** How long no process has been up, even with the change of another rollout. */
+  private long downMillis;
 
   /** The time since a process without the change has failed to start. */
   private long unrelatedStartMillis;
@@ -95,7 +99,7 @@ final class ProcessWatch {
     }
 
     Failure failure(Cause cause) {
-      return new Failure(cause, last.client(), last.name(), last.items(), "", onsetMillis);
+      return Failure.of(cause, last, onsetMillis);
     }
   }
 
@@ -143,7 +147,7 @@ final class ProcessWatch {
     phaseMillis = 0;
     departures = 0;
     shortLives = 0;
-    lives.values().forEach(life -> life.isStartCounted = true);
+    lives.values().forEach(life -> life.isStartCounted |= life.startedWithChange);
     if (next.awaitsResult()) {
       resetTime();
       lives.values().forEach(life -> life.wellMillis = 0);
@@ -298,6 +302,7 @@ final class ProcessWatch {
       hasStartedWithout |= !life.startedWithChange || !member.isCanary();
       if (life.startedWithChange && member.isCanary() && (life.isNew || !life.isStartCounted)) {
         hasStartedWith = true;
+        hasFailedToStart = false;
         losses.removeIf(loss -> loss.cause() == Cause.NOT_STARTED);
       }
     }
@@ -347,6 +352,7 @@ final class ProcessWatch {
         returns = true;
       } else if (!member.hasNewerChange()) {
         losses.add(life.failure(Cause.NOT_STARTED));
+        hasFailedToStart = true;
       }
     }
     return life.isStartCounted ? Standing.UNWELL : Standing.STARTING;
@@ -418,7 +424,16 @@ final class ProcessWatch {
       // The lowest number leaves out the extra processes of a deployment.
       wellBefore = wellBefore == 0 ? well : Math.min(well, wellBefore);
     }
-    emptyMillis = running.isEmpty() && busy.isEmpty() ? emptyMillis + elapsedMillis : 0;
+    boolean isBusyUp =
+        busy.stream()
+            .anyMatch(
+                each -> registers ? each.isRegistered() : each.condition() != Condition.UNREPORTED);
+    hasStartedWithout |= isBusyUp && downMillis > 0;
+    downMillis = well > 0 || isBusyUp ? 0 : downMillis + elapsedMillis;
+    boolean triesToStart =
+        lives.values().stream().anyMatch(life -> !life.isUp && !life.last.isEnded());
+    emptyMillis =
+        running.isEmpty() && busy.isEmpty() && !triesToStart ? emptyMillis + elapsedMillis : 0;
     if (running.isEmpty()
         && failures.isEmpty()
         && !isRetesting
@@ -433,13 +448,14 @@ final class ProcessWatch {
             departures + busy.size(),
             hasStartedWith,
             hasStartedWithout,
+            hasFailedToStart,
             Set.copyOf(unrelated));
     var findings =
         new CohortFindings(
             cohort,
             items,
             processes,
-            busy,
+            downMillis < START_MILLIS_MIN ? busy : List.of(),
             failures,
             background,
             healthyMillis,

@@ -6,6 +6,7 @@ import dev.muster.config.WriteResult.Rejected;
 import dev.muster.config.application.process.ProcessLimits;
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.RegisteredInstance;
+import dev.muster.config.change.RolloutEnd;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.controller.Decision.Pace;
 import dev.muster.config.controller.Findings.CohortFindings;
@@ -49,7 +50,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RolloutProgress implements LeaderTask {
   private static final Comparator<Watch> BY_CLAIM =
-      Comparator.comparing((Watch watch) -> watch.pace).thenComparingLong(watch -> watch.revision);
+      Comparator.comparing((Watch watch) -> watch.pace)
+          .thenComparingLong(
+              watch -> watch.pace == Pace.QUEUED ? watch.queuedRevision : watch.revision);
 
   private final ReplicatedStore store;
   private final RolloutUpdates updates;
@@ -192,9 +195,14 @@ public final class RolloutProgress implements LeaderTask {
     private final Set<String> announced = new HashSet<>();
 
     private final Overtaking overtaking;
+    private final Set<String> failedBefore;
     private ChangeRollout rollout;
     private CanaryClaims claims = new CanaryClaims();
     private Pace pace = Pace.RUNNING;
+
+    /** When it began to queue. A rollout that has just given up a process must not take it back. */
+    private long queuedRevision;
+
     private Set<String> spare = Set.of();
 
     /** Whether the rollout's applications have had other changes since it was last found valid. */
@@ -209,6 +217,7 @@ public final class RolloutProgress implements LeaderTask {
       this.lastPlan = rollout.plan();
       this.rollout = rollout;
       this.overtaking = new Overtaking(state, rollout);
+      this.failedBefore = RolloutEnd.failedBefore(state, rollout);
     }
 
     void enterRound(ChangeRollout current, CanaryClaims ofNamespace) {
@@ -254,7 +263,8 @@ public final class RolloutProgress implements LeaderTask {
               evidence,
               findings,
               obstacle,
-              plan.promotesNext() ? overtaking.overtaken(state) : Map.of());
+              plan.promotesNext() ? overtaking.overtaken(state) : Map.of(),
+              failedBefore);
       if (decision instanceof Decision.Halt halt) {
         return updates.halt(List.of(fence), state, rollout, halt);
       } else if (decision instanceof Decision.Step step) {
@@ -262,6 +272,7 @@ public final class RolloutProgress implements LeaderTask {
       } else if (decision instanceof Decision.Wait wait) {
         Roster roster =
             CanarySelection.next(trial, findings, rollout.first().seed(), clock.millis());
+        queuedRevision = pace == Pace.QUEUED ? queuedRevision : state.revision();
         pace = wait.pace();
         spare = plan.promotesNext() ? canaries.passedClients() : Set.of();
         claims.hold(rollout, roster);

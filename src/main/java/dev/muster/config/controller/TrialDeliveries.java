@@ -5,10 +5,9 @@ import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.store.core.State;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -26,7 +25,8 @@ final class TrialDeliveries {
   private final Trial trial;
 
   /** Each client's records by item, newest first. */
-  private final Map<String, SortedMap<String, List<DeliveryRecord>>> deliveries = new TreeMap<>();
+  private final Map<String, SortedMap<String, List<DeliveryRecord>>> deliveries =
+      new LinkedHashMap<>();
 
   TrialDeliveries(State state, Trial trial) {
     this.trial = trial;
@@ -61,17 +61,16 @@ final class TrialDeliveries {
 
   /** Returns the worst result of a client for the change, or null if it has not received it. */
   @Nullable Result result(String client, Set<String> items) {
-    return deliveriesTo(client).entrySet().stream()
-        .filter(item -> items.contains(item.getKey()))
-        .flatMap(
-            item ->
-                item.getValue().stream()
-                    .filter(
-                        each ->
-                            Objects.equals(each.revision(), trial.revisions().get(item.getKey()))))
-        .map(DeliveryRecord::result)
-        .max(Comparator.comparingInt(BEST_FIRST::indexOf))
-        .orElse(null);
+    int worst = -1;
+    for (var item : deliveriesTo(client).entrySet()) {
+      Long revision = items.contains(item.getKey()) ? trial.revisions().get(item.getKey()) : null;
+      for (DeliveryRecord each : item.getValue()) {
+        if (revision != null && each.revision() == revision) {
+          worst = Math.max(worst, BEST_FIRST.indexOf(each.result()));
+        }
+      }
+    }
+    return worst < 0 ? null : BEST_FIRST.get(worst);
   }
 
   /** Returns whether a client uses the latest revision of an item only after a restart. */

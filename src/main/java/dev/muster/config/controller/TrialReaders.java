@@ -26,7 +26,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the applications and processes that read a trial's items. Not thread-safe. */
@@ -87,16 +86,21 @@ final class TrialReaders {
 
   /** Returns the changed items that a process reads, or would read if it got the change. */
   SortedSet<String> changedItems(ClientProcess process, TrialDeliveries deliveries) {
-    SortedSet<String> items =
-        process
-            .items()
-            .filter(item -> trial.revisions().containsKey(item))
-            .collect(Collectors.toCollection(TreeSet::new));
-    Set<String> ofApplication =
-        itemsByApplication.getOrDefault(process.application(), new TreeSet<>());
-    if (process.records().stream().anyMatch(ProcessRecord::isPartial)) {
-      items.addAll(deliveries.items(process.client())); // Its record lacks some of what it reads.
+    SortedSet<String> items = new TreeSet<>();
+    for (ProcessRecord record : process.records()) {
+      for (Reading reading : record.readings().values()) {
+        for (String item : reading.revisions().keySet()) {
+          if (trial.revisions().containsKey(item)) {
+            items.add(item);
+          }
+        }
+      }
+      if (record.isPartial()) { // It lacks some of what the process reads.
+        items.addAll(deliveries.items(process.client()));
+      }
     }
+    Set<String> ofApplication =
+        itemsByApplication.getOrDefault(process.application(), Collections.emptySortedSet());
     if (!Collections.disjoint(ofApplication, trial.additions())
         || !Collections.disjoint(ofApplication, trial.deletions())) {
       specs(process)

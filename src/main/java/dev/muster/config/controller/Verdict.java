@@ -10,7 +10,6 @@ import dev.muster.config.rollout.Retest.Phase;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,36 +90,40 @@ record Verdict(
           "%d %sinstance(s) of '%s' %s: %s."
               .formatted(
                   names.size(), trial.isBake() ? "" : "canary ", application, verb, list(names));
-      return suspicion(
-          cause,
-          failures.stream().map(Failure::onsetMillis),
-          failures.stream().map(Failure::client),
-          account);
+      return suspicion(cause, failures, account);
     } else if (metric == null || !metric.exceedsLimit()) {
       return null;
     }
-    List<String> names = metric.measured().stream().map(each -> each.member().name()).toList();
+    List<Failure> measured =
+        metric.measured().stream()
+            .map(
+                each ->
+                    Failure.of(
+                        Cause.METRIC,
+                        each.member(),
+                        Math.min(each.onsetMillis(), trial.plan().stepMillis())))
+            .toList();
+    List<String> names = measured.stream().map(Failure::name).toList();
     return suspicion(
         Cause.METRIC,
-        metric.measured().stream()
-            .map(each -> Math.min(each.onsetMillis(), trial.plan().stepMillis())),
-        metric.measured().stream().map(each -> each.member().client()),
+        measured,
         "The metric of '%s' %s, for %s.".formatted(application, metric.problem(), list(names)));
   }
 
-  private Retest suspicion(
-      Cause cause, Stream<Long> onsets, Stream<String> clients, String account) {
+  private Retest suspicion(Cause cause, List<Failure> failures, String account) {
     // A published change is retested within the patience, however late its failure came.
     long onsetMillis =
         Math.min(
-            onsets.reduce(0L, Math::max), trial.isBake() ? PATIENCE_MILLIS / 2 : Long.MAX_VALUE);
+            failures.stream().map(Failure::onsetMillis).reduce(0L, Math::max),
+            trial.isBake() ? PATIENCE_MILLIS / 2 : Long.MAX_VALUE);
     return new Retest(
         Phase.CONFIRMED,
         cause,
         nowMillis,
         cohort.background().wellBefore(),
         onsetMillis,
-        clients.distinct().limit(CLIENTS_MAX).toList(),
+        failures.stream().allMatch(Failure::wasInUse),
+        failures.stream().map(Failure::client).distinct().limit(CLIENTS_MAX).toList(),
         account);
   }
 
@@ -260,7 +263,7 @@ record Verdict(
         !cohort.isInDoubt()
             && cohort.count(
                     each ->
-                        each.runsChange()
+                        (retest.wasInUse() ? each.standing() == Standing.TRYING : each.runsChange())
                             && each.wellMillis() >= retest.onsetMillis() + PROBATION_MILLIS)
                 > 0
             && (retest.cause() != Cause.METRIC || (metric != null && metric.passes()))

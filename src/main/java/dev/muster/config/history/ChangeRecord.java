@@ -49,8 +49,14 @@ public record ChangeRecord(
    * @param revision the revision under which clients have reported on it
    * @param reason why it was paused, halted or aborted, or empty
    * @param suspects the items that may have caused a halt
+   * @param failed the applications whose failure no retest had cleared; null in older records
    */
-  public record Canary(End end, long revision, String reason, List<String> suspects) {}
+  public record Canary(
+      End end,
+      long revision,
+      String reason,
+      List<String> suspects,
+      @Nullable List<String> failed) {}
 
   /** The names are stored. */
   public enum End {

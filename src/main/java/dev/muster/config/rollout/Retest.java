@@ -9,6 +9,7 @@ import java.util.List;
  * @param sinceMillis when the phase began
  * @param wellBefore how many processes were well before the failure
  * @param onsetMillis how long the failed processes had been well with the change
+ * @param wasInUse whether they used all of the change, unlike a process that awaits a restart
  * @param clients the processes that the retest is about
  * @param account tells people what has failed, what Muster has tried, and what happened then
  */
@@ -18,6 +19,7 @@ public record Retest(
     long sinceMillis,
     int wellBefore,
     long onsetMillis,
+    boolean wasInUse,
     List<String> clients,
     String account) {
 
@@ -57,11 +59,13 @@ public record Retest(
         nowMillis,
         wellBefore,
         onsetMillis,
+        wasInUse,
         clients,
         (account + " " + sentence).strip());
   }
 
   public Retest withClients(List<String> others) {
-    return new Retest(phase, cause, sinceMillis, wellBefore, onsetMillis, others, account);
+    return new Retest(
+        phase, cause, sinceMillis, wellBefore, onsetMillis, wasInUse, others, account);
   }
 }

@@ -173,6 +173,33 @@ class CanaryRetestTest {
   }
 
   @Test
+  void aProcessThatAwaitsARestartDoesNotClearTheFailureOfOneThatHasStarted() {
+    fleet.deploy("cart", Style.OWN, 3);
+    commit(PLAN, Effect.RESTART);
+    Pod started = fleet.deploy("cart", Style.OWN, 1).get(0);
+    fleet.run(20 * SECOND);
+    fleet.kill(started);
+    fleet.run(10 * MINUTE);
+    assertOutcome("running: Restart one instance of cart (prod) to try the change again.");
+    fleet.deploy("cart", Style.OWN, 1);
+    assertPublished();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GOOD, published", "WRONG_TYPE, running: 1 canary instance(s) of 'cart'"})
+  void theRestartOfOneOfManyCanariesCountsAlthoughItCannotReport(Effect effect, String outcome) {
+    fleet.deploy("cart", Style.WATCHER, 40);
+    commit(PLAN, effect);
+    Pod canary = fleet.canaries().get(0);
+    fleet.kill(canary);
+    fleet.run(20 * SECOND);
+    fleet.stop(canary);
+    fleet.start(canary);
+    fleet.run(5 * MINUTE);
+    assertOutcome(outcome);
+  }
+
+  @Test
   void aValueThatKillsAllWorkersHalts() {
     fleet.deploy("mail", Style.JOB, 2);
     commit(PLAN, Effect.KILLS);

@@ -2,12 +2,14 @@ package dev.muster.config.controller;
 
 import static dev.muster.config.controller.HostileWorld.MINUTE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.WriteResult;
+import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.change.ItemWriter;
 import dev.muster.config.change.source.Overtaking;
 import dev.muster.config.controller.Pod.Effect;
@@ -23,14 +25,17 @@ import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.store.core.Bytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two teams and a shared file, from the commits to the processes. */
@@ -209,6 +214,78 @@ class OvertakingTest {
       pod = pod.isUp ? pod : fleet.redeploy(pod);
     }
     assertPending("[till.yml] failed");
+  }
+
+  static Stream<Arguments> outages() {
+    return Stream.of(Style.values())
+        .flatMap(
+            style ->
+                Stream.of(Effect.GOOD, Effect.RESTART)
+                    .flatMap(
+                        effect ->
+                            Stream.of(
+                                Arguments.of(style, effect, 1), Arguments.of(style, effect, 3))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("outages")
+  void aTeamsCanaryDoesNotKeepACorrectionFromProcessesThatCannotStart(
+      Style style, Effect effect, int instances) {
+    List<Pod> till = new ArrayList<>(deploy(style, instances));
+    fleet.publish(SHARED, Effect.CRASH_AT_START);
+    commit(SHARED, Effect.WRONG_TYPE);
+    commit(TILL, effect);
+    run(1);
+    till.replaceAll(fleet::redeploy);
+    for (int minute = 0; minute < 20; minute++) {
+      if (minute == 5) {
+        commit(SHARED, Effect.GOOD);
+      }
+      run(1);
+      till.replaceAll(
+          pod -> pod.isUp ? pod : style.kind == Kind.OWN ? fleet.redeploy(pod) : fleet.start(pod));
+    }
+    assertNull(rollout(SHARED), fleet::outcome);
+    assertTrue(till.stream().allMatch(pod -> pod.isUp));
+    assertFalse(fleet.outcome().startsWith("halted"), fleet::outcome);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLaterCommitDoesNotPublishAValueThatHasFailedAsUntried(boolean isReverted) {
+    List<Pod> till = deploy(Style.OWN, 3);
+    Content before = Content.of(Configs.find(fleet.store.local(), Fleet.NS, SHARED));
+    commit(SHARED, Effect.CRASH_AT_START);
+    run(1);
+    fleet.redeploy(till.get(0));
+    run(1);
+    if (isReverted) {
+      source.commit(SHARED, before);
+    }
+    commit(SHARED, Effect.RESTART);
+    commit(SHARED, Effect.RESTART);
+    fleet.electLeader();
+    run(5);
+    assertEquals(
+        isReverted
+            ? "published"
+            : "running: Restart one instance of till (prod), where an earlier version of the change has failed.",
+        fleet.outcome());
+    fleet.deploy("till", Style.OWN, 1);
+    run(3);
+    assertPending();
+  }
+
+  @Test
+  void aSharedChangeThatWaitsForOneTeamJoinsNoOther() {
+    deploy(Style.OWN, 2);
+    fleet.deploy("mail", Style.OWN, 0);
+    commit("mail.yml", Effect.GOOD, "typo: [");
+    commit(SHARED, Effect.GOOD);
+    commit(TILL, Effect.RESTART);
+    commit(SHARED, Effect.GOOD);
+    run(5);
+    assertPending("[application.yml] rolling-out", "[mail.yml] failed", "[till.yml] rolling-out");
   }
 
   @Test

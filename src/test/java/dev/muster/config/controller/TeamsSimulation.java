@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +37,12 @@ import org.jspecify.annotations.Nullable;
  * Thirty teams that share one repository, in a {@link HostileWorld}. A working day has eight hours
  * and 100 commits, of which a tenth change the shared file. One in twenty is bad, and is corrected
  * one to four hours later. A team restarts an instance when its own rollout asks for that, unless
- * one is down already.
+ * one is down already. The shared file's author passes on such requests every 15 minutes.
  */
 final class TeamsSimulation implements AutoCloseable {
   private static final long HOUR = 60 * MINUTE;
   private static final String SHARED = "application.yml";
+  private static final Pattern RESTART_REQUEST = Pattern.compile("[Rr]estart [a-z ]+ of (app\\d+)");
 
   /** How long each good commit has taken, as a multiple of the plan's duration. */
   final List<Double> teamDurations = new ArrayList<>();
@@ -186,20 +188,24 @@ final class TeamsSimulation implements AutoCloseable {
       if (idleMillis >= HOUR) {
         commit(file, file.effect); // Somebody finds that it was stopped in error, and pushes again.
       }
-    } else if (file.owner != null
-        && idleMillis >= 2 * MINUTE
-        && fleet.pods.containsAll(file.owner.pods)
-        && reason.matches(".*[Rr]estart [a-z ]+ of " + file.owner.name + "\\b.*")) {
-      file.actedMillis = fleet.now();
-      world.after(
-          MINUTE,
-          () ->
-              world.replace(
-                  file.owner,
-                  Collections.max(
-                      file.owner.pods,
-                      Comparator.comparing(
-                          pod -> pod.hasCanary == reason.contains("Restart the canaries")))));
+    } else if (idleMillis >= (file.owner == null ? 15 : 2) * MINUTE) {
+      RESTART_REQUEST
+          .matcher(reason)
+          .results()
+          .map(request -> files.get(request.group(1) + ".yml").owner)
+          .filter(
+              team ->
+                  (file.owner == null || file.owner == team) && fleet.pods.containsAll(team.pods))
+          .distinct()
+          .forEach(
+              team -> {
+                file.actedMillis = fleet.now();
+                Comparator<Pod> isAskedFor =
+                    Comparator.comparing(
+                        pod -> pod.hasCanary == reason.contains("Restart the canaries"));
+                world.after(
+                    MINUTE, () -> world.replace(team, Collections.max(team.pods, isAskedFor)));
+              });
     }
     File culprit = culprit(file, change, all);
     if (culprit == null

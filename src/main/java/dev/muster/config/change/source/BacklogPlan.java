@@ -11,6 +11,8 @@ import dev.muster.config.effective.layer.ClientSpec;
 import dev.muster.config.history.Origin;
 import dev.muster.config.history.Origin.GitCommit;
 import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.State;
@@ -167,6 +169,13 @@ final class BacklogPlan implements ChangeGroups.Facts {
   @Override
   public boolean cannotOvertake(PendingChange change) {
     return Overtaking.blockedSince(whole.state(), whole.namespace(), change) != 0;
+  }
+
+  @Override
+  public boolean isBlockedBy(PendingChange change, Set<String> items) {
+    Rollout part = Rollouts.find(whole.state(), whole.namespace(), change.items().first());
+    return part != null
+        && items.stream().anyMatch(item -> Overtaking.isBlockedBy(part.plan(), item));
   }
 
   private Optional<Plan> rollback(Set<String> items) {

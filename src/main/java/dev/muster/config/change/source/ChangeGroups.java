@@ -62,6 +62,9 @@ final class ChangeGroups {
 
     /** Returns whether a canary waits for a change that it cannot overtake. */
     boolean cannotOvertake(PendingChange change);
+
+    /** Returns whether such a canary waits for one of these items. */
+    boolean isBlockedBy(PendingChange change, Set<String> items);
   }
 
   /**
@@ -161,17 +164,28 @@ final class ChangeGroups {
   private List<List<PendingChange>> inseparable(
       List<PendingChange> group, List<List<PendingChange>> all) {
     if (group.stream().anyMatch(facts::cannotOvertake)) {
-      return neighbors(group, all).stream()
-          .filter(
-              other ->
-                  other.stream().anyMatch(facts::cannotOvertake)
-                      || facts.refersTo(itemsOf(other), itemsOf(group)))
-          .filter(other -> overtakes(group, other) && overtakes(other, group))
-          .toList();
+      List<List<PendingChange>> stuck =
+          neighbors(group, all).stream()
+              .filter(
+                  other ->
+                      other.stream().anyMatch(facts::cannotOvertake)
+                          || facts.refersTo(itemsOf(other), itemsOf(group)))
+              .filter(other -> overtakes(group, other) && overtakes(other, group))
+              .toList();
+      // A join starts the canary again, so it takes a deadlock, and then covers all that are stuck.
+      return stuck.stream()
+              .anyMatch(other -> isBlockedBy(group, other) && isBlockedBy(other, group))
+          ? stuck
+          : List.of();
     }
     List<List<PendingChange>> needed = needed(group, all);
     boolean canWait = needed.stream().anyMatch(other -> !overtakes(other, group) && isValid(other));
     return canWait ? List.of() : needed;
+  }
+
+  private boolean isBlockedBy(List<PendingChange> group, List<PendingChange> other) {
+    return group.stream().anyMatch(change -> facts.isBlockedBy(change, itemsOf(other)))
+        || facts.refersTo(itemsOf(group), itemsOf(other));
   }
 
   /** Returns the neighbors without which a group is invalid. */

@@ -78,6 +78,11 @@ public final class Overtaking {
             .formatted(item, application, application);
   }
 
+  /** Returns whether a plan has that {@link #reason} for an item, after the whole step. */
+  static boolean isBlockedBy(RolloutPlan plan, String item) {
+    return plan.reason().contains(BLOCKED + "the pending change to '" + item + "'");
+  }
+
   /** Returns whether a waiting rollout needs nothing but its turn. */
   public static boolean awaitsItsTurn(RolloutPlan plan) {
     return Stream.of(plan.reason().split("(?<=\\.) ", -1))
