@@ -37,7 +37,7 @@ final class CanaryClaims {
   /**
    * Returns a test for the clients that a rollout must leave to others.
    *
-   * @param spare its canaries whose application has passed the last step
+   * @param spare its canaries whose application has passed the step
    */
   Predicate<String> busyFor(ChangeRollout rollout, Pace pace, Set<String> spare) {
     return client ->

@@ -265,6 +265,8 @@ public final class RolloutProgress implements LeaderTask {
               obstacle,
               plan.promotesNext() ? overtaking.overtaken(state) : Map.of(),
               failedBefore);
+      // A shared change lets a team have its turn after each step.
+      spare = plan.promotesNext() || applications.size() > 1 ? canaries.passedClients() : Set.of();
       if (decision instanceof Decision.Halt halt) {
         return updates.halt(List.of(fence), state, rollout, halt);
       } else if (decision instanceof Decision.Step step) {
@@ -274,15 +276,12 @@ public final class RolloutProgress implements LeaderTask {
             CanarySelection.next(trial, findings, rollout.first().seed(), clock.millis());
         queuedRevision = pace == Pace.QUEUED ? queuedRevision : state.revision();
         pace = wait.pace();
-        spare = plan.promotesNext() ? canaries.passedClients() : Set.of();
+
         claims.hold(rollout, roster);
         if (pace == Pace.QUEUED) {
           claims.want(findings);
-        } else if (wait.reason().isEmpty()
-            && pace == Pace.RUNNING
-            && repeatMillis >= 0
-            && findings.stepMillis() >= 3 * plan.stepMillis() / 2) {
-          claims.reserve(applications); // Otherwise later changes could make it repeat for ever.
+        } else if (wait.reason().isEmpty() && pace == Pace.RUNNING && goesFirst(findings)) {
+          claims.reserve(applications);
         }
         return updates.hold(
             fence, state, rollout, roster, wait.reason(), !announced.contains(wait.reason()));
@@ -299,6 +298,17 @@ public final class RolloutProgress implements LeaderTask {
       Set<String> untried = evidence.untried(passed);
       return updates.promote(
           fence, state, rollout, !passed.isEmpty() && untried.isEmpty(), untried);
+    }
+
+    /**
+     * Returns whether later changes wait until this one has repeated its step. Otherwise each of
+     * them would make it repeat again. They wait only for the last third, unless the step has
+     * become very long.
+     */
+    private boolean goesFirst(Findings findings) {
+      long stepMillis = rollout.plan().stepMillis();
+      return repeatMillis >= 0
+          && (repeatMillis <= stepMillis / 3 || findings.stepMillis() >= 3 * stepMillis);
     }
 
     /**
