@@ -41,7 +41,9 @@ class ReleasedDataIT {
     "95b6642d, log.zip, true",
     "95b6642d, snapshot.zip, false",
     "10a878dc, log.zip, true",
-    "10a878dc, snapshot.zip, false"
+    "10a878dc, snapshot.zip, false",
+    "b50f479b, log.zip, true",
+    "b50f479b, snapshot.zip, false"
   })
   void servesWhatTheReleaseServed(
       String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)
