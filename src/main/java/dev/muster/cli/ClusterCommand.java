@@ -45,8 +45,11 @@ record ClusterCommand(ConnectionOptions connection, Terminal terminal)
         "Added %s. It must run with muster.cluster.join=true.");
   }
 
-  @Command(description = "Make a learner that has caught up a voter.")
-  void promote(@Parameters(paramLabel = "NAME") String name) throws IOException {
+  @Command(
+      name = "make-voter",
+      aliases = "promote",
+      description = "Make a learner that has caught up a voter.")
+  void makeVoter(@Parameters(paramLabel = "NAME") String name) throws IOException {
     send(member("POST", name).appendPath("promote"), "%s is now a voter.");
   }
 

@@ -132,8 +132,8 @@ record RolloutCommands(ConnectionOptions connection, Terminal terminal) {
     return wait.forRollout(connection, terminal, item);
   }
 
-  @Command(description = "Publish the canary to all clients now.")
-  void promote(
+  @Command(aliases = "promote", description = "Publish the canary to all clients now.")
+  void publish(
       @Parameters(paramLabel = "ITEM") String item,
       @Option(names = "--if-revision", description = "Require the revision that 'status' printed.")
           @Nullable Long revision,

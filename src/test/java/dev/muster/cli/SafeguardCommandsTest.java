@@ -41,6 +41,7 @@ class SafeguardCommandsTest extends CliFixture {
     String mine = startCanary("a: 2");
     String theirs = startCanary("a: 3");
     assertConflict("rollout promote till.yml --if-revision " + mine);
+    assertConflict("rollout publish till.yml --if-revision " + mine);
     ok("rollout", "promote", "till.yml", "--if-revision", theirs);
   }
 

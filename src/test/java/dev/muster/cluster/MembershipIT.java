@@ -59,7 +59,7 @@ class MembershipIT {
 
     workload = new Workload(cluster.uris(), Soak.SEED);
     workload.start();
-    cli("promote", "n2");
+    cli("make-voter", "n2");
     thenKillLeader(() -> cli("promote", "n3"));
     thenKillLeader(this::add);
     thenKillLeader(
