@@ -99,6 +99,21 @@
 
   <profiles>
     <profile>
+      <!-- Outside a checkout, the clients come from a release's Maven repository. -->
+      <id>released-clients</id>
+      <activation>
+        <property>
+          <name>muster.repository</name>
+        </property>
+      </activation>
+      <repositories>
+        <repository>
+          <id>muster</id>
+          <url>file://${muster.repository}</url>
+        </repository>
+      </repositories>
+    </profile>
+    <profile>
       <!-- Bad commits against real applications and Prometheus. Too slow for every change. -->
       <id>canary</id>
       <modules>

@@ -1,5 +1,6 @@
 catalog:
   maintenance: false
+  discount-percent: 0
   price-cents:
     tea: 350
     coffee: 900

@@ -55,4 +55,22 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Outside a checkout, the clients come from a release's Maven repository. -->
+      <id>released-clients</id>
+      <activation>
+        <property>
+          <name>muster.repository</name>
+        </property>
+      </activation>
+      <repositories>
+        <repository>
+          <id>muster</id>
+          <url>file://${muster.repository}</url>
+        </repository>
+      </repositories>
+    </profile>
+  </profiles>
 </project>

@@ -33,6 +33,8 @@
         <include>k8s/**</include>
         <include>examples/**</include>
         <include>parent/pom.xml</include>
+        <include>mvnw</include>
+        <include>.mvn/**</include>
         <include>clients/java/README.md</include>
       </includes>
       <excludes>

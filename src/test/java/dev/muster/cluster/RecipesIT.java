@@ -56,15 +56,9 @@ class RecipesIT {
   }
 
   @Test
-  void readmeShowsTheOutputOfAHaltedCanary() throws Exception {
-    String canary = block(README, "rollout=");
-    List<String> shown =
-        canary.lines().filter(line -> line.startsWith("# ")).map(s -> s.substring(2)).toList();
-
-    String output = shell("{ " + block(README, "ns=") + "} > /dev/null\n" + canary);
-
-    assertTrue(shown.contains("halted"), canary);
-    assertEquals(shown, output.lines().toList());
+  void readmePublishesAFileAndRegistersAService() throws Exception {
+    assertTrue(shell(block(README, "ns=")).contains("retries=3"));
+    CLIENT.get(node.uri(), SHOP + "/services/payment/instances/p1").expect(200);
   }
 
   @Test

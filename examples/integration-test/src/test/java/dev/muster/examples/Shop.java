@@ -10,9 +10,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
-/** The processes that {@code examples/start} runs, on free ports. */
+/** The processes that {@code examples/start} or {@code examples/fleet} runs, on free ports. */
 final class Shop implements AutoCloseable {
+  static final Path ROOT = Path.of("../..");
+
   private final int serverPort;
   private final int cartPort;
   private final int storefrontPort;
@@ -21,7 +25,7 @@ final class Shop implements AutoCloseable {
   private final StringBuilder output = new StringBuilder();
 
   /** Returns when all instances have registered. The script enforces the timeout. */
-  Shop() throws IOException {
+  Shop(String command) throws IOException {
     try (ServerSocket server = freePort();
         ServerSocket cart = freePort();
         ServerSocket storefront = freePort();
@@ -31,7 +35,9 @@ final class Shop implements AutoCloseable {
       storefrontPort = storefront.getLocalPort();
       kioskPort = kiosk.getLocalPort();
     }
-    ProcessBuilder builder = new ProcessBuilder("../start", "--no-build").redirectErrorStream(true);
+    ProcessBuilder builder =
+        new ProcessBuilder(ROOT.resolve(command).toString(), "--no-build")
+            .redirectErrorStream(true);
     builder.environment().put("SERVER_PORT", Integer.toString(serverPort));
     builder.environment().put("CART_PORT", Integer.toString(cartPort));
     builder.environment().put("STOREFRONT_PORT", Integer.toString(storefrontPort));
@@ -42,7 +48,7 @@ final class Shop implements AutoCloseable {
     while (output.indexOf("Ready.") < 0) {
       String line = lines.readLine();
       if (line == null) {
-        throw new IOException("examples/start failed:\n" + output);
+        throw new IOException(command + " failed:\n" + output);
       }
       output.append(line).append('\n');
     }
@@ -103,9 +109,17 @@ final class Shop implements AutoCloseable {
         .substring(prefix.length());
   }
 
+  /** Asks the script to stop, and returns the processes that it leaves behind. */
+  List<ProcessHandle> stop() throws InterruptedException {
+    List<ProcessHandle> started = script.descendants().toList();
+    script.toHandle().destroy();
+    script.waitFor(2, TimeUnit.MINUTES);
+    return started.stream().filter(ProcessHandle::isAlive).toList();
+  }
+
   @Override
   public void close() {
     script.descendants().forEach(ProcessHandle::destroyForcibly);
-    script.onExit().join();
+    script.destroyForcibly().onExit().join();
   }
 }

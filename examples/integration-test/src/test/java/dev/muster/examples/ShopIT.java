@@ -26,7 +26,7 @@ class ShopIT {
   private final Shop shop;
 
   ShopIT() throws IOException {
-    shop = new Shop();
+    shop = new Shop("examples/start");
   }
 
   @AfterAll

@@ -21,14 +21,18 @@ public class ProductResource {
   private final CartClient cart;
   private final Config config;
   private final Provider<String> apiKey;
+  private final Provider<Integer> discountPercent;
 
   ProductResource(
       @RestClient CartClient cart,
       Config config,
-      @ConfigProperty(name = "catalog.api-key") Provider<String> apiKey) {
+      @ConfigProperty(name = "catalog.api-key") Provider<String> apiKey,
+      @ConfigProperty(name = "catalog.discount-percent", defaultValue = "0")
+          Provider<Integer> discountPercent) {
     this.cart = cart;
     this.config = config;
     this.apiKey = apiKey;
+    this.discountPercent = discountPercent;
   }
 
   @GET
@@ -49,6 +53,7 @@ public class ProductResource {
   private int priceCents(String name) {
     return config
         .getOptionalValue("catalog.price-cents." + name, Integer.class)
+        .map(cents -> cents * (100 - discountPercent.get()) / 100)
         .orElseThrow(NotFoundException::new);
   }
 }
