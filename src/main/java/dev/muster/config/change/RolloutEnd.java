@@ -11,6 +11,7 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequest.Outcome;
 import dev.muster.config.rollout.ChangeRollout;
+import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.store.core.Change;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The changes that store how a rollout has ended, in its change request and in the timeline. */
@@ -110,11 +112,21 @@ public final class RolloutEnd {
 
   /** Before a halt, only a failed start is suspicious enough to be held against a later version. */
   private static List<String> failed(Rollout rollout) {
-    return rollout.roster().retests().entrySet().stream()
-        .filter(each -> each.getValue().awaitsResult())
-        .filter(each -> rollout.isHalted() || each.getValue().cause() == Retest.Cause.NOT_STARTED)
-        .map(each -> each.getKey().application())
-        .toList();
+    List<String> retested =
+        rollout.roster().retests().entrySet().stream()
+            .filter(each -> each.getValue().awaitsResult())
+            .filter(
+                each -> rollout.isHalted() || each.getValue().cause() == Retest.Cause.NOT_STARTED)
+            .map(each -> each.getKey().application())
+            .toList();
+    // After a halt at the first failure, suspect those that had to start to try the change.
+    return !retested.isEmpty() || !rollout.isHalted()
+        ? retested
+        : rollout.roster().canaries().values().stream()
+            .flatMap(each -> Stream.ofNullable(each.startedIn()))
+            .map(Cohort::application)
+            .distinct()
+            .toList();
   }
 
   /**
@@ -141,8 +153,7 @@ public final class RolloutEnd {
                       < canary.revision();
       boolean isSameChange =
           commits.isEmpty()
-              ? canary.end() == End.REPLACED
-                  && rollout.itemNames().stream().anyMatch(isStillPending)
+              ? rollout.itemNames().stream().anyMatch(isStillPending)
               : !Collections.disjoint(commits, earlier.origin().commits());
       if (isSameChange) {
         applications.addAll(canary.failed());

@@ -100,17 +100,17 @@ sealed interface Decision {
       Wait wait = waitFor(plan, findings, cohort, isDue);
       if (wait != null) {
         waits.add(wait);
-      } else if (failedBefore.contains(cohort.cohort().application())
-          && cohort.needsStart()
-          && cohort.healthyMillis() == 0
-          && !cohort.background().hasStartedWith()
-          && !isScript(findings, cohort)
-          && canBeTried(plan, cohort)) {
-        waits.add(
-            new Wait(
-                "Restart one instance of %s, where an earlier version of the change has failed."
-                    .formatted(cohort.cohort().describe())));
       }
+    }
+    if (plan.checks().publishesUntried() && waits.isEmpty() && isDue) {
+      evidence.applications().keySet().stream()
+          .filter(failedBefore::contains)
+          .filter(application -> isPassedOver(plan, findings, application))
+          .map(
+              "Restart one instance of %s, where an earlier version of the change has failed."
+                  ::formatted)
+          .map(Wait::new)
+          .forEach(waits::add);
     }
     if (isDue && waits.isEmpty()) {
       return plan.promotesNext() ? new Publish() : new Step(percent);
@@ -129,17 +129,31 @@ sealed interface Decision {
         reasons.stream().limit(LISTED_MAX).collect(Collectors.joining(" ")) + more, pace);
   }
 
+  /** Returns whether an application does not run, or has not used the change with some profile. */
+  private static boolean isPassedOver(RolloutPlan plan, Findings findings, String application) {
+    List<CohortFindings> own = cohortsOf(findings, application);
+    return own.isEmpty()
+        || own.stream()
+            .anyMatch(
+                each ->
+                    canBeTried(plan, each)
+                        && each.healthyMillis() == 0
+                        && !each.background().hasStartedWith());
+  }
+
+  private static List<CohortFindings> cohortsOf(Findings findings, String application) {
+    return findings.cohorts().stream()
+        .filter(
+            each -> each.cohort().application().equals(application) && !isScript(findings, each))
+        .toList();
+  }
+
   /** An application is never passed over by a change that overtakes another one. */
   private static List<Wait> waitToOvertake(
       RolloutPlan plan, Findings findings, String application, String item) {
     Wait blocked =
         new Wait(Overtaking.reason(application, item, findings.stepMillis() >= plan.stepMillis()));
-    List<CohortFindings> own =
-        findings.cohorts().stream()
-            .filter(
-                each ->
-                    each.cohort().application().equals(application) && !isScript(findings, each))
-            .toList();
+    List<CohortFindings> own = cohortsOf(findings, application);
     return own.isEmpty()
         ? List.of(blocked)
         : own.stream()
@@ -161,12 +175,9 @@ sealed interface Decision {
       return keepsChange ? "Restart the canaries of %s without the change. ".formatted(name) : "";
     }
     boolean needsStart =
-        (cohort.needsStart() && retest.wasInUse() && !cohort.has(Standing.TRYING))
-            || retest.cause() == Cause.NOT_STARTED;
-    return needsStart
-            && !cohort.isQueued()
-            && !cohort.isInDoubt()
-            && !cohort.background().hasStartedWith()
+        (retest.cause() == Cause.NOT_STARTED && !cohort.background().hasStartedWith())
+            || (cohort.needsStart() && retest.wasInUse() && !cohort.has(Standing.TRYING));
+    return needsStart && !cohort.isQueued() && !cohort.isInDoubt()
         ? "Restart one instance of %s to try the change again. ".formatted(name)
         : "";
   }

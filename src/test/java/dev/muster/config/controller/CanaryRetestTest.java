@@ -181,6 +181,11 @@ class CanaryRetestTest {
     fleet.kill(started);
     fleet.run(10 * MINUTE);
     assertOutcome("running: Restart one instance of cart (prod) to try the change again.");
+    Pod brief = fleet.deploy("cart", Style.OWN, 1).get(0);
+    fleet.run(20 * SECOND);
+    fleet.stop(brief);
+    fleet.run(10 * MINUTE);
+    assertOutcome("running: Restart one instance of cart (prod) to try the change again.");
     fleet.deploy("cart", Style.OWN, 1);
     assertPublished();
   }
@@ -197,6 +202,20 @@ class CanaryRetestTest {
     fleet.start(canary);
     fleet.run(5 * MINUTE);
     assertOutcome(outcome);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aFailedStartIsRememberedAfterAnAbort(int instances) {
+    Pod pod = fleet.deploy("cart", Style.OWN, instances).get(0);
+    commit(PLAN.withChecks(new RolloutChecks(true, null, 0, false, true)), Effect.CRASH_AT_START);
+    fleet.redeploy(pod);
+    fleet.run(2 * MINUTE);
+    assertOutcome("halted");
+    fleet.abort();
+    commit(PLAN, Effect.CRASH_AT_START);
+    fleet.run(10 * MINUTE);
+    assertOutcome("running: Restart one instance of cart, where an earlier version");
   }
 
   @Test

@@ -269,7 +269,7 @@ class OvertakingTest {
     assertEquals(
         isReverted
             ? "published"
-            : "running: Restart one instance of till (prod), where an earlier version of the change has failed.",
+            : "running: Restart one instance of till, where an earlier version of the change has failed.",
         fleet.outcome());
     fleet.deploy("till", Style.OWN, 1);
     run(3);

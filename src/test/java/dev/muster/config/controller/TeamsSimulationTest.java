@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 class TeamsSimulationTest {
   private static final long SEED = Long.getLong("muster.seed", 1);
 
-  private static final int DAYS = Integer.getInteger("muster.teams.days", 1);
+  private static final int DAYS = Integer.getInteger("muster.teams.days", 2);
 
   /** The plan that the manual recommends. */
   private static final RolloutPlan PLAN =
@@ -35,9 +35,8 @@ class TeamsSimulationTest {
       String score = score(simulation);
       assertEquals(Set.of(), simulation.heldUp);
       assertEquals(List.of(), simulation.untriedMixes);
-      // One incident can delay a tenth of a single day's commits. Each day checks that none
-      // starves.
-      assertTrue(percentile(simulation.teamDurations, DAYS >= 20 ? 95 : 90) <= 2, score);
+      assertTrue(percentile(simulation.teamDurations, 95) <= 2, score);
+      assertTrue(percentile(simulation.sharedDurations, 50) <= 4, score);
     }
   }
 
