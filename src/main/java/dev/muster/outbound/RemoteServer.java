@@ -318,24 +318,22 @@ public final class RemoteServer {
 
   private RemoteResponse exchange(Peer peer, Request request, Map<String, String> credentials) {
     String name = request.name(peer);
+    Duration timeout = Objects.requireNonNullElse(request.timeout, http.timeout());
     try {
       RequestOptions options = options(peer, request, credentials);
       Fetch memory = Heap.FETCHES.current();
       var response =
           http.trusting(caCertificate)
-              .exchange(
-                  options,
-                  Buffer.buffer(request.body),
-                  limit(name, memory),
-                  Objects.requireNonNullElse(request.timeout, http.timeout()));
+              .exchange(options, Buffer.buffer(request.body), limit(name, memory), timeout);
       throttle.observe(request.method, response.status(), response.headers().get("retry-after"));
       byte[] received = response.body().readAllBytes();
       memory.release(received.length);
       return new RemoteResponse(name, response.status(), response.headers(), received, memory);
+    } catch (TimeoutException late) {
+      throw new RemoteException("No response within " + timeout.toMillis() + " ms");
     } catch (ExecutionException
         | UnknownHostException
         | AddressRejectedException
-        | TimeoutException
         | InterruptedException failure) {
       throw toRemote(failure);
     }

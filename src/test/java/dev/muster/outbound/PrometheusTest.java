@@ -111,4 +111,14 @@ class PrometheusTest {
             .getMessage()
             .contains("unexpected end"));
   }
+
+  @Test
+  void aTimeoutNamesTheConnectionsOwnLimit() {
+    server.createContext("/silent", exchange -> {});
+    String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/silent";
+    var silent = new Prometheus.Endpoint(url, "", "", "", Duration.ofMillis(50));
+    var failure =
+        assertThrows(RemoteException.class, () -> new Prometheus(http).highest(silent, "up"));
+    assertEquals("No response within 50 ms", failure.getMessage());
+  }
 }
