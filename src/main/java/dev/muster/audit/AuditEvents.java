@@ -72,11 +72,8 @@ public final class AuditEvents {
 
   /** Lists the events before an id, newest first. An empty id starts at the newest event. */
   public static List<StoredEvent> newest(State state, String beforeId, int limit) {
-    Node events = state.tree().find(PATH);
-    if (events == null) {
-      return List.of();
-    }
-    var older = beforeId.isEmpty() ? events.children() : events.children().headMap(beforeId, false);
+    var events = state.tree().children(PATH);
+    var older = beforeId.isEmpty() ? events : events.headMap(beforeId, false);
     return older.descendingMap().entrySet().stream()
         .limit(limit)
         .map(child -> read(child.getKey(), child.getValue()))

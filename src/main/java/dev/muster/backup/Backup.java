@@ -43,14 +43,13 @@ public record Backup(String version, Instant createdAt, @Nullable Part part, Sta
 
   public Summary summary() {
     Node root = state.tree().root();
-    Node all = state.tree().find(NamespaceNodes.ALL);
     return new Summary(
         version,
         createdAt.toString(),
         state.revision(),
         root.subtreeNodes(),
         root.subtreeBytes(),
-        all == null ? List.of() : List.copyOf(all.children().keySet()));
+        List.copyOf(state.tree().children(NamespaceNodes.ALL).keySet()));
   }
 
   /**

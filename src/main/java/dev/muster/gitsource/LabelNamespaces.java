@@ -13,7 +13,6 @@ import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.leader.GuardedStore;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -59,14 +58,11 @@ public final class LabelNamespaces {
   public static SortedMap<String, Source> find(State state, String owner) {
     String prefix = SharedLabel.namespacePrefix(owner);
     SortedMap<String, Source> found = new TreeMap<>();
-    Node all = state.tree().find(NamespaceNodes.SOURCES);
-    if (all != null) {
-      all.children().tailMap(prefix).entrySet().stream()
-          .takeWhile(child -> child.getKey().startsWith(prefix))
-          .map(child -> new Source(child.getKey(), child.getValue()))
-          .filter(source -> source.definition().owner().equals(owner))
-          .forEach(source -> found.put(source.settings().ref(), source));
-    }
+    state.tree().children(NamespaceNodes.SOURCES).tailMap(prefix).entrySet().stream()
+        .takeWhile(child -> child.getKey().startsWith(prefix))
+        .map(child -> new Source(child.getKey(), child.getValue()))
+        .filter(source -> source.definition().owner().equals(owner))
+        .forEach(source -> found.put(source.settings().ref(), source));
     return found;
   }
 

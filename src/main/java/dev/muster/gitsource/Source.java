@@ -100,12 +100,9 @@ public record Source(String namespace, Node node) {
   }
 
   public static List<Source> list(State state) {
-    Node all = state.tree().find(NamespaceNodes.SOURCES);
-    return all == null
-        ? List.of()
-        : all.children().entrySet().stream()
-            .map(child -> new Source(child.getKey(), child.getValue()))
-            .toList();
+    return state.tree().children(NamespaceNodes.SOURCES).entrySet().stream()
+        .map(child -> new Source(child.getKey(), child.getValue()))
+        .toList();
   }
 
   public Definition definition() {

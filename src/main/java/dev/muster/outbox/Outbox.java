@@ -15,7 +15,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
 
 /**
  * One webhook's queue and delivery log in one state, stored at {@code /muster/outboxes/{id}}.
@@ -153,8 +152,7 @@ public record Outbox(State state, Webhook webhook) {
   }
 
   private PSortedMap<String, Node> children(String folder) {
-    Node node = state.tree().find(path().child(folder));
-    return node == null ? TreePMap.empty() : node.children();
+    return state.tree().children(path().child(folder));
   }
 
   private static Stream<Delivery> read(PSortedMap<String, Node> nodes) {

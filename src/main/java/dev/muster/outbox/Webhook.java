@@ -74,20 +74,16 @@ public record Webhook(String namespace, String name, long id, long revision, Set
 
   /** Returns a namespace's webhooks, sorted by name. */
   public static List<Webhook> list(State state, String namespace) {
-    Node all = state.tree().find(NamespaceNodes.webhooks(namespace));
-    return all == null
-        ? List.of()
-        : all.children().entrySet().stream()
-            .map(child -> read(namespace, child.getKey(), child.getValue()))
-            .toList();
+    return state.tree().children(NamespaceNodes.webhooks(namespace)).entrySet().stream()
+        .map(child -> read(namespace, child.getKey(), child.getValue()))
+        .toList();
   }
 
   /** Returns the webhooks of all namespaces. */
   public static List<Webhook> listAll(State state) {
-    Node all = state.tree().find(NamespaceNodes.WEBHOOKS);
-    return all == null
-        ? List.of()
-        : all.children().keySet().stream().flatMap(name -> list(state, name).stream()).toList();
+    return state.tree().children(NamespaceNodes.WEBHOOKS).keySet().stream()
+        .flatMap(name -> list(state, name).stream())
+        .toList();
   }
 
   private static Webhook read(String namespace, String name, Node node) {

@@ -74,7 +74,7 @@ public final class ServiceMonitor implements LeaderTask {
     }
     State state = store.local();
     List<Change> changes = new ArrayList<>();
-    union(children(state, NamespaceNodes.WEBHOOKS), children(state, MARKERS))
+    union(state.tree().children(NamespaceNodes.WEBHOOKS), state.tree().children(MARKERS))
         .flatMap(
             namespace ->
                 isWatched(state, namespace) ? scan(state, namespace) : forget(state, namespace))
@@ -102,8 +102,8 @@ public final class ServiceMonitor implements LeaderTask {
 
   /** Returns the changes of each service whose marker is outdated. */
   private Stream<List<Change>> scan(State state, String namespace) {
-    Map<String, Node> services = children(state, NamespaceNodes.services(namespace));
-    Map<String, Node> markers = children(state, MARKERS.child(namespace));
+    Map<String, Node> services = state.tree().children(NamespaceNodes.services(namespace));
+    Map<String, Node> markers = state.tree().children(MARKERS.child(namespace));
     return union(services, markers)
         .map(name -> update(state, namespace, name, services.get(name), markers.get(name)))
         .filter(changes -> !changes.isEmpty());
@@ -163,11 +163,6 @@ public final class ServiceMonitor implements LeaderTask {
         : Stream.concat(
                 markers.children().keySet().stream().map(folder::trustedChild), Stream.of(folder))
             .map(path -> List.of(new Change.Delete(path)));
-  }
-
-  private static Map<String, Node> children(State state, Path path) {
-    Node node = state.tree().find(path);
-    return node == null ? Map.of() : node.children();
   }
 
   private static Stream<String> union(Map<String, Node> first, Map<String, Node> second) {

@@ -186,7 +186,6 @@ public final class Roles {
   }
 
   private static Map<String, Node> nodes(State state) {
-    Node all = state.tree().find(PATH);
-    return all == null ? Map.of() : all.children();
+    return state.tree().children(PATH);
   }
 }

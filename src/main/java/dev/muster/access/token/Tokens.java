@@ -284,7 +284,6 @@ public final class Tokens {
 
   /** Returns the nodes of all tokens by name. */
   public static NavigableMap<String, Node> nodes(State state) {
-    Node all = state.tree().find(PATH);
-    return all == null ? TreePMap.empty() : all.children();
+    return state.tree().children(PATH);
   }
 }

@@ -214,7 +214,6 @@ public final class Users {
 
   /** Returns the nodes of all users by name. */
   public static NavigableMap<String, Node> nodes(State state) {
-    Node all = state.tree().find(PATH);
-    return all == null ? TreePMap.empty() : all.children();
+    return state.tree().children(PATH);
   }
 }

@@ -74,20 +74,16 @@ public record Bridge(String namespace, String name, Node node, Definition defini
    * deleted.
    */
   public static List<Bridge> list(State state, String namespace) {
-    Node all = state.tree().find(NamespaceNodes.bridges(namespace));
-    return all == null
-        ? List.of()
-        : all.children().entrySet().stream()
-            .map(child -> of(namespace, child.getKey(), child.getValue()))
-            .toList();
+    return state.tree().children(NamespaceNodes.bridges(namespace)).entrySet().stream()
+        .map(child -> of(namespace, child.getKey(), child.getValue()))
+        .toList();
   }
 
   /** Returns the bridges of all namespaces. */
   public static List<Bridge> list(State state) {
-    Node all = state.tree().find(NamespaceNodes.BRIDGES);
-    return all == null
-        ? List.of()
-        : all.children().keySet().stream().flatMap(name -> list(state, name).stream()).toList();
+    return state.tree().children(NamespaceNodes.BRIDGES).keySet().stream()
+        .flatMap(name -> list(state, name).stream())
+        .toList();
   }
 
   public static Path path(String namespace, String name) {
@@ -159,8 +155,7 @@ public record Bridge(String namespace, String name, Node node, Definition defini
 
   /** Returns the services of the bridge's namespace by name. */
   public Map<String, Node> services(State state) {
-    Node all = state.tree().find(NamespaceNodes.services(namespace));
-    return all == null ? Map.of() : all.children();
+    return state.tree().children(NamespaceNodes.services(namespace));
   }
 
   /** Returns the mark for the copy in Muster of an original in the other registry. */

@@ -119,8 +119,7 @@ final class ImportWriter {
   }
 
   private Map<String, Node> services(State state) {
-    Node all = state.tree().find(NamespaceNodes.services(bridge.namespace()));
-    return all == null ? Map.of() : all.children();
+    return state.tree().children(NamespaceNodes.services(bridge.namespace()));
   }
 
   private boolean isOwnCopy(Node instance) {

@@ -71,14 +71,13 @@ final class RegionMonitor {
     }
     State state = context.store().local();
     Map<Link, Contact> contacts = new HashMap<>(imports);
-    children(state, NamespaceNodes.REGIONS)
-        .forEach(
-            (namespace, leases) ->
-                leases
-                    .children()
-                    .forEach(
-                        (id, lease) ->
-                            contacts.put(new Link(namespace, id, null), contact(lease))));
+    var regions = state.tree().children(NamespaceNodes.REGIONS);
+    regions.forEach(
+        (namespace, leases) ->
+            leases
+                .children()
+                .forEach(
+                    (id, lease) -> contacts.put(new Link(namespace, id, null), contact(lease))));
     settled.entrySet().retainAll(contacts.entrySet());
     for (var link : contacts.entrySet()) {
       if (!settled.containsKey(link.getKey())) {
@@ -110,7 +109,7 @@ final class RegionMonitor {
     boolean hasCopies = false;
     List<Change> changes = new ArrayList<>();
     Path services = NamespaceNodes.services(link.namespace);
-    for (var service : children(state, services).entrySet()) {
+    for (var service : state.tree().children(services).entrySet()) {
       for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
         Node copy = instance.getValue();
         if (!link.owns(copy)) {
@@ -140,10 +139,5 @@ final class RegionMonitor {
       }
     }
     return changes;
-  }
-
-  private static Map<String, Node> children(State state, Path path) {
-    Node node = state.tree().find(path);
-    return node == null ? Map.of() : node.children();
   }
 }

@@ -94,8 +94,7 @@ public final class FollowScheduler implements LeaderTask {
     schedules.values().stream()
         .sorted(Comparator.comparingLong(schedule -> schedule.startedMillis))
         .forEachOrdered(schedule -> schedule.tick(state, termMillis));
-    Node standbys = state.tree().find(StandbyNodes.ALL);
-    Set<String> namespaces = standbys == null ? Set.of() : standbys.children().keySet();
+    Set<String> namespaces = state.tree().children(StandbyNodes.ALL).keySet();
     upkeeps.keySet().retainAll(namespaces);
     namespaces.forEach(name -> upkeeps.computeIfAbsent(name, UpkeepSchedule::new).tick(termMillis));
     Node records = state.tree().find(FollowRecord.ALL);

@@ -234,12 +234,10 @@ final class FollowedAccess {
     if (local == null || !hash(local).equals(before.roles.get(name))) {
       return;
     }
-    Node users = state.tree().find(AccessNodes.USERS);
     boolean isAssigned =
         assigned.values().stream().anyMatch(roles -> roles.contains(name))
-            || (users != null
-                && users.children().values().stream()
-                    .anyMatch(user -> AccessNodes.roles(user).contains(name)));
+            || state.tree().children(AccessNodes.USERS).values().stream()
+                .anyMatch(user -> AccessNodes.roles(user).contains(name));
     changes.addAll(
         isAssigned
             ? Roles.changesToStore(new Role(name, local.description(), List.of()))

@@ -17,7 +17,6 @@ import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.outbox.Webhook;
 import dev.muster.store.core.Feature;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
@@ -258,8 +257,7 @@ public record SetupReader(
 
   /** A shared label stores no items, whereas one with items of its own needs a bridge. */
   private boolean hasItems(String name) {
-    Node items = state.tree().find(NamespaceNodes.configs(name));
-    return items != null && !items.children().isEmpty();
+    return !state.tree().children(NamespaceNodes.configs(name)).isEmpty();
   }
 
   private Succession succession() {

@@ -48,8 +48,7 @@ final class DubboMappings {
   /** Merges the mappings that match the predicate. One that fails becomes a problem. */
   static DubboMappings merge(State state, String namespace, Predicate<String> isDue, Nacos nacos) {
     var result = new DubboMappings();
-    Node group = state.tree().find(NamespaceNodes.item(namespace, GROUP));
-    for (String name : group == null ? Set.<String>of() : group.children().keySet()) {
+    for (String name : state.tree().children(NamespaceNodes.item(namespace, GROUP)).keySet()) {
       String item = GROUP + "/" + name;
       Node node = Configs.find(state, namespace, item);
       if (node != null && isDue.test(item) && !Releases.wasSecret(state, namespace, item)) {

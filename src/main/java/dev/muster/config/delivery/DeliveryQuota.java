@@ -14,7 +14,6 @@ import dev.muster.store.namespace.Segments;
 import dev.muster.store.replicated.ClusterClock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
@@ -80,13 +79,13 @@ public final class DeliveryQuota {
       State state, ClusterClock clock, BiPredicate<String, DeliveryRecord> isObsolete) {
     List<List<Change>> transactions = new ArrayList<>();
     long bytes = 0;
-    for (String namespace : children(state, Deliveries.ALL).keySet()) {
-      for (String segment : children(state, Deliveries.of(namespace)).keySet()) {
+    for (String namespace : state.tree().children(Deliveries.ALL).keySet()) {
+      for (String segment : state.tree().children(Deliveries.of(namespace)).keySet()) {
         String item = Segments.decode(segment);
         long canary = Rollouts.revision(state, Configs.path(namespace, item));
         Predicate<DeliveryRecord> stays =
             record -> record.revision() == canary || !isObsolete.test(namespace, record);
-        for (var writer : children(state, Deliveries.of(namespace, item)).entrySet()) {
+        for (var writer : state.tree().children(Deliveries.of(namespace, item)).entrySet()) {
           Path path = Deliveries.of(namespace, item).trustedChild(writer.getKey());
           List<Change> changes = new ArrayList<>();
           for (var page : writer.getValue().children().entrySet()) {
@@ -109,10 +108,5 @@ public final class DeliveryQuota {
       }
     }
     return transactions;
-  }
-
-  private static Map<String, Node> children(State state, Path path) {
-    Node node = state.tree().find(path);
-    return node == null ? Map.of() : node.children();
   }
 }

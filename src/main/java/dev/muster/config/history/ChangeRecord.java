@@ -122,8 +122,7 @@ public record ChangeRecord(
 
   /** Returns the nodes of a namespace's records, newest first. */
   public static Stream<Node> newestFirst(State state, String namespace) {
-    Node all = state.tree().find(path(namespace));
-    return all == null ? Stream.empty() : all.children().descendingMap().values().stream();
+    return state.tree().children(path(namespace)).descendingMap().values().stream();
   }
 
   /** Returns the records of a revision. A rollback also has one for each rollout that it ends. */

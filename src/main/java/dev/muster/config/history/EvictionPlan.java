@@ -59,10 +59,7 @@ final class EvictionPlan {
   /** Scans all histories, which takes time in proportion to the number of items. */
   EvictionPlan(State state) {
     this.state = state;
-    Node all = state.tree().find(Releases.ALL);
-    if (all != null) {
-      all.children().forEach((namespace, histories) -> scan(namespace, histories));
-    }
+    state.tree().children(Releases.ALL).forEach(this::scan);
   }
 
   private void scan(String namespace, Node histories) {

@@ -43,15 +43,12 @@ public final class Histories {
       int limit,
       boolean deletedOnly,
       Predicate<String> visible) {
-    Node all = state.tree().find(Releases.path(namespace));
+    var all = state.tree().children(Releases.path(namespace));
     List<History> found = new ArrayList<>();
-    if (all == null) {
-      return new Page(found, null);
-    }
     int scanned = 0;
     String last = afterItem;
     for (Map.Entry<String, Node> entry :
-        all.children().tailMap(Segments.encode(afterItem), false).entrySet()) {
+        all.tailMap(Segments.encode(afterItem), false).entrySet()) {
       String item = Segments.decode(entry.getKey());
       if (!visible.test(item)) {
         continue;

@@ -252,11 +252,8 @@ public final class Releases {
 
   /** Returns the retained releases of an item. */
   public static Stream<Release> newestFirst(State state, String namespace, String item) {
-    Node history = state.tree().find(path(namespace, item));
-    return history == null
-        ? Stream.empty()
-        : history.children().descendingMap().entrySet().stream()
-            .map(release -> Release.of(release.getKey(), release.getValue()));
+    return state.tree().children(path(namespace, item)).descendingMap().entrySet().stream()
+        .map(release -> Release.of(release.getKey(), release.getValue()));
   }
 
   /** Returns the change that creates a release. Apply {@link #prepare} first. */

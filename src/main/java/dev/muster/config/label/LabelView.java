@@ -39,8 +39,7 @@ public final class LabelView {
 
   /** Returns false if no namespace needs a view. */
   public static boolean isAnyNeeded(State state) {
-    Node all = state.tree().find(NamespaceNodes.LABELS);
-    return all != null && !all.children().isEmpty();
+    return !state.tree().children(NamespaceNodes.LABELS).isEmpty();
   }
 
   /** Returns the state with a namespace's items, which is the same object unless it is a label. */

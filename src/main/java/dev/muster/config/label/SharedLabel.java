@@ -58,11 +58,10 @@ public record SharedLabel(String owner, String namespace, Node node) {
   /** Returns the owner of a label's namespace, shared or not. Any other namespace is its own. */
   public static String ownerOf(State state, String namespace) {
     SharedLabel shared = find(state, namespace);
-    Node sources = state.tree().find(NamespaceNodes.SOURCES);
-    if (shared != null || sources == null || !isPossibleNamespace(namespace)) {
+    if (shared != null || !isPossibleNamespace(namespace)) {
       return shared == null ? namespace : shared.owner;
     }
-    return sources.children().descendingKeySet().stream()
+    return state.tree().children(NamespaceNodes.SOURCES).descendingKeySet().stream()
         .filter(name -> !isPossibleNamespace(name) && namespace.startsWith(namespacePrefix(name)))
         .findFirst()
         .orElse(namespace);
@@ -90,13 +89,10 @@ public record SharedLabel(String owner, String namespace, Node node) {
 
   /** Returns the labels of a namespace, without those whose own namespace has been deleted. */
   public static List<SharedLabel> list(State state, String owner) {
-    Node names = state.tree().find(names(owner));
-    return names == null
-        ? List.of()
-        : names.children().keySet().stream()
-            .map(namespace -> find(state, namespace))
-            .filter(Objects::nonNull)
-            .toList();
+    return state.tree().children(names(owner)).keySet().stream()
+        .map(namespace -> find(state, namespace))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** Rejects a write to the items or the source of a namespace that serves a label. */

@@ -434,8 +434,7 @@ public class Namespaces {
   }
 
   private static long countChildren(State state, Path branch) {
-    Node node = state.tree().find(branch);
-    return node == null ? 0 : node.children().size();
+    return state.tree().children(branch).size();
   }
 
   private static long countNodes(State state, Path branch) {

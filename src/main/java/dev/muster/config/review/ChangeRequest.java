@@ -230,12 +230,9 @@ public record ChangeRequest(
   /** Returns up to {@code limit} matching requests below a number, newest first. */
   public static ListPage<ChangeRequest> page(
       State state, String namespace, long below, Predicate<ChangeRequest> filter, int limit) {
-    Node all = state.tree().find(path(namespace));
-    if (all == null) {
-      return new ListPage<>(List.of(), false);
-    }
+    var older = state.tree().children(path(namespace)).headMap(name(below), false);
     return ListPage.of(
-        all.children().headMap(name(below), false).descendingMap().entrySet().stream()
+        older.descendingMap().entrySet().stream()
             .map(entry -> read(entry.getKey(), entry.getValue()))
             .filter(filter),
         limit);

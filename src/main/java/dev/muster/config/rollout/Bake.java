@@ -15,7 +15,6 @@ import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
@@ -98,9 +97,8 @@ public record Bake(
 
   /** Returns the bake times that have failed recently, or whose processes do not recover. */
   public static List<Bake> failed(State state, String namespace, LongPredicate isRecent) {
-    Node all = state.tree().find(path(namespace));
     List<Bake> failed = new ArrayList<>();
-    for (var stored : (all == null ? Map.<String, Node>of() : all.children()).entrySet()) {
+    for (var stored : state.tree().children(path(namespace)).entrySet()) {
       Node node = stored.getValue();
       boolean hasFailed = Outcome.FAILED.name().equals(node.attributes().get(OUTCOME));
       if (hasFailed

@@ -40,10 +40,9 @@ public record ChangeRollout(String namespace, List<Rollout> items) {
 
   /** Returns the rollouts of all namespaces. */
   public static List<ChangeRollout> listAll(State state) {
-    Node all = state.tree().find(Rollouts.ALL);
-    return all == null
-        ? List.of()
-        : all.children().keySet().stream().flatMap(name -> list(state, name).stream()).toList();
+    return state.tree().children(Rollouts.ALL).keySet().stream()
+        .flatMap(name -> list(state, name).stream())
+        .toList();
   }
 
   /** Returns the rollout that includes an item, or null. */

@@ -84,7 +84,6 @@ public final class RolloutNotes {
   }
 
   private static Stream<Node> notes(State state, String namespace) {
-    Node folder = state.tree().find(ALL.child(namespace));
-    return folder == null ? Stream.empty() : folder.children().values().stream();
+    return state.tree().children(ALL.child(namespace)).values().stream();
   }
 }

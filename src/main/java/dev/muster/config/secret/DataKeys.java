@@ -84,12 +84,9 @@ public final class DataKeys {
   /** Returns the nodes of all namespaces' data keys by path. */
   static Map<Path, Node> findAll(State state) {
     Map<Path, Node> keys = new LinkedHashMap<>();
-    Node parent = state.tree().find(ALL);
-    if (parent != null) {
-      for (var namespace : parent.children().entrySet()) {
-        Path folder = of(namespace.getKey());
-        namespace.getValue().children().forEach((name, key) -> keys.put(folder.child(name), key));
-      }
+    for (var namespace : state.tree().children(ALL).entrySet()) {
+      Path folder = of(namespace.getKey());
+      namespace.getValue().children().forEach((name, key) -> keys.put(folder.child(name), key));
     }
     return keys;
   }

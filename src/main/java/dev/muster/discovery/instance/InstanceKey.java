@@ -42,15 +42,12 @@ public record InstanceKey(String namespace, String service, String id) {
   /** Returns the services of all namespaces by path, sorted by namespace and name. */
   public static Map<Path, Node> allServices(State state) {
     Map<Path, Node> all = new LinkedHashMap<>();
-    Node root = state.tree().find(SERVICES);
-    if (root != null) {
-      for (var namespace : root.children().entrySet()) {
-        Path parent = SERVICES.trustedChild(namespace.getKey());
-        namespace
-            .getValue()
-            .children()
-            .forEach((name, node) -> all.put(parent.trustedChild(name), node));
-      }
+    for (var namespace : state.tree().children(SERVICES).entrySet()) {
+      Path parent = SERVICES.trustedChild(namespace.getKey());
+      namespace
+          .getValue()
+          .children()
+          .forEach((name, node) -> all.put(parent.trustedChild(name), node));
     }
     return all;
   }

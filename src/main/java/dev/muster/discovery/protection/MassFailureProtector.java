@@ -51,9 +51,8 @@ final class MassFailureProtector {
     end();
     leaderTerm = term;
     State state = store.local();
-    Node zones = state.tree().find(Zones.PROTECTED);
-    if (zones != null) {
-      zones.children().keySet().forEach(zone -> begin(new FailureDomain.ZoneDomain(zone), state));
+    for (String zone : state.tree().children(Zones.PROTECTED).keySet()) {
+      begin(new FailureDomain.ZoneDomain(zone), state);
     }
     for (var service : InstanceKey.allServices(state).entrySet()) {
       if (Protection.stored(service.getValue()) != null) {

@@ -9,7 +9,6 @@ import dev.muster.access.permission.ResourceAddresses;
 import dev.muster.access.role.Role;
 import dev.muster.access.role.Roles;
 import dev.muster.config.JsonRecords;
-import dev.muster.config.application.process.Processes;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
@@ -122,7 +121,7 @@ public class RoleService {
   }
 
   private List<String> followWarnings(Role role) {
-    return Processes.children(store.local(), StandbyNodes.ALL).values().stream()
+    return store.local().tree().children(StandbyNodes.ALL).values().stream()
         .flatMap(standby -> Stream.ofNullable(standby.child(StandbyNodes.ACCESS)))
         .filter(
             marks ->

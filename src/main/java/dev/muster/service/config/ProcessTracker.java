@@ -7,7 +7,6 @@ import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Identity;
 import dev.muster.config.application.process.ProcessRecord.Kind;
 import dev.muster.config.application.process.ProcessRecorder;
-import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Reading;
 import dev.muster.config.controller.CanarySeats;
 import dev.muster.config.effective.layer.ClientSpec;
@@ -128,7 +127,7 @@ public class ProcessTracker {
     String name = client != null ? client : service + "@" + call.caller().address();
     String addressed = Addresses.namespaceOf(needed.resource());
     // A batch poll is refused before its namespaces are known.
-    for (String namespace : Processes.children(store.local(), NamespaceNodes.PROCESSES).keySet()) {
+    for (String namespace : store.local().tree().children(NamespaceNodes.PROCESSES).keySet()) {
       if (addressed == null ? client != null : addressed.equals(namespace)) {
         refused(call, namespace, name, service);
       }

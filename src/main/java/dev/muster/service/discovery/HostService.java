@@ -17,8 +17,6 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Puts hosts into maintenance, which takes all instances at their address out of traffic. */
@@ -41,8 +39,7 @@ public class HostService {
   public Uni<Versioned<HostPage>> list(Call call, Cursor cursor, ReadOptions options) {
     StateQuery<HostPage> query =
         state -> {
-          Node all = state.tree().find(HostMaintenance.ALL);
-          NavigableMap<String, Node> nodes = all == null ? new TreeMap<>() : all.children();
+          var nodes = state.tree().children(HostMaintenance.ALL);
           return Observation.of(
               state.tree().subtreeRevision(HostMaintenance.ALL),
               () -> cursor.page(nodes, HostService::host, HostPage::new));

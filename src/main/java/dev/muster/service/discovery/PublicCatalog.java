@@ -2,7 +2,6 @@ package dev.muster.service.discovery;
 
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.service.watch.BlockingQueries;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
@@ -107,8 +106,7 @@ public final class PublicCatalog {
     }
 
     private Set<String> children(Path path) {
-      Node node = state.tree().find(path);
-      return node == null ? Set.of() : node.children().keySet();
+      return state.tree().children(path).keySet();
     }
   }
 }

@@ -213,15 +213,11 @@ public class NamespaceQueries {
       Visibility visibility,
       EntryReader<T> reader,
       PageFactory<T, P> page) {
-    Node all = state.tree().find(branch);
-    if (all == null) {
-      return page.create(List.of(), null, visibility.flag());
-    }
     String[] after = (cursor.after().isEmpty() ? "/" : cursor.after()).split("/", 2);
     List<T> entries = new ArrayList<>();
     int scanned = 0;
     String last = "";
-    for (var parent : all.children().tailMap(after[0], true).entrySet()) {
+    for (var parent : state.tree().children(branch).tailMap(after[0], true).entrySet()) {
       String namespace = parent.getKey();
       if (!NamespaceNodes.exists(state, namespace)) {
         continue;

@@ -94,12 +94,9 @@ final class SearchScan {
 
   /** Returns false if the page ended before the last instance. */
   private boolean scanInstances(String namespace, String afterPath) {
-    Node services = state.tree().find(NamespaceNodes.services(namespace));
-    if (services == null) {
-      return true;
-    }
     String[] after = (afterPath + "/").split("/", -1);
-    for (var service : services.children().tailMap(after[0], true).entrySet()) {
+    var services = state.tree().children(NamespaceNodes.services(namespace));
+    for (var service : services.tailMap(after[0], true).entrySet()) {
       String name = service.getKey();
       if (!visibility.includesService(namespace, name)) {
         continue;

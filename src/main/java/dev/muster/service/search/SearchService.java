@@ -13,7 +13,6 @@ import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import io.smallrye.mutiny.Uni;
@@ -74,11 +73,8 @@ public class SearchService {
       NamespaceChecks.requireExists(state, selected);
       return List.of(selected);
     }
-    Node all = state.tree().find(NamespaceNodes.ALL);
-    return all == null
-        ? List.of()
-        : all.children().keySet().stream()
-            .filter(name -> call.isAllowed(null, Addresses.namespace(name)))
-            .toList();
+    return state.tree().children(NamespaceNodes.ALL).keySet().stream()
+        .filter(name -> call.isAllowed(null, Addresses.namespace(name)))
+        .toList();
   }
 }

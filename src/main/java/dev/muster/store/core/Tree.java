@@ -2,7 +2,9 @@ package dev.muster.store.core;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
+import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
@@ -24,6 +26,12 @@ public record Tree(Node root, PSortedSet<Path> expirable, InstanceIndex instance
     }
     Node parent = find(path.parent());
     return parent == null ? null : parent.child(path.name());
+  }
+
+  /** Returns a node's children, or none if the node does not exist. */
+  public PSortedMap<String, Node> children(Path path) {
+    Node node = find(path);
+    return node == null ? TreePMap.empty() : node.children();
   }
 
   /**

@@ -9,7 +9,6 @@ import dev.muster.store.core.NodeLifetime;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.Segments;
-import java.util.Collections;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +42,7 @@ enum KvNodes {
   }
 
   SortedMap<String, Node> members(State state, String namespace) {
-    Node all = state.tree().find(path(namespace));
-    return all == null ? Collections.emptySortedMap() : all.children();
+    return state.tree().children(path(namespace));
   }
 
   @Nullable Node find(State state, String namespace, String name) {

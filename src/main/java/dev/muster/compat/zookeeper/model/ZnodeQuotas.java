@@ -30,8 +30,7 @@ public final class ZnodeQuotas {
   }
 
   public static boolean areSet(State state) {
-    Node quota = state.tree().find(ZnodePaths.QUOTA);
-    return quota != null && !quota.children().isEmpty();
+    return !state.tree().children(ZnodePaths.QUOTA).isEmpty();
   }
 
   /** Returns whether adding these bytes and nodes is rejected. Soft violations are only logged. */

@@ -111,7 +111,7 @@ public final class ProcessReaper implements LeaderTask {
       State state = store.local();
       Map<Path, Evidence> next = new HashMap<>();
       List<List<Change>> transactions = new ArrayList<>();
-      for (String namespace : Processes.children(state, NamespaceNodes.PROCESSES).keySet()) {
+      for (String namespace : state.tree().children(NamespaceNodes.PROCESSES).keySet()) {
         Processes processes = Processes.of(state, namespace, decoder);
         ReadWriter reads = new ReadWriter(store, state, namespace);
         Set<String> running = new HashSet<>();
@@ -216,7 +216,7 @@ public final class ProcessReaper implements LeaderTask {
             || DeliveryQuota.isShort(state, capacityBytes);
     Path folder = NamespaceNodes.processes(namespace);
     List<Change> changes = new ArrayList<>();
-    for (Map.Entry<String, Node> child : Processes.children(state, folder).entrySet()) {
+    for (Map.Entry<String, Node> child : state.tree().children(folder).entrySet()) {
       Path path = folder.trustedChild(child.getKey());
       Node node = child.getValue();
       boolean runs = running.contains(child.getKey());

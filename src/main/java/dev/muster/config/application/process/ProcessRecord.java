@@ -134,14 +134,8 @@ public record ProcessRecord(Identity identity, Map<String, Reading> readings, bo
 
   /** Returns the nodes of a client's records. */
   public static Stream<Node> nodesOf(State state, String namespace, String client) {
-    Node all = state.tree().find(NamespaceNodes.processes(namespace));
-    return all == null
-        ? Stream.empty()
-        : all
-            .children()
-            .subMap(client + SEPARATOR, client + (char) (SEPARATOR + 1))
-            .values()
-            .stream();
+    var all = state.tree().children(NamespaceNodes.processes(namespace));
+    return all.subMap(client + SEPARATOR, client + (char) (SEPARATOR + 1)).values().stream();
   }
 
   boolean reads(String item) {

@@ -63,8 +63,7 @@ final class ReadWriter {
         (siblings == null ? 0 : siblings.children().size())
             + createdByApplication.merge(path.parent(), 1, Integer::sum);
     int applications =
-        Processes.children(state, ObservedRead.path(namespace)).size()
-            + createdByApplication.size();
+        state.tree().children(ObservedRead.path(namespace)).size() + createdByApplication.size();
     if (count <= ProcessLimits.READS_PER_APPLICATION_MAX
         && (siblings != null || applications <= ProcessLimits.READING_APPLICATIONS_MAX)
         && bytes <= freeBytes) {

@@ -57,7 +57,7 @@ public final class RejectionMonitor implements LeaderTask {
 
   /** Returns the number of published items whose rejection has been reported and stands. */
   public static long count(State state) {
-    return Processes.children(state, MARKERS).values().stream()
+    return state.tree().children(MARKERS).values().stream()
         .mapToLong(namespace -> namespace.children().size())
         .sum();
   }
@@ -122,8 +122,8 @@ public final class RejectionMonitor implements LeaderTask {
         events.add(changes);
       }
     }
-    for (String namespace : Processes.children(state, MARKERS).keySet()) {
-      for (String segment : Processes.children(state, MARKERS.child(namespace)).keySet()) {
+    for (String namespace : state.tree().children(MARKERS).keySet()) {
+      for (String segment : state.tree().children(MARKERS.child(namespace)).keySet()) {
         Path path = MARKERS.child(namespace).trustedChild(segment);
         if (!standing.contains(path)) {
           List<Change> changes =

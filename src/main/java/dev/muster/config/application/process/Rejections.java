@@ -43,8 +43,8 @@ public final class Rejections {
         state.settings().has(Feature.PROCESSES)
             && Processes.freeBytes(state, store.capacityBytes()) > 0;
     List<Rejection> found = new ArrayList<>();
-    for (String namespace : Processes.children(state, Deliveries.ALL).keySet()) {
-      for (String segment : Processes.children(state, Deliveries.of(namespace)).keySet()) {
+    for (String namespace : state.tree().children(Deliveries.ALL).keySet()) {
+      for (String segment : state.tree().children(Deliveries.of(namespace)).keySet()) {
         String item = Segments.decode(segment);
         long revision = Configs.revision(state, Configs.path(namespace, item));
         if (revision == 0 || !Deliveries.hasFailure(state, namespace, item, revision)) {

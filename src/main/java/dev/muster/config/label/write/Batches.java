@@ -60,10 +60,7 @@ final class Batches {
   }
 
   void deleteChildren(Path path) {
-    Node node = state.tree().find(path);
-    if (node != null) {
-      node.children().keySet().forEach(name -> delete(path.trustedChild(name)));
-    }
+    state.tree().children(path).keySet().forEach(name -> delete(path.trustedChild(name)));
   }
 
   /** Returns a change's size in the log. A deleted node counts too, which limits their number. */

@@ -85,19 +85,16 @@ public record LabelBudget(State state, long capacityBytes, String owner) {
 
   /** Returns the size of the labels' own namespaces and sources. */
   private long namespaceBytes(String anyOwner) {
-    Node names = state.tree().find(SharedLabel.names(anyOwner));
-    return names == null
-        ? 0
-        : names.children().keySet().stream()
-            .flatMap(
-                label ->
-                    Stream.of(
-                        NamespaceNodes.path(label),
-                        NamespaceNodes.configs(label),
-                        NamespaceNodes.services(label),
-                        NamespaceNodes.source(label)))
-            .mapToLong(this::bytes)
-            .sum();
+    return state.tree().children(SharedLabel.names(anyOwner)).keySet().stream()
+        .flatMap(
+            label ->
+                Stream.of(
+                    NamespaceNodes.path(label),
+                    NamespaceNodes.configs(label),
+                    NamespaceNodes.services(label),
+                    NamespaceNodes.source(label)))
+        .mapToLong(this::bytes)
+        .sum();
   }
 
   private long bytes(Path path) {

@@ -168,7 +168,6 @@ public final class LabelWriter {
   }
 
   private static boolean hasChildren(State state, Path path) {
-    Node node = state.tree().find(path);
-    return node != null && !node.children().isEmpty();
+    return !state.tree().children(path).isEmpty();
   }
 }

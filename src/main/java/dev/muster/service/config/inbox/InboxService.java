@@ -11,7 +11,6 @@ import dev.muster.service.Versioned;
 import dev.muster.service.config.ReviewIdentity;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
-import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import io.smallrye.mutiny.Uni;
@@ -74,12 +73,8 @@ public class InboxService {
 
   private static Inbox collect(Call call, State state) {
     Inbox inbox = new Inbox(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), false);
-    Node all = state.tree().find(ChangeRequest.ALL);
-    if (all == null) {
-      return inbox;
-    }
     boolean truncated = false;
-    for (var requests : all.children().entrySet()) {
+    for (var requests : state.tree().children(ChangeRequest.ALL).entrySet()) {
       String namespace = requests.getKey();
       if (!NamespaceNodes.exists(state, namespace)
           || !call.isAllowed(null, Addresses.configs(namespace))) {
