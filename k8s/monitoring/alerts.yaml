@@ -16,7 +16,7 @@ spec:
             max by (namespace, job, kind, severity, member) (muster_problems{
               severity=~"critical|warning",
               kind!~"quorum-lost|member-not-ready|member-lagging|data-near-limit|service-protected",
-              kind!~"zone-protected|rollout-halted|rollout-waiting|rollout-stalled|bake-failed",
+              kind!~"zone-protected|rollout-halted|rollout-stalled|bake-failed",
               kind!~"config-rejected|source-failing|webhook-failing|webhook-dropping|bridge-failing",
               kind!~"bridge-incomplete|bridge-unsynced|region-lagging|clock-skew|backup-failing",
               kind!~"backup-stale"
@@ -108,8 +108,8 @@ spec:
           annotations:
             summary: "A canary rollout has halted. GET /api/v1/rollouts?state=halted shows which, and why."
         - alert: MusterRolloutWaiting
-          expr: max by (namespace, job) (muster_problems{kind=~"rollout-waiting|rollout-stalled"}) > 0
-          for: 15m
+          expr: max by (namespace, job) (muster_problems{kind="rollout-stalled"}) > 0
+          for: 20s
           labels: {severity: warning}
           annotations:
             summary: "A canary rollout waits, for example for a restart. GET /api/v1/rollouts?state=running shows which, and for what."
@@ -185,7 +185,7 @@ spec:
           for: 20s
           labels: {severity: warning}
           annotations:
-            summary: "The last scheduled backup failed on {{ $labels.member }} . Its log has the cause."
+            summary: "The last scheduled backup failed on {{ $labels.member }}. Its log has the cause."
         - alert: MusterBackupStale
           expr: max by (namespace, job) (muster_problems{kind="backup-stale"}) > 0
           for: 20s

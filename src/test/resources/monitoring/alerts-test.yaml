@@ -38,7 +38,7 @@ tests:
       - series: 'muster_problems{job="muster", kind="rollout-halted", severity="warning"}'
         values: 0x10 1x60
       - series: 'muster_problems{job="muster", kind="rollout-waiting", severity="notice"}'
-        values: 0x10 1x60
+        values: 1x70
       - series: 'muster_problems{job="muster", kind="rollout-stalled", severity="warning"}'
         values: 0x10 1x60
       - series: 'muster_problems{job="muster", kind="bake-failed", severity="critical"}'

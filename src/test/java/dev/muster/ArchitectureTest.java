@@ -76,6 +76,7 @@ class ArchitectureTest {
       """
       error
       concurrent
+      certificate
       store.core
       store.hash
       store.memory
@@ -83,7 +84,7 @@ class ArchitectureTest {
       store.namespace store.core
       store.watch store.core store.memory
       store.replicated store.core store.watch
-      store.raft store.codec store.core store.memory store.replicated store.watch
+      store.raft certificate store.codec store.core store.memory store.replicated store.watch
       store.leader store.core store.replicated
       store.session store.core store.leader store.replicated
       store.tree store.core store.replicated
@@ -92,24 +93,24 @@ class ArchitectureTest {
       outbox store.core store.namespace
       audit store.core store.hash store.leader store.replicated
       subscription access.permission store.core store.hash store.memory store.replicated
-      access audit store.core store.hash store.memory store.namespace store.replicated
-      config audit format outbox store.core store.hash store.leader store.memory store.namespace \
+      access certificate audit store.core store.hash store.memory store.namespace store.replicated
+      config certificate audit format outbox store.core store.hash store.leader store.memory store.namespace \
       store.replicated store.watch
       coordination store.core store.leader store.namespace store.replicated store.session \
       store.watch
-      discovery format.selector outbound store.core store.leader store.memory store.namespace \
+      discovery certificate format.selector outbound store.core store.leader store.memory store.namespace \
       store.replicated store.session store.watch
       backup config store.codec store.core store.hash store.namespace store.raft store.replicated
-      service access audit backup config coordination discovery format subscription store.codec \
+      service certificate access audit backup config coordination discovery format subscription store.codec \
       store.core store.hash store.memory store.namespace store.replicated store.session \
       store.tree store.watch
       compat access audit config coordination discovery format service subscription store.core \
       store.leader store.memory store.namespace store.replicated store.session store.tree \
       store.watch
-      bridge access audit compat config discovery format outbound outbox service subscription \
+      bridge certificate access audit compat config discovery format outbound outbox service subscription \
       store.core store.hash store.leader store.memory store.namespace store.replicated \
       store.session
-      gitsource access audit config format outbound outbox service store.core store.hash \
+      gitsource certificate access audit config format outbound outbox service store.core store.hash \
       store.leader store.memory store.namespace store.replicated
       webhook config discovery outbound outbox service store.core store.leader store.namespace \
       store.replicated
@@ -117,8 +118,8 @@ class ArchitectureTest {
       service subscription webhook store.core store.memory store.namespace \
       store.replicated store.session store.watch
       migration backup compat store.core
-      cli backup config.effective format migration store.core
-      boot access audit backup bridge cli compat config coordination discovery gitsource outbound \
+      cli certificate backup config.effective format migration store.core
+      boot certificate access audit backup bridge cli compat config coordination discovery gitsource outbound \
       outbox protocol service store subscription webhook
       """
           .lines()

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
 /** The TLS settings of the HTTPS API, which the ZooKeeper and Nacos ports share. */
@@ -32,14 +33,28 @@ record HttpsTls(Config config, TlsConfigurationRegistry registry, ClientAuthenti
     return tls.isPresent();
   }
 
-  /** Returns the server's certificates, without their issuers. */
+  /** Returns the server's certificates, with the issuers that it sends. */
   List<X509Certificate> certificates() throws KeyStoreException {
     List<X509Certificate> all = new ArrayList<>();
     KeyStore store = configuration().map(TlsConfiguration::getKeyStore).orElse(null);
     if (store != null) {
       for (String alias : Collections.list(store.aliases())) {
-        if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate own) {
-          all.add(own);
+        Stream.ofNullable(store.getCertificateChain(alias))
+            .flatMap(Stream::of)
+            .forEach(each -> all.add((X509Certificate) each));
+      }
+    }
+    return all;
+  }
+
+  /** Returns the CAs of the clients' certificates. */
+  List<X509Certificate> clientAuthorities() throws KeyStoreException {
+    List<X509Certificate> all = new ArrayList<>();
+    KeyStore store = configuration().map(TlsConfiguration::getTrustStore).orElse(null);
+    if (store != null) {
+      for (String alias : Collections.list(store.aliases())) {
+        if (store.getCertificate(alias) instanceof X509Certificate authority) {
+          all.add(authority);
         }
       }
     }

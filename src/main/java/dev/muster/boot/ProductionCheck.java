@@ -1,20 +1,20 @@
 package dev.muster.boot;
 
 import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.certificate.Certificates;
+import dev.muster.certificate.Validity;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.SecretException;
 import dev.muster.service.problem.ProblemKind;
-import dev.muster.store.raft.tls.Certificates;
 import dev.muster.store.replicated.peer.ClusterNodes;
+import io.vertx.core.http.ClientAuth;
 import io.vertx.ext.web.Router;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 class ProductionCheck {
   private static final Duration SCRAPED_WITHIN = Duration.ofMinutes(5);
-  private static final Duration NOTICE_MIN = Duration.ofDays(4);
 
   private final Config config;
   private final MusterConfig muster;
@@ -109,11 +108,12 @@ class ProductionCheck {
     var tls = muster.cluster().tls();
     try {
       https.certificates().forEach(each -> check("HTTPS", each, Instant.now(), found));
+      if (muster.access().clientCertificates() != ClientAuth.NONE) {
+        https.clientAuthorities().forEach(each -> check("client CA", each, Instant.now(), found));
+      }
       for (Path file : Stream.concat(tls.certificate().stream(), tls.ca().stream()).toList()) {
-        try (InputStream pem = Files.newInputStream(file)) {
-          for (var each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-            check(file.getFileName().toString(), (X509Certificate) each, Instant.now(), found);
-          }
+        for (X509Certificate each : Certificates.parse(Files.readAllBytes(file))) {
+          check(file.getFileName().toString(), each, Instant.now(), found);
         }
       }
     } catch (IOException | GeneralSecurityException unreadable) {
@@ -124,13 +124,11 @@ class ProductionCheck {
   static void check(
       String name, X509Certificate certificate, Instant now, Map<String, String> found) {
     Instant end = certificate.getNotAfter().toInstant();
-    // A certificate for up to two days must be renewed by a program, which needs no early notice.
-    boolean isManual = Duration.between(certificate.getNotBefore().toInstant(), end).toDays() > 2;
-    if (Certificates.expiresSoon(certificate, now)
-        || (isManual && end.isBefore(now.plus(NOTICE_MIN)))) {
+    if (Validity.of(certificate).needsRenewal(now)) {
       var kind =
           end.isBefore(now) ? ProblemKind.CERTIFICATE_EXPIRED : ProblemKind.CERTIFICATE_EXPIRING;
-      found.putIfAbsent(kind.name(), name + ", valid until " + end);
+      var subject = certificate.getSubjectX500Principal();
+      found.putIfAbsent(kind.name(), "%s (%s), valid until %s".formatted(name, subject, end));
     }
   }
 }

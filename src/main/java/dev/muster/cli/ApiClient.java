@@ -3,6 +3,7 @@ package dev.muster.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.muster.certificate.Certificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -10,17 +11,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +49,12 @@ final class ApiClient {
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(3));
     return (caFile == null ? builder : builder.sslContext(sslContextTrusting(caFile))).build();
+  }
+
+  /** Sends the following requests to the next server. */
+  void useNextServer() {
+    int index = current;
+    current = (index + 1) % servers.size();
   }
 
   /** Returns the identity of the cluster, or an empty string if no response has had one. */
@@ -190,17 +192,8 @@ final class ApiClient {
   }
 
   private static SSLContext sslContextTrusting(Path caFile) {
-    try (InputStream pem = Files.newInputStream(caFile)) {
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-        store.setCertificateEntry("ca" + store.size(), each);
-      }
-      var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(store);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trust.getTrustManagers(), null);
-      return context;
+    try {
+      return Certificates.clientContext(caFile);
     } catch (IOException | GeneralSecurityException e) {
       throw new CliException("Cannot read CA certificates from " + caFile + ": " + e);
     }

@@ -44,20 +44,16 @@ final class ApiRequest {
     return this;
   }
 
-  /** Sets a header, unless the value is null. */
   ApiRequest ifMatch(@Nullable Long revision) {
     return header("If-Match", revision == null ? null : "\"" + revision + "\"");
   }
 
+  /** Sets a header, unless the value is null. */
   ApiRequest header(String name, @Nullable String value) {
     if (value != null) {
       builder.setHeader(name, value);
     }
     return this;
-  }
-
-  ApiRequest ifRevision(long revision) {
-    return header("If-Match", "\"" + revision + "\"");
   }
 
   ApiRequest linearizable() {

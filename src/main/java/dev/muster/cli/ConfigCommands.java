@@ -252,13 +252,8 @@ record ConfigCommands(ConnectionOptions connection, Terminal terminal) {
                     .json(Map.of("changes", List.of(change))));
     terminal.result(opened, PlanText.opened(opened.path("number").asLong()));
     try {
-      JsonNode plan =
-          connection
-              .open()
-              .json(
-                  connection
-                      .request("GET", "change-requests", opened.path("number").asText())
-                      .linearizable());
+      var request = connection.request("GET", "change-requests", opened.path("number").asText());
+      JsonNode plan = connection.open().json(request.linearizable());
       plan.path("warnings").forEach(warning -> terminal.note("Warning: " + warning.asText()));
     } catch (CliException unreadable) {
       terminal.note("Its consequences were not checked: " + unreadable.getMessage());

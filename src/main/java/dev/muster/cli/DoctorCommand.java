@@ -43,11 +43,10 @@ final class DoctorCommand implements Callable<Integer> {
     ApiClient api = connection.open();
 
     ArrayNode rows = ApiClient.JSON.createArrayNode();
-    JsonNode list = api.json(new ApiRequest("GET", "problems"));
+    JsonNode list = problems(api);
     list.path("checks").forEach(check -> addCheck(rows, check, list.path("problems")));
     try {
-      // Hashing the whole state is too expensive for the list, which the nodes compute all the
-      // time.
+      // Hashing the whole state is too expensive for the list, which the nodes keep computing.
       var request = new ApiRequest("GET", "cluster", "nodes").param("digest", true);
       addConsistency(rows, api.json(request.timeout(Duration.ofMinutes(1))));
     } finally {
@@ -59,6 +58,24 @@ final class DoctorCommand implements Callable<Integer> {
       terminal.note(omitted + " more problems of the same kinds are not shown.");
     }
     return rows.findValuesAsText("status").contains("fail") ? Cli.EXIT_CHECK_FAILED : 0;
+  }
+
+  /** Gets the list from the first server that has one. During an upgrade from 0.4, some do not. */
+  private JsonNode problems(ApiClient api) {
+    for (int left = connection.servers().size(); left > 0; left--) {
+      try {
+        return api.json(new ApiRequest("GET", "problems"));
+      } catch (CliException failure) {
+        if (failure.problem().path("status").asInt() != 404) {
+          throw failure;
+        }
+        api.useNextServer();
+      }
+    }
+    throw new CliException(
+        "Nothing was checked, because the server has no list of problems. If it runs 0.4 or older,"
+            + " add an upgraded member to --url, or use the 'muster doctor' of the server's version.",
+        404);
   }
 
   private void addCheck(ArrayNode rows, JsonNode check, JsonNode problems) {
@@ -94,11 +111,8 @@ final class DoctorCommand implements Callable<Integer> {
   static void addConsistency(ArrayNode rows, JsonNode members) {
     if (Set.copyOf(members.findValues("digest")).size()
         != Set.copyOf(members.findValuesAsText("applied")).size()) {
-      add(
-          rows,
-          "consistency",
-          "fail",
-          "Members hold different data at the same log position. See docs/operations/cluster.md.");
+      String advice = "Members hold different data at the same log position.";
+      add(rows, "consistency", "fail", advice + " See docs/operations/cluster.md.");
     } else if (members.path("silentNodes").isEmpty()) {
       add(rows, "consistency", "ok", "");
     } else {

@@ -78,13 +78,9 @@ final class PlanOptions {
     var response = exchange(connection.open(), applyTo(request, dryRun));
     JsonNode transfer = ApiClient.json(response);
     int exitCode = PlanText.print(terminal, transfer);
-    if (dryRun && exitCode == 0 && !terminal.json) {
-      response
-          .headers()
-          .firstValue("ETag")
-          .map(tag -> tag.replaceAll("\\D", ""))
-          .ifPresent(
-              tag -> terminal.note("To apply only this plan, add --if-revision " + tag + "."));
+    String tag = response.headers().firstValue("ETag").orElse("").replaceAll("\\D", "");
+    if (dryRun && exitCode == 0 && !terminal.json && !tag.isEmpty()) {
+      terminal.note("To apply only this plan, add --if-revision " + tag + ".");
     }
     boolean hasPublished =
         !dryRun

@@ -52,7 +52,7 @@ record UserCommands(ConnectionOptions connection, Terminal terminal) {
             "disabled", disabled == null ? current.path("disabled") : disabled,
             "drawPassword", resetPassword);
     JsonNode updated =
-        api.json(user("PUT", name).ifRevision(current.path("revision").asLong()).json(body));
+        api.json(user("PUT", name).ifMatch(current.path("revision").asLong()).json(body));
     terminal.result(updated, updated.path("password").asText("Updated user " + name + "."));
   }
 

@@ -6,8 +6,8 @@ import static dev.muster.gitsource.SourceSettings.checkPatterns;
 import static dev.muster.gitsource.SourceSettings.require;
 import static dev.muster.gitsource.SourceSettings.requireOnlyFor;
 
+import dev.muster.certificate.Certificates;
 import dev.muster.config.effective.layer.RepositoryLayout;
-import dev.muster.config.secret.CaCertificates;
 import dev.muster.config.secret.CredentialScope;
 import dev.muster.error.MusterException;
 import dev.muster.gitsource.git.Exclusions;
@@ -98,7 +98,7 @@ public record SourceRepository(
       checkKey(field("hostKeys"), hostKeys, SshKeys::hostKeys);
     }
     if (!caCertificate.isEmpty()) {
-      checkKey(field("caCertificate"), caCertificate, CaCertificates::check);
+      checkKey(field("caCertificate"), caCertificate, Certificates::check);
     }
   }
 

@@ -144,11 +144,8 @@ public final class ServiceOperation {
     // Every browser sends a request without credentials before it signs in.
     boolean denied = outcome == AuditOutcome.REFUSED && error.code() != ErrorCode.TOKEN_NEEDED;
     if (denied) {
-      policy.refused(
-          call,
-          permissions.isEmpty()
-              ? new Permission(null, call.auditAddressOr(Address.ALL))
-              : permissions.get(0));
+      var any = new Permission(null, call.auditAddressOr(Address.ALL));
+      policy.refused(call, permissions.isEmpty() ? any : permissions.get(0));
     }
     return denied || action.isAlwaysAudited()
         ? audit(action, outcome, error, 0)

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 import dev.muster.cluster.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -115,6 +118,39 @@ class AdminCommandsTest extends CliFixture {
 
     ok("bridge", "resume-writes");
     assertFalse(isNamedBy("superseded"));
+  }
+
+  @Test
+  void doctorSkipsAMemberWithoutTheListAndDoesNotPassWithoutOne() throws IOException {
+    HttpServer older =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    older.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(404, -1);
+          exchange.close();
+        });
+    older.start();
+    try {
+      String address = "http://127.0.0.1:" + older.getAddress().getPort();
+      assertContains("upgraded member", exits(1, "doctor", "--url", address).err());
+      Run mixed =
+          run(new ByteArrayOutputStream(), "doctor", "--json", "--url", address + "," + url());
+      assertEquals("warn", checks(mixed).get("voters").path("status").asText());
+    } finally {
+      older.stop(0);
+    }
+  }
+
+  @Test
+  void setsTheConnectionToPrometheus() throws IOException {
+    String settings =
+        "{\"url\": \"http://127.0.0.1:1\", \"tenant\": \"a\", \"timeoutSeconds\": 30}";
+    ok("namespace", "prometheus", namespace, file("good.json", settings));
+    exits(1, "namespace", "prometheus", namespace, file("bad.json", settings.replace("30", "0")));
+    var stored = RestAssured.get(api("/prometheus")).jsonPath();
+    assertEquals("a", stored.getString("tenant"));
+    assertEquals(30, stored.getInt("timeoutSeconds"));
   }
 
   private boolean isNamedBy(String check) throws IOException {

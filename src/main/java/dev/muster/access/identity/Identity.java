@@ -1,7 +1,10 @@
 package dev.muster.access.identity;
 
+import dev.muster.certificate.Validity;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An authenticated caller.
@@ -9,8 +12,14 @@ import java.util.Locale;
  * @param name identifies the caller in audit events and release histories
  * @param roles role names; a role that does not exist grants nothing
  * @param unassigned the principals from the identity provider, set only if none has a role
+ * @param certificate the validity of the client certificate, if that has identified an HTTP caller
  */
-public record Identity(Kind kind, String name, List<String> roles, List<Principal> unassigned) {
+public record Identity(
+    Kind kind,
+    String name,
+    List<String> roles,
+    List<Principal> unassigned,
+    @Nullable Validity certificate) {
   public static final String ADMIN_ROLE = "admin";
 
   /** The identity of every caller on a node that does not require authentication. */
@@ -50,6 +59,10 @@ public record Identity(Kind kind, String name, List<String> roles, List<Principa
   }
 
   public Identity(Kind kind, String name, List<String> roles) {
-    this(kind, name, roles, List.of());
+    this(kind, name, roles, List.of(), null);
+  }
+
+  public Identity withCertificate(X509Certificate own) {
+    return new Identity(kind, name, roles, unassigned, Validity.of(own));
   }
 }

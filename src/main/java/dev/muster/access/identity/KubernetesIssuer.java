@@ -1,20 +1,15 @@
 package dev.muster.access.identity;
 
+import dev.muster.certificate.Certificates;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.jose4j.json.JsonUtil;
 import org.jose4j.lang.JoseException;
 
@@ -39,7 +34,7 @@ public record KubernetesIssuer(URI apiServer, Path caFile, Path tokenFile) {
 
   /** Fetches the keys. Blocks, and contacts only the API server. */
   public Keys fetch() throws IOException, GeneralSecurityException, JoseException {
-    SSLSocketFactory tls = tls();
+    SSLSocketFactory tls = Certificates.clientContext(caFile).getSocketFactory();
     String token = Files.readString(tokenFile).strip();
     if (!token.matches("[!-~]+")) { // The JDK would quote an invalid header in its error.
       throw new IOException(tokenFile + " does not contain a token");
@@ -69,21 +64,5 @@ public record KubernetesIssuer(URI apiServer, Path caFile, Path tokenFile) {
     } finally {
       connection.disconnect();
     }
-  }
-
-  private SSLSocketFactory tls() throws IOException, GeneralSecurityException {
-    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-    trusted.load(null, null);
-    try (InputStream pem = Files.newInputStream(caFile)) {
-      for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-        trusted.setCertificateEntry("ca" + trusted.size(), ca);
-      }
-    }
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
-    return context.getSocketFactory();
   }
 }

@@ -1,15 +1,20 @@
 package dev.muster.boot.observe;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.muster.bridge.engine.Bridge;
 import dev.muster.bridge.engine.BridgeStatus.Phase;
 import dev.muster.bridge.follow.FollowedServers;
 import dev.muster.bridge.follow.RegionLag;
-import dev.muster.config.application.process.Processes;
+import dev.muster.certificate.Certificates;
+import dev.muster.certificate.Validity;
+import dev.muster.config.change.source.PendingChange.Stage;
 import dev.muster.config.label.SharedLabel;
-import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.DefaultRollout;
+import dev.muster.config.rollout.MetricServer;
 import dev.muster.gitsource.Source;
 import dev.muster.gitsource.SourceProgress;
+import dev.muster.gitsource.SourceRepository;
 import dev.muster.outbox.Delivery;
 import dev.muster.outbox.Outbox;
 import dev.muster.outbox.Webhook;
@@ -20,11 +25,13 @@ import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
+import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the problems that depend on Git sources, bridges and webhooks. */
+/** Finds the problems that depend on Git sources, bridges, webhooks and Prometheus. */
 @Singleton
 record AddOnProblems(ReplicatedStore store, RegionLag lag) implements Finding.AddOns {
   private static final long LAG_MILLIS_MAX = Duration.ofMinutes(5).toMillis();
@@ -33,9 +40,13 @@ record AddOnProblems(ReplicatedStore store, RegionLag lag) implements Finding.Ad
   @Override
   public List<Finding> find(State state) {
     List<Finding> found = new ArrayList<>();
-    for (String name : Processes.children(state, NamespaceNodes.ALL).keySet()) {
+    for (String name : state.tree().children(NamespaceNodes.ALL).keySet()) {
       if (needsDefaultRollout(state, name)) {
         found.add(ProblemKind.NO_DEFAULT_ROLLOUT.at(name, name, ""));
+      }
+      MetricServer prometheus = MetricServer.find(state, name);
+      if (prometheus != null) {
+        addAuthorities(name, "Prometheus", prometheus.caCertificate(), found);
       }
     }
     Source.list(state).forEach(source -> addSource(state, source, found));
@@ -47,7 +58,7 @@ record AddOnProblems(ReplicatedStore store, RegionLag lag) implements Finding.Ad
   /** A label is read-only, and the changes of a standby have passed the primary's rollouts. */
   private static boolean needsDefaultRollout(State state, String namespace) {
     return DefaultRollout.setting(NamespaceNodes.find(state, namespace)) == null
-        && !Processes.children(state, NamespaceNodes.configs(namespace)).isEmpty()
+        && !state.tree().children(NamespaceNodes.configs(namespace)).isEmpty()
         && !SharedLabel.isPossibleNamespace(namespace)
         && Bridge.list(state, namespace).stream().noneMatch(AddOnProblems::followsRegion);
   }
@@ -56,23 +67,46 @@ record AddOnProblems(ReplicatedStore store, RegionLag lag) implements Finding.Ad
     return FollowedServers.follows(bridge) && FollowedServers.region(bridge.settings()) != null;
   }
 
-  private static void addSource(State state, Source source, List<Finding> found) {
+  private void addAuthorities(String namespace, String user, String pem, List<Finding> found) {
+    if (pem.isEmpty()) {
+      return;
+    }
+    try {
+      for (var each : Certificates.parse(pem.getBytes(UTF_8))) {
+        Validity validity = Validity.of(each);
+        if (validity.needsRenewal(Instant.ofEpochMilli(store.clock().millis()))) {
+          String detail = each.getSubjectX500Principal() + ", valid until " + validity.end();
+          found.add(ProblemKind.CA_EXPIRING.at(namespace, user, detail));
+        }
+      }
+    } catch (CertificateException malformed) {
+      found.add(ProblemKind.CA_EXPIRING.at(namespace, user, "it cannot be read"));
+    }
+  }
+
+  private void addSource(State state, Source source, List<Finding> found) {
     String name = source.namespace();
-    String failure = source.status().failureMessage();
+    source.settings().allRepositories().stream()
+        .map(SourceRepository::caCertificate)
+        .distinct()
+        .forEach(pem -> addAuthorities(name, "Git source", pem, found));
     if (StandbyNodes.isSourceDormant(state, name)) {
       return;
     }
-    var phase = SourceProgress.of(state, source).phase();
+    String failure = source.status().failureMessage();
     if (failure != null) {
       found.add(ProblemKind.SOURCE_FAILING.at(name, name, failure));
-    } else if ((phase == SourceProgress.Phase.HALTED || phase == SourceProgress.Phase.REJECTED)
-        // A halted rollout is a problem of its own.
-        && ChangeRollout.list(state, name).stream().noneMatch(at -> at.first().isHalted())) {
+    }
+    // A halted rollout is a problem of its own.
+    if (SourceProgress.of(state, source).backlog().stopped().stream()
+        .anyMatch(change -> change.stage() != Stage.HALTED)) {
       found.add(ProblemKind.SOURCE_STOPPED.at(name, name, ""));
     }
   }
 
   private void addBridge(State state, Bridge bridge, List<Finding> found) {
+    addAuthorities(
+        bridge.namespace(), "bridge " + bridge.name(), bridge.settings().caCertificate(), found);
     Phase phase = Phase.of(state, bridge);
     if (phase == Phase.FAILING || phase == Phase.PAUSED) {
       found.add(ProblemKind.BRIDGE_FAILING.at(bridge.namespace(), bridge.name(), phase.text()));

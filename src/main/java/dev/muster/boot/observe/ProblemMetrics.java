@@ -13,8 +13,9 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Counts the problems by kind. The metrics are public, so they name no subject except a member. A
@@ -37,20 +38,13 @@ class ProblemMetrics {
     for (ProblemKind kind : ProblemKind.values()) {
       register(registry, tags(kind.at("", "", "")));
     }
-    timer.repeat(
-        INTERVAL,
-        () -> {
-          Map<Tags, Integer> next = new HashMap<>();
-          problems
-              .get()
-              .find(true)
-              .join()
-              .all()
-              .forEach(at -> next.merge(tags(at), 1, Integer::sum));
-          counts = next;
-          countedNanos = System.nanoTime();
-          next.keySet().forEach(tags -> register(registry, tags));
-        });
+    timer.repeat(INTERVAL, () -> count(registry, problems.get().find(true).join().all()));
+  }
+
+  private void count(MeterRegistry registry, List<Finding> all) {
+    counts = all.stream().collect(Collectors.toMap(ProblemMetrics::tags, any -> 1, Integer::sum));
+    countedNanos = System.nanoTime();
+    counts.keySet().forEach(tags -> register(registry, tags));
   }
 
   void stop(@Observes ShutdownEvent event) {

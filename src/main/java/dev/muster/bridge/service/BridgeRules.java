@@ -5,8 +5,8 @@ import static dev.muster.error.MusterException.invalidField;
 import dev.muster.bridge.engine.BridgeSettings;
 import dev.muster.bridge.engine.ConfigSettings;
 import dev.muster.bridge.engine.KubernetesSettings;
+import dev.muster.certificate.Certificates;
 import dev.muster.config.DisplayText;
-import dev.muster.config.secret.CaCertificates;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.outbound.HttpUrl;
 import dev.muster.outbound.OutboundPolicy;
@@ -118,7 +118,7 @@ public final class BridgeRules {
       throw invalidField("caCertificate", "applies only to an https:// URL");
     }
     try {
-      CaCertificates.check(pem);
+      Certificates.check(pem);
     } catch (IllegalArgumentException invalid) {
       throw invalidField("caCertificate", String.valueOf(invalid.getMessage()));
     }

@@ -1,6 +1,7 @@
 package dev.muster.protocol.http;
 
 import dev.muster.access.identity.AuthenticationMode;
+import dev.muster.access.identity.ClientCertificate;
 import dev.muster.access.identity.Identity;
 import dev.muster.access.identity.Principal;
 import dev.muster.access.token.Tokens;
@@ -133,10 +134,11 @@ public class Authenticator {
   }
 
   private Identity byCertificate(HttpServerRequest request) {
-    List<Principal> names = ClientCertificates.names(request);
+    var certificate = ClientCertificate.find(request.isSSL() ? request.sslSession() : null);
+    List<Principal> names = ClientCertificates.names(certificate);
     Identity identity = authentication.byCertificate(names);
-    if (identity != Caller.UNAUTHENTICATED) {
-      return identity;
+    if (certificate != null && identity != Caller.UNAUTHENTICATED) {
+      return identity.withCertificate(certificate);
     }
     String detail = "Authentication required. Send `Authorization: Bearer <token>`.";
     if (!names.isEmpty()) {

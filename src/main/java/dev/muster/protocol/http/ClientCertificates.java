@@ -4,11 +4,11 @@ import dev.muster.access.identity.ClientCertificate;
 import dev.muster.access.identity.Principal;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
-import io.vertx.core.http.HttpServerRequest;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 final class ClientCertificates {
   private ClientCertificates() {}
@@ -18,9 +18,7 @@ final class ClientCertificates {
    *
    * @throws MusterException if the certificate is unreadable or has expired since the handshake
    */
-  static List<Principal> names(HttpServerRequest request) {
-    X509Certificate certificate =
-        ClientCertificate.find(request.isSSL() ? request.sslSession() : null);
+  static List<Principal> names(@Nullable X509Certificate certificate) {
     if (certificate == null) {
       return List.of();
     }

@@ -167,7 +167,8 @@ public class AuthenticationService {
         Identity.Kind.SINGLE_SIGN_ON,
         principals.get(0).toString(),
         roles,
-        roles.isEmpty() ? principals : List.of());
+        roles.isEmpty() ? principals : List.of(),
+        null);
   }
 
   /**

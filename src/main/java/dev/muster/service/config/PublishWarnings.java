@@ -183,13 +183,10 @@ public class PublishWarnings {
   public List<String> ofWritten(Call call, State state, String namespace, Set<String> items) {
     List<Preview.Edit> written = items.stream().map(item -> new Preview.Edit(item, null)).toList();
     return AnalysisPermits.run(
-        () ->
-            describe(
-                call,
-                ChangeAnalysis.ofWritten(state, namespace, items),
-                state,
-                namespace,
-                written));
+        () -> {
+          var analysis = ChangeAnalysis.ofWritten(state, namespace, items);
+          return describe(call, analysis, state, namespace, written);
+        });
   }
 
   /** Parses contents, keyed by item name, and returns the warnings that each causes alone. */

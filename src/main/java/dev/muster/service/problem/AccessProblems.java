@@ -2,6 +2,7 @@ package dev.muster.service.problem;
 
 import dev.muster.access.token.Token;
 import dev.muster.access.token.Tokens;
+import dev.muster.certificate.Validity;
 import dev.muster.config.application.process.ClientProcess;
 import dev.muster.config.application.process.Credential;
 import dev.muster.config.application.process.Processes;
@@ -14,22 +15,22 @@ import dev.muster.store.core.Timeline;
 import dev.muster.store.namespace.NamespaceNodes;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds the applications that are denied, and the tokens that expire. Single-use. */
+/** Finds the applications that are denied, and the credentials that expire. Single-use. */
 final class AccessProblems {
   private static final long NOTICE_MILLIS = Duration.ofDays(14).toMillis();
 
   private final State state;
   private final long nowMillis;
-  private final List<Finding> found = new ArrayList<>();
+  private final Set<Finding> found = new LinkedHashSet<>();
   private final Set<Token> usedByProcesses = new HashSet<>();
 
   AccessProblems(State state, long nowMillis) {
@@ -37,13 +38,13 @@ final class AccessProblems {
     this.nowMillis = nowMillis;
   }
 
-  List<Finding> find(EffectiveConfigs configs) {
+  Set<Finding> find(EffectiveConfigs configs) {
     if (state.tree().find(Tokens.PATH) == null) {
       return found; // A cluster that has never had a token has no authentication.
     }
-    Processes.children(state, NamespaceNodes.PROCESSES)
-        .keySet()
-        .forEach(namespace -> addApplications(namespace, configs));
+    for (String namespace : state.tree().children(NamespaceNodes.PROCESSES).keySet()) {
+      addApplications(namespace, configs);
+    }
     Tokens.nodes(state).forEach((name, node) -> addToken(Token.of(name, node)));
     return found;
   }
@@ -55,15 +56,22 @@ final class AccessProblems {
     for (var group : Denials.judged(all.stream()).entrySet()) {
       String name = group.getKey();
       for (String reason : new TreeSet<>(denials.of(group.getValue()).values())) {
-        found.add(
-            ProblemKind.APPLICATION_DENIED.at(namespace, name, reason).affecting(Set.of(name)));
+        found.add(ProblemKind.APPLICATION_DENIED.at(namespace, name, reason));
       }
       if (group.getValue().stream().anyMatch(each -> !each.isEnded() && !each.hasKnownRights())) {
-        found.add(ProblemKind.ACCESS_UNKNOWN.at(namespace, name, "").affecting(Set.of(name)));
+        found.add(ProblemKind.ACCESS_UNKNOWN.at(namespace, name, ""));
       }
       for (ClientProcess process : group.getValue()) {
         Credential credential = process.isEnded() ? null : process.identity().credential();
-        Token token = credential == null ? null : ProcessCredentials.token(state, credential);
+        if (credential == null) {
+          continue;
+        }
+        Validity validity = credential.certificate();
+        if (validity != null && validity.needsRenewal(Instant.ofEpochMilli(nowMillis))) {
+          String detail = credential.name() + ", valid until " + validity.end();
+          found.add(ProblemKind.CLIENT_CERTIFICATE_EXPIRING.at(namespace, name, detail));
+        }
+        Token token = ProcessCredentials.token(state, credential);
         if (token != null && token.isExpired(nowMillis + NOTICE_MILLIS)) {
           users.computeIfAbsent(token, any -> new TreeSet<>()).add(name);
         }

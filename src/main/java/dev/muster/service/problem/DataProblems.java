@@ -1,7 +1,5 @@
 package dev.muster.service.problem;
 
-import static dev.muster.config.application.process.Processes.children;
-
 import dev.muster.config.application.process.Processes;
 import dev.muster.config.application.process.Rejections;
 import dev.muster.config.change.NamespaceQuota;
@@ -19,13 +17,16 @@ import dev.muster.discovery.registration.HostMaintenance;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.discovery.ServiceSummary;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** Finds the problems of quotas, services and changes in one state. Single-use. */
@@ -40,12 +41,20 @@ final class DataProblems {
   private final State state;
   private final List<Finding> found = new ArrayList<>();
 
+  /**
+   * Since when each rollout waits at its step. The stored time alone would start again with each
+   * new canary or reason, so a scan takes over the times of the previous one.
+   */
+  final Map<Step, Long> waitingSinceMillis = new HashMap<>();
+
+  record Step(Path rollout, long revision, int percent) {}
+
   DataProblems(ReplicatedStore store, State state) {
     this.store = store;
     this.state = state;
   }
 
-  List<Finding> find() {
+  List<Finding> find(Map<Step, Long> earlierWaits) {
     long capacity = store.capacityBytes();
     long used = state.tree().root().subtreeBytes();
     if (used >= USED_SHARE_MAX * capacity) {
@@ -54,15 +63,15 @@ final class DataProblems {
     if (Processes.freeBytes(state, capacity) <= 0 || DeliveryQuota.dropsFailures(state, capacity)) {
       found.add(ProblemKind.RECORDS_DROPPED.at("", "", ""));
     }
-    for (String zone : children(state, Zones.PROTECTED).keySet()) {
+    for (String zone : state.tree().children(Zones.PROTECTED).keySet()) {
       found.add(ProblemKind.ZONE_PROTECTED.at("", zone, ""));
     }
-    for (String host : children(state, HostMaintenance.ALL).keySet()) {
+    for (String host : state.tree().children(HostMaintenance.ALL).keySet()) {
       String reason = Objects.toString(HostMaintenance.maintenanceReason(state, host), "");
       found.add(ProblemKind.HOST_MAINTENANCE.at("", host, reason));
     }
-    children(state, NamespaceNodes.ALL).forEach(this::addNamespace);
-    ChangeRollout.listAll(state).forEach(this::addRollout);
+    state.tree().children(NamespaceNodes.ALL).forEach(this::addNamespace);
+    ChangeRollout.listAll(state).forEach(rollout -> addRollout(rollout, earlierWaits));
     for (var rejection : Rejections.find(store, state, new RegisteredInstances())) {
       var first = rejection.failures().get(0);
       String detail = first.client() + ": " + first.failure();
@@ -75,7 +84,7 @@ final class DataProblems {
   private void addNamespace(String name, Node node) {
     Node configs = state.tree().find(NamespaceNodes.configs(name));
     int items = configs == null ? 0 : Configs.count(configs);
-    var services = children(state, NamespaceNodes.services(name));
+    var services = state.tree().children(NamespaceNodes.services(name));
     long instances = services.values().stream().mapToLong(InstanceKey::count).sum();
     NamespaceQuota quota = NamespaceQuota.of(node);
     addQuota(name, "itemsMax", items, quota.itemsMax());
@@ -85,8 +94,8 @@ final class DataProblems {
       found.add(ProblemKind.SUPERSEDED.at(name, name, ""));
     }
     services.forEach((service, own) -> addService(name, ServiceSummary.of(service, own)));
-    children(state, ChangeRequest.path(name))
-        .forEach((number, stored) -> addRequest(name, ChangeRequest.read(number, stored)));
+    var requests = state.tree().children(ChangeRequest.path(name));
+    requests.forEach((number, stored) -> addRequest(name, ChangeRequest.read(number, stored)));
     for (Bake bake :
         Bake.failed(state, name, at -> store.clock().ageMillis(at) < FAILED_BAKE_MILLIS)) {
       var standing = bake.standing(state).keySet();
@@ -120,7 +129,7 @@ final class DataProblems {
       return;
     }
     String share = unhealthy + " of " + service.instances();
-    found.add(kind.at(namespace, service.name(), share).affecting(List.of(service.name())));
+    found.add(kind.at(namespace, service.name(), share));
   }
 
   private void addRequest(String namespace, ChangeRequest request) {
@@ -132,11 +141,14 @@ final class DataProblems {
     }
   }
 
-  private void addRollout(ChangeRollout rollout) {
+  private void addRollout(ChangeRollout rollout, Map<Step, Long> earlierWaits) {
     var plan = rollout.plan();
     ProblemKind kind;
     if (plan.isWaiting() && !Overtaking.awaitsItsTurn(plan)) {
-      long waited = store.clock().ageMillis(rollout.first().node().stat().modifiedMillis());
+      var step = new Step(rollout.path(), rollout.first().revision(), plan.audience().percent());
+      long since = earlierWaits.getOrDefault(step, rollout.first().node().stat().modifiedMillis());
+      waitingSinceMillis.put(step, since);
+      long waited = store.clock().ageMillis(since);
       kind = waited > WAIT_MILLIS_MAX ? ProblemKind.ROLLOUT_STALLED : ProblemKind.ROLLOUT_WAITING;
     } else if (plan.status() != RolloutStatus.RUNNING) {
       kind = rollout.first().isHalted() ? ProblemKind.ROLLOUT_HALTED : ProblemKind.ROLLOUT_PAUSED;

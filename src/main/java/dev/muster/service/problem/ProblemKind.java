@@ -19,6 +19,8 @@ public enum ProblemKind {
   MASTER_KEY_UNUSABLE("secrets", Severity.CRITICAL, Scope.MEMBER),
   CERTIFICATE_EXPIRED("certificate-renewal", Severity.CRITICAL, Scope.MEMBER),
   CERTIFICATE_EXPIRING("certificate-renewal", Severity.WARNING, Scope.MEMBER),
+  CLIENT_CERTIFICATE_EXPIRING("certificate-renewal", Severity.WARNING, Scope.APPLICATION),
+  CA_EXPIRING("certificate-renewal", Severity.WARNING, Scope.NAMESPACE),
   BACKUP_FAILING("backups", Severity.WARNING, Scope.MEMBER),
   BACKUP_STALE("backups", Severity.WARNING, Scope.CLUSTER),
   NO_BACKUPS("backups", Severity.ADVICE, Scope.CLUSTER),
@@ -98,7 +100,9 @@ public enum ProblemKind {
 
   /** Returns a problem of this kind. Each argument is empty if it does not apply. */
   public Finding at(String namespace, String subject, Object detail) {
-    return new Finding(this, namespace, subject, detail.toString(), List.of(), List.of(), 0);
+    List<String> affected =
+        scope == Scope.APPLICATION || scope == Scope.SERVICE ? List.of(subject) : List.of();
+    return new Finding(this, namespace, subject, detail.toString(), affected, List.of(), 0);
   }
 
   /** Returns the public name of a kind, a severity or a scope. */

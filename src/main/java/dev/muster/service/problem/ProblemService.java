@@ -19,6 +19,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,8 @@ public class ProblemService {
 
   private @Nullable Scan latest;
 
-  private record Scan(long revision, long millis, List<Finding> found) {}
+  private record Scan(
+      long revision, long millis, List<Finding> found, Map<DataProblems.Step, Long> waits) {}
 
   /** All problems, and whether every member has run its own checks. */
   public record Findings(List<Finding> all, boolean coversMembers) {}
@@ -102,10 +104,13 @@ public class ProblemService {
         || scan.revision < revisionMin
         || store.clock().monotonicMillis() - scan.millis > REUSE_MILLIS) {
       State state = store.local();
-      List<Finding> found = new DataProblems(store, state).find();
+      var data = new DataProblems(store, state);
+      List<Finding> found = data.find(scan == null ? Map.of() : scan.waits);
       found.addAll(new AccessProblems(state, store.clock().millis()).find(configs));
       found.addAll(addOns.find(state));
-      scan = new Scan(state.revision(), store.clock().monotonicMillis(), found);
+      scan =
+          new Scan(
+              state.revision(), store.clock().monotonicMillis(), found, data.waitingSinceMillis);
       latest = scan;
     }
     return scan.found;

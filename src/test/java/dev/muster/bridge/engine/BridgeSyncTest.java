@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.boot.observe.AddOnScan;
 import dev.muster.bridge.engine.BridgeSettings.Direction;
 import dev.muster.bridge.engine.BridgeStatus.Phase;
 import dev.muster.bridge.engine.RemoteRegistry.Problem;
@@ -310,5 +311,19 @@ class BridgeSyncTest extends BridgeFixture {
   })
   void selectsServices(String glob, String service, boolean expected) {
     assertEquals(expected, settings(URL, Direction.BOTH, glob).selects(service));
+  }
+
+  @Test
+  void anInstanceThatCannotBeCopiedIsListedApartFromAnOutage() {
+    bridgeOneInstanceEachWay();
+    remote.register("cart", "big", A.withMetadata("big", "x".repeat(70_000)), PASSING);
+    passes(2);
+    assertEquals(List.of("BRIDGE_INCOMPLETE legacy"), AddOnScan.alerting(store));
+    remote.deregister("cart", "big");
+    passes(2);
+    assertEquals(List.of(), AddOnScan.alerting(store));
+    remote.down = true;
+    passes(2);
+    assertEquals(List.of("BRIDGE_FAILING legacy"), AddOnScan.alerting(store));
   }
 }

@@ -8,13 +8,17 @@ import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.instance.Health;
 import dev.muster.discovery.instance.InstanceKey;
 import dev.muster.discovery.instance.InstanceStatus;
+import dev.muster.service.problem.ProblemScans;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The mass-failure protection of zones. Sessions 1 to 5 (cart) and 11 to 15 (pay) are in the east
@@ -262,5 +266,21 @@ class ZoneProtectionTest extends LeaseFixture {
     assertEquals(
         List.of("east", "west"), List.copyOf(counter.countAllZones(store.local()).keySet()));
     assertEquals(ZoneCounter.ZoneCounts.NONE, counter.countZone("north", store.local()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 15, ZONE_PROTECTED east", "101, 106, SERVICE_PROTECTED cart", "1, 2, ''"})
+  void listsOnlyWhatIsProtectedUntilItsHeartbeatsResume(int from, int to, String problem) {
+    var scans = new ProblemScans(store);
+    registerBoth();
+    electLeader();
+    advance(10_000);
+    Set<Long> all = Set.copyOf(heartbeatingSessions);
+    stopHeartbeats(from, to);
+    advance(TTL + 3_000);
+    assertEquals(problem, String.join(",", scans.next()));
+    heartbeatingSessions.addAll(all);
+    advance(2 * TTL);
+    assertEquals(List.of(), scans.next());
   }
 }

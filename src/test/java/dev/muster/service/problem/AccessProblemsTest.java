@@ -2,7 +2,9 @@ package dev.muster.service.problem;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.access.identity.Identity.Kind;
 import dev.muster.access.token.Tokens;
+import dev.muster.certificate.Validity;
 import dev.muster.config.application.process.ManualProcesses;
 import dev.muster.config.application.process.ProcessRecord;
 import dev.muster.config.application.process.ProcessRecord.Identity;
@@ -11,11 +13,15 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -83,6 +89,57 @@ class AccessProblemsTest {
         "shop", new Identity("a", "pay", "", "rest", process.kind()), Reading.ofItem("a", 1));
     processes.flush();
     assertEquals(List.of("ACCESS_UNKNOWN pay [pay]"), problems());
+  }
+
+  @Test
+  void aClientCertificateIsListedUntilItsProcessHasANewOne() {
+    long issued = now;
+    connect(issued, 5 * DAY);
+    assertEquals(List.of(), problems());
+    now += 2 * DAY;
+    assertEquals(List.of("CLIENT_CERTIFICATE_EXPIRING pay [pay]"), problems());
+    now += 3 * DAY + 1;
+    assertEquals(
+        List.of("APPLICATION_DENIED pay [pay]", "CLIENT_CERTIFICATE_EXPIRING pay [pay]"),
+        problems());
+    connect(now, 5 * DAY);
+    assertEquals(List.of(), problems());
+    connect(issued, 5 * DAY);
+    assertEquals(List.of(), problems(), "an old connection does not undo the renewal");
+  }
+
+  @Test
+  void aCertificateThatAProgramRenewsIsNotJudgedByItsLastRequest() {
+    connect(now, DAY);
+    now += 2 * DAY;
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void aFullQuotaOfRecordsIsListedApartFromOtherData() {
+    var scans = new ProblemScans(store);
+    store.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN)).join();
+    team.submit(
+        List.of(
+            new Change.Put(
+                Path.of("/other"), Bytes.utf8("x".repeat(300_000)), Change.attributes(Map.of()))));
+    assertEquals(List.of(), scans.next());
+    for (int i = 0; i < 256; i++) {
+      team.start("app" + i, "new", true);
+    }
+    assertEquals(List.of("RECORDS_DROPPED"), scans.next());
+    store.submit(new Command.SetDataBudget(2 * Limits.DATA_BUDGET_BYTES_MIN)).join();
+    assertEquals(List.of(), scans.next());
+  }
+
+  private void connect(long issuedMillis, long lifetimeMillis) {
+    Instant start = Instant.ofEpochMilli(issuedMillis);
+    var validity = new Validity(start, start.plusMillis(lifetimeMillis));
+    team.start(
+        "pay",
+        new dev.muster.access.identity.Identity(
+            Kind.CERTIFICATE, "cn:pay", List.of("reader"), List.of(), validity),
+        true);
   }
 
   private void end() {

@@ -15,7 +15,6 @@ import dev.muster.service.config.denial.ProcessCredentials;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Reply;
-import dev.muster.store.core.State;
 import dev.muster.store.replicated.LocalStore;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +34,15 @@ public record TeamProcesses(LocalStore store) {
   }
 
   public Identity start(String application, String token, boolean mayRegister) {
-    State state = store.local();
-    var credential = ProcessCredentials.of(state, Tokens.get(state, token).identity(), true, "");
+    return start(application, Tokens.get(store.local(), token).identity(), mayRegister);
+  }
+
+  Identity start(
+      String application, dev.muster.access.identity.Identity caller, boolean mayRegister) {
+    var credential = ProcessCredentials.of(store.local(), caller, true, "");
     var identity =
         new Identity(
-            application + "@" + token,
+            application + "@" + caller.name(),
             application,
             "",
             "rest",

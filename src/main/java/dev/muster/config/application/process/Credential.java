@@ -1,5 +1,7 @@
 package dev.muster.config.application.process;
 
+import dev.muster.certificate.Validity;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,22 +12,46 @@ import org.jspecify.annotations.Nullable;
  *     comma-separated roles of the last request
  * @param decrypts whether its node decrypts {@code {cipher}} values, which then need {@code reveal}
  * @param refusedService the last service that it was not allowed to register, or empty
+ * @param certificate the validity of a client certificate. A short one is not recorded, because it
+ *     is renewed between requests
  */
 public record Credential(
-    String kind, String name, String detail, boolean decrypts, String refusedService) {
-  /** Returns this credential with the refusal of an earlier one, unless it has its own. */
+    String kind,
+    String name,
+    String detail,
+    boolean decrypts,
+    String refusedService,
+    @Nullable Validity certificate) {
+  /**
+   * Returns this credential with the refusal of an earlier one, unless it has its own. Of two
+   * certificates with one name the newer counts, because old connections still present the other.
+   */
   Credential after(@Nullable Credential earlier) {
-    return earlier == null || !refusedService.isEmpty()
-        ? this
-        : new Credential(kind, name, detail, decrypts, earlier.refusedService);
+    if (earlier == null) {
+      return this;
+    }
+    String refused = refusedService.isEmpty() ? earlier.refusedService : refusedService;
+    Validity known = name.equals(earlier.name) ? earlier.certificate : null;
+    boolean isOlder =
+        certificate != null && known != null && certificate.start().isBefore(known.start());
+    return new Credential(kind, name, detail, decrypts, refused, isOlder ? known : certificate);
+  }
+
+  public boolean isCertificateExpired(long millis) {
+    return certificate != null && certificate.end().toEpochMilli() < millis;
   }
 
   String encode() {
-    return String.join("\n", kind, detail, Boolean.toString(decrypts), refusedService, name);
+    String head =
+        certificate == null ? kind : kind + " " + certificate.start() + " " + certificate.end();
+    return String.join("\n", head, detail, Boolean.toString(decrypts), refusedService, name);
   }
 
   static Credential decode(String text) {
     String[] at = text.split("\n", 5);
-    return new Credential(at[0], at[4], at[1], Boolean.parseBoolean(at[2]), at[3]);
+    String[] head = at[0].split(" ", 3);
+    var validity =
+        head.length == 1 ? null : new Validity(Instant.parse(head[1]), Instant.parse(head[2]));
+    return new Credential(head[0], at[4], at[1], Boolean.parseBoolean(at[2]), at[3], validity);
   }
 }

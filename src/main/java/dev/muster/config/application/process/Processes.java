@@ -46,8 +46,8 @@ public final class Processes {
   private Processes(State state, String namespace, RegisteredInstance.Decoder decoder) {
     this.revision = revision(state, namespace);
     Map<String, List<RegisteredInstance>> services = new LinkedHashMap<>();
-    children(state, NamespaceNodes.services(namespace))
-        .forEach((name, node) -> services.put(name, decoder.instances(name, node)));
+    var stored = state.tree().children(NamespaceNodes.services(namespace));
+    stored.forEach((name, node) -> services.put(name, decoder.instances(name, node)));
     this.instances = new InstanceJoin(unjoined(state, namespace), services);
     this.all = instances.join();
     for (ClientProcess process : all) {
@@ -94,15 +94,10 @@ public final class Processes {
     return Objects.requireNonNull(state.tree().find(parent)).stat().childrenRevision();
   }
 
-  public static Map<String, Node> children(State state, Path path) {
-    Node node = state.tree().find(path);
-    return node == null ? Map.of() : node.children();
-  }
-
   /** Returns a process per client and application, which includes its reads that name none. */
   public static List<ClientProcess> unjoined(State state, String namespace) {
     Map<String, List<Node>> nodesByClient = new LinkedHashMap<>();
-    for (Node node : children(state, NamespaceNodes.processes(namespace)).values()) {
+    for (Node node : state.tree().children(NamespaceNodes.processes(namespace)).values()) {
       nodesByClient
           .computeIfAbsent(ProcessRecord.of(node).identity().client(), any -> new ArrayList<>(1))
           .add(node);

@@ -1,10 +1,9 @@
 package dev.muster.discovery.health.check;
 
+import dev.muster.certificate.Certificates;
 import dev.muster.discovery.InvalidInstanceException;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -48,20 +47,10 @@ public record CheckTlsSettings(boolean verify, @Nullable String serverName, @Nul
 
   private static List<X509Certificate> certificates(String pem) {
     try {
-      List<X509Certificate> found =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(
-                  new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)))
-              .stream()
-              .map(X509Certificate.class::cast)
-              .toList();
-      if (!found.isEmpty()) {
-        return found;
-      }
+      return Certificates.parse(pem.getBytes(StandardCharsets.US_ASCII));
     } catch (CertificateException malformed) {
-      // Rejected below, like text without certificates.
+      throw new InvalidInstanceException(
+          "tls.ca", "must contain PEM certificates (-----BEGIN CERTIFICATE-----)");
     }
-    throw new InvalidInstanceException(
-        "tls.ca", "must contain PEM certificates (-----BEGIN CERTIFICATE-----)");
   }
 }

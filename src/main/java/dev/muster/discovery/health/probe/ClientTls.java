@@ -1,20 +1,19 @@
 package dev.muster.discovery.health.probe;
 
+import dev.muster.certificate.Certificates;
 import dev.muster.discovery.health.check.CheckTlsSettings;
 import io.vertx.core.net.ClientOptionsBase;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.TrustManagerFactory;
-import org.jspecify.annotations.Nullable;
 
 /** Configures TLS and the trusted certificates for probes. */
 final class ClientTls {
   /** The JVM's trust store. It is loaded once, because that takes tens of milliseconds. */
-  private static final TrustManagerFactory JVM_TRUST = factory(null);
+  private static final TrustManagerFactory JVM_TRUST = jvmTrust();
 
   private ClientTls() {}
 
@@ -31,24 +30,18 @@ final class ClientTls {
 
   private static TrustManagerFactory customTrust(CheckTlsSettings tls) {
     try {
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      int count = 0;
-      for (X509Certificate certificate : tls.certificates()) {
-        store.setCertificateEntry("ca" + count++, certificate);
-      }
-      return factory(store);
+      return Certificates.trusting(tls.certificates());
     } catch (GeneralSecurityException | IOException impossible) {
       throw new IllegalStateException(
           "Cannot load previously validated CA certificates.", impossible);
     }
   }
 
-  private static TrustManagerFactory factory(@Nullable KeyStore store) {
+  private static TrustManagerFactory jvmTrust() {
     try {
       TrustManagerFactory factory =
           TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      factory.init(store);
+      factory.init((KeyStore) null);
       return factory;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("Cannot load the JVM's default trust store.", e);

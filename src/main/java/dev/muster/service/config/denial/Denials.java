@@ -49,13 +49,10 @@ public final class Denials {
    */
   public static Map<String, List<ClientProcess>> judged(Stream<ClientProcess> processes) {
     Map<String, List<ClientProcess>> groups = new TreeMap<>();
-    processes.forEach(
-        each ->
-            groups
-                .computeIfAbsent(
-                    Objects.requireNonNullElse(each.application(), each.client()),
-                    any -> new ArrayList<>())
-                .add(each));
+    for (ClientProcess each : processes.toList()) {
+      String name = Objects.requireNonNullElse(each.application(), each.client());
+      groups.computeIfAbsent(name, any -> new ArrayList<>()).add(each);
+    }
     for (List<ClientProcess> group : groups.values()) {
       if (group.stream().anyMatch(each -> !each.isEnded() && each.identity().isRegistrar())) {
         group.removeIf(each -> !each.identity().triesToRegister() && each.identity().isReader());
@@ -103,7 +100,8 @@ public final class Denials {
           && process.instances().stream().anyMatch(each -> !each.isLeaseExpired())) {
         return null;
       }
-      boolean exists = ProcessCredentials.token(state, credential) != null;
+      boolean exists =
+          credential.certificate() != null || ProcessCredentials.token(state, credential) != null;
       return describe(credential, exists ? "has expired" : "has been revoked");
     }
     Set<String> missing = access.missing(process, credential, caller);
@@ -126,6 +124,9 @@ public final class Denials {
         || tokens == null
         || !(process.identity().isRegistrar() || process.identity().triesToRegister())) {
       return false;
+    }
+    if (credential.isCertificateExpired(nowMillis)) {
+      return credential.isCertificateExpired(record.stat().modifiedMillis());
     }
     Token token = ProcessCredentials.token(state, credential);
     if (token != null && token.isExpired(nowMillis)) {

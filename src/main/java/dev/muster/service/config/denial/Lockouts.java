@@ -79,14 +79,12 @@ public record Lockouts(Set<Lockout> found, boolean isComplete) {
         }
         Set<String> missing = then.missing(process, credential, caller);
         if (!missing.isEmpty()) {
+          String reason = Denials.describe(credential, "lacks " + String.join(", ", missing));
           String message =
               "With this change, '%s' may not read its configuration. %s"
-                  .formatted(
-                      group.getKey(),
-                      Denials.describe(credential, "lacks " + String.join(", ", missing)));
-          found.add(
-              new Lockout(
-                  group.getKey(), message, now.missing(process, credential, caller).isEmpty()));
+                  .formatted(group.getKey(), reason);
+          boolean isNew = now.missing(process, credential, caller).isEmpty();
+          found.add(new Lockout(group.getKey(), message, isNew));
         }
       }
     }

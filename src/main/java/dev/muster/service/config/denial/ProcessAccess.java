@@ -117,14 +117,12 @@ final class ProcessAccess {
       // Several processes on a host can share the record of the reads that name no application.
       Credential own = record.identity().credential();
       if (own != null && own.name().equals(credential.name())) {
-        record
-            .readings()
-            .forEach(
-                (key, reading) ->
-                    missing.addAll(
-                        searched.computeIfAbsent(
-                            List.of(rulesRevision, caller.roles(), key),
-                            any -> new Search(caller).run(reading, own.decrypts()))));
+        for (var reading : record.readings().entrySet()) {
+          List<?> key = List.of(rulesRevision, caller.roles(), own.decrypts(), reading.getKey());
+          missing.addAll(
+              searched.computeIfAbsent(
+                  key, any -> new Search(caller).run(reading.getValue(), own.decrypts())));
+        }
       }
     }
     return missing;

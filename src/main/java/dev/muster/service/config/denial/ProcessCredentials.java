@@ -26,7 +26,11 @@ public final class ProcessCredentials {
     Node token =
         caller.kind() == Identity.Kind.TOKEN ? Tokens.nodes(state).get(caller.name()) : null;
     String detail = token == null ? String.join(",", caller.roles()) : digest(token);
-    return new Credential(caller.kind().name(), caller.name(), detail, decrypts, refused);
+    var validity =
+        caller.certificate() == null || caller.certificate().isShort()
+            ? null
+            : caller.certificate();
+    return new Credential(caller.kind().name(), caller.name(), detail, decrypts, refused, validity);
   }
 
   private static String digest(Node token) {
@@ -63,11 +67,10 @@ public final class ProcessCredentials {
         yield roles.isEmpty() ? null : new Identity(kind, name, roles);
       }
       // The other names of a certificate, and a person's groups, are known only during a request.
-      default ->
-          new Identity(
-              kind,
-              name,
-              Stream.of(credential.detail().split(",")).filter(Role::isValidName).toList());
+      default -> {
+        var roles = Stream.of(credential.detail().split(",")).filter(Role::isValidName).toList();
+        yield credential.isCertificateExpired(millis) ? null : new Identity(kind, name, roles);
+      }
     };
   }
 }

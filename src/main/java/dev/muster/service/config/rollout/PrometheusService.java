@@ -1,10 +1,10 @@
 package dev.muster.service.config.rollout;
 
 import dev.muster.access.permission.Address;
+import dev.muster.certificate.Certificates;
 import dev.muster.config.change.MetricServerWriter;
 import dev.muster.config.rollout.MetricCheck;
 import dev.muster.config.rollout.MetricServer;
-import dev.muster.config.secret.CaCertificates;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -79,7 +79,8 @@ public class PrometheusService {
                 "url", () -> MetricCheck.checkUrl(Objects.requireNonNullElse(body.url, ""))),
             !credential.isEmpty(),
             header("tenant", body.tenant),
-            PlannedRollout.parse("caCertificate", () -> checkCertificates(pem)),
+            PlannedRollout.parse(
+                "caCertificate", () -> pem.isEmpty() ? pem : Certificates.check(pem)),
             Objects.requireNonNullElse(body.timeoutSeconds, MetricServer.TIMEOUT_SECONDS_DEFAULT));
     if (shown.timeoutSeconds < 1 || shown.timeoutSeconds > TIMEOUT_SECONDS_MAX) {
       throw MusterException.invalidField(
@@ -109,13 +110,6 @@ public class PrometheusService {
           field, "must be one line of at most 8192 ASCII characters");
     }
     return Objects.requireNonNullElse(value, "");
-  }
-
-  private static String checkCertificates(String pem) {
-    if (!pem.isEmpty()) {
-      CaCertificates.check(pem);
-    }
-    return pem;
   }
 
   private static Address address(String namespace) {

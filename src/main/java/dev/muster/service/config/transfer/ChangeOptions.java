@@ -36,16 +36,8 @@ public record ChangeOptions(
    * Returns these options with the namespace's default rollout. A rollback or a restore gets none.
    */
   public ChangeOptions withDefaultRollout(State state, String namespace) {
-    return allowsDefault && canary == null
-        ? new ChangeOptions(
-            dryRun,
-            diff,
-            review,
-            DefaultRollout.of(state, namespace),
-            true,
-            skipsBake,
-            seenRevision)
-        : this;
+    var plan = allowsDefault && canary == null ? DefaultRollout.of(state, namespace) : canary;
+    return new ChangeOptions(dryRun, diff, review, plan, allowsDefault, skipsBake, seenRevision);
   }
 
   public ChangeOptions withSeenRevision(long revision) {

@@ -1,15 +1,13 @@
 package dev.muster.store.raft.tls;
 
+import dev.muster.certificate.Certificates;
+import dev.muster.certificate.Validity;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -72,29 +70,12 @@ final class TlsCredentials {
 
   private static TrustManagerFactory loadTrustedCas(MemberTlsFiles files, Buffer ca)
       throws Exception {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    try (InputStream in = new ByteArrayInputStream(ca.getBytes())) {
-      for (Certificate certificate :
-          CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        store.setCertificateEntry("ca-" + store.size(), certificate);
-      }
+    try {
+      return Certificates.trusting(Certificates.parse(ca.getBytes()));
     } catch (CertificateException e) {
-      throw noCertificates(files, e);
+      throw new IllegalArgumentException(
+          "muster.cluster.tls.ca=" + files.ca() + " contains no PEM certificates", e);
     }
-    if (store.size() == 0) {
-      throw noCertificates(files, null);
-    }
-    TrustManagerFactory trusted =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trusted.init(store);
-    return trusted;
-  }
-
-  private static IllegalArgumentException noCertificates(
-      MemberTlsFiles files, @Nullable Exception cause) {
-    return new IllegalArgumentException(
-        "muster.cluster.tls.ca=" + files.ca() + " contains no PEM certificates", cause);
   }
 
   private static SSLContext context(KeyManagerFactory keys, TrustManagerFactory trustManagers)
@@ -109,7 +90,7 @@ final class TlsCredentials {
   }
 
   boolean expiresSoon(Instant now) {
-    return Certificates.expiresSoon(certificate, now);
+    return Validity.of(certificate).expiresSoon(now);
   }
 
   @Override

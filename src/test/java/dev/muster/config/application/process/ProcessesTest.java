@@ -167,7 +167,7 @@ class ProcessesTest extends ProcessFixture {
     }
     assertEquals(
         ProcessLimits.READS_PER_APPLICATION_MAX,
-        Processes.children(store.local(), ObservedRead.path("n").child("cart")).size());
+        store.local().tree().children(ObservedRead.path("n").child("cart")).size());
 
     new Namespaces(store).delete("n", true, NONE).join();
     assertNull(store.local().tree().find(ObservedRead.path("n")));

@@ -20,6 +20,7 @@ import dev.muster.config.namespace.Namespaces;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.service.problem.ProblemScans;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -188,5 +189,20 @@ class ScheduledRequestsTest {
     store.resume(); // Both attempts reach the log.
     tickUntil(leader, () -> find(number).state().equals("published"));
     assertEquals(1, releases("x"));
+  }
+
+  @Test
+  void aMissedScheduleIsListedUntilItsRequestIsWithdrawn() {
+    var scans = new ProblemScans(store);
+    ScheduledRequests leader = startLeader();
+    long number = schedule("x", start + HOUR);
+    schedule("y", start + 2 * HOUR);
+    configs.put("n", "x", "text/plain", Bytes.utf8("other"), ANN, NONE).join();
+    assertEquals(List.of(), scans.next());
+    elapsedMillis = HOUR;
+    tickUntil(leader, () -> !find(number).scheduleFailure().isEmpty());
+    assertEquals(List.of("SCHEDULE_MISSED " + number), scans.next());
+    requests.withdraw("n", number, ACTOR).join();
+    assertEquals(List.of(), scans.next());
   }
 }

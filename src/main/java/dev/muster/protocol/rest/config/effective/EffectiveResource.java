@@ -142,14 +142,10 @@ public class EffectiveResource {
     ReadOptions options = poll.options();
     var tracking = ConfigHttp.tracking(poll);
     Function<AppQuery, Uni<Versioned<Resolved<byte[]>>>> resolve =
-        own ->
-            configs.resolve(
-                call,
-                new AppQuery(own.client(), own.resolve(), own.partial(), canaries),
-                rollouts && !canaries,
-                options,
-                tracking,
-                renderer);
+        own -> {
+          var full = new AppQuery(own.client(), own.resolve(), own.partial(), canaries);
+          return configs.resolve(call, full, rollouts && !canaries, options, tracking, renderer);
+        };
     return (asApplication
             ? applicationRules.apply(call, query, options).flatMap(resolve::apply)
             : resolve.apply(query))

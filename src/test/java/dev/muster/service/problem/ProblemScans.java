@@ -1,0 +1,35 @@
+package dev.muster.service.problem;
+
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.List;
+import java.util.Map;
+
+/** Scans a store for the problems of quotas, services and changes, as one node does. */
+public final class ProblemScans {
+  private final ReplicatedStore store;
+  private Map<DataProblems.Step, Long> waits = Map.of();
+
+  public ProblemScans(ReplicatedStore store) {
+    this.store = store;
+  }
+
+  public List<String> next() {
+    var scan = new DataProblems(store, store.local());
+    List<Finding> found = scan.find(waits);
+    waits = scan.waitingSinceMillis;
+    return alerting(found);
+  }
+
+  /** Returns the kind and the subject of each critical problem and warning. */
+  public static List<String> alerting(List<Finding> found) {
+    return found.stream()
+        .filter(at -> at.kind().severity.compareTo(ProblemKind.Severity.WARNING) <= 0)
+        .map(
+            at ->
+                (at.kind()
+                        + " "
+                        + (at.subject().isEmpty() ? String.join(",", at.items()) : at.subject()))
+                    .strip())
+        .toList();
+  }
+}
