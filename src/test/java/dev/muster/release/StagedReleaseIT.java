@@ -134,6 +134,25 @@ class StagedReleaseIT {
   }
 
   @Test
+  void tutorialFleetRunsFromTheArchive() throws Exception {
+    shell.variables().put("SERVER_PORT", Integer.toString(Ports.free()));
+    shell.variables().put("CART_PORT", Integer.toString(Ports.free()));
+    String output =
+        shell.run(
+            """
+            tar -xzf "$staged/$name.tar.gz" && ln -s "$staged/maven" .
+            export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/repository -Dmaven.repo.local.tail=$HOME/.m2/repository"
+            cd "$name"
+            examples/fleet > fleet.log 2>&1 &
+            trap 'kill $! || true; wait; cat fleet.log' EXIT
+            until grep -qs 'Latest prices' fleet.log; do kill -0 $!; sleep 1; done
+            source examples/target/fleet.env
+            muster services catalog
+            """);
+    assertTrue(output.contains("9 calls, 0 failed") && output.contains("passing"), output);
+  }
+
+  @Test
   void springBootExampleGetsTheStarter() throws Exception {
     shell.variables().put("mvn", Path.of("mvnw").toAbsolutePath().toString());
     shell.run(

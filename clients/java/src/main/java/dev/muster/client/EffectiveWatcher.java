@@ -415,6 +415,11 @@ final class EffectiveWatcher implements EffectiveWatch {
     return ready.copy();
   }
 
+  /** Returns a future that completes once no version is being delivered. */
+  CompletableFuture<@Nullable Void> whenIdle() {
+    return mailbox.whenIdle();
+  }
+
   @Override
   public Optional<MusterException> failure() {
     return Optional.ofNullable(state())

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ final class WatchRegistry {
   private final Muster.ClientContext context;
   private final Map<String, WatchedResource> byPath = new HashMap<>();
   private final Map<WatchedResource, SinglePoll> singlePolls = new HashMap<>();
-  private final Set<EffectiveWatch> effective = new HashSet<>();
+  private final Set<EffectiveWatcher> effective = new HashSet<>();
   private final BatchPollPool batchPolls;
   private final EmptyCluster emptyCluster;
   private final OutageLog outages = new OutageLog();
@@ -354,7 +355,7 @@ final class WatchRegistry {
 
   void close() {
     List<WatchedResource> all;
-    List<EffectiveWatch> watches;
+    List<EffectiveWatcher> watches;
     synchronized (this) {
       closed = true;
       all = List.copyOf(byPath.values());
@@ -364,5 +365,13 @@ final class WatchRegistry {
     watches.forEach(EffectiveWatch::close);
     batchPolls.close();
     all.forEach(this::stop);
+    if (context.cache() != null) {
+      // A version is cached after its listener returns. The listener may be the caller, so wait
+      // briefly.
+      CompletableFuture.allOf(
+              watches.stream().map(EffectiveWatcher::whenIdle).toArray(CompletableFuture<?>[]::new))
+          .completeOnTimeout(null, 1, TimeUnit.SECONDS)
+          .join();
+    }
   }
 }
