@@ -559,6 +559,22 @@
 
   <profiles>
     <profile>
+      <!-- BoringSSL for HTTPS. The native executable uses the JDK's engine. -->
+      <id>boringssl</id>
+      <activation>
+        <property>
+          <name>!quarkus.native.enabled</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- Tests selected with -Dtest run in one execution, so that a pattern without a match fails the build. -->
       <id>named</id>
       <activation>

@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,7 +44,7 @@ public final class Notices {
       under the name and version given here.
       """;
 
-  private final List<String> components = new ArrayList<>();
+  private final Set<String> components = new LinkedHashSet<>();
 
   /** Maps each text to the components that have it, so that it is printed once. */
   private final Map<String, Set<String>> texts = new LinkedHashMap<>();

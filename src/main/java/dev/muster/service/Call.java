@@ -22,7 +22,6 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -52,7 +51,7 @@ public final class Call {
   private volatile boolean filtered;
   private volatile Duration waited = Duration.ZERO;
   private volatile boolean leavesCutOffNode;
-  private volatile @Nullable Long wokenWithCrowdNanos;
+  private volatile long reportDelayMillis;
   private @Nullable CallGroup group;
   private boolean isEntry;
 
@@ -190,7 +189,7 @@ public final class Call {
    * Fails if this call is an entry of a response that is full. Call it before building a result.
    */
   public void requireRoomForResult(boolean isSlow) {
-    if (isEntry && group != null && !group.admitsResult(isSlow)) {
+    if (isEntry && group != null && !group.admitsResult(this, isSlow)) {
       throw new MusterException(
           ErrorCode.TOO_MANY_REQUESTS,
           "The response has no room for this result. Poll again, or read it with a GET.");
@@ -200,7 +199,7 @@ public final class Call {
   /** Runs the callback when the waits of this call's group end. Does nothing without a group. */
   public void whenGroupWaitsEnd(Runnable callback) {
     if (group != null) {
-      group.whenWaitsEnd(callback);
+      group.whenWaitsEnd(this, callback);
     }
   }
 
@@ -211,9 +210,6 @@ public final class Call {
     }
     if (entry.filtered) {
       filtered = true;
-    }
-    if (entry.wokenWithCrowdNanos != null) {
-      wokenWithCrowdNanos = entry.wokenWithCrowdNanos;
     }
   }
 
@@ -428,18 +424,13 @@ public final class Call {
     waited = timeout;
   }
 
-  /** Records when a change ended this call's wait while many others were waiting too. */
-  public void markWokenWithCrowd(long nanoTime) {
-    wokenWithCrowdNanos = nanoTime;
+  public void delayReports(long millis) {
+    reportDelayMillis = millis;
   }
 
-  /** Returns how long the caller should wait before its next requests; see {@link Backpressure}. */
-  public long pauseMillis() {
-    Long woken = wokenWithCrowdNanos;
-    return woken == null
-        ? 0
-        : Backpressure.pauseMillis(
-            (System.nanoTime() - woken) / 1_000_000, ThreadLocalRandom.current());
+  /** Returns how long the caller should hold back its reports of success, or 0. */
+  public long reportDelayMillis() {
+    return reportDelayMillis;
   }
 
   /** Records that the caller wants a poll or stream to end when this node is cut off. */

@@ -1,8 +1,9 @@
 package dev.muster.service;
 
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -16,7 +17,8 @@ public final class CallGroup {
 
   private final Call request;
   private final Set<String> countedNamespaces = new HashSet<>(2);
-  private final List<Runnable> waits = new ArrayList<>();
+  private final Map<Call, Runnable> waits = new LinkedHashMap<>();
+  private final Set<Call> detached = new HashSet<>();
   private boolean hasEnded;
   private long resultBytes;
   private int slowResults;
@@ -37,7 +39,7 @@ public final class CallGroup {
     List<Runnable> ending;
     synchronized (this) {
       hasEnded = true;
-      ending = List.copyOf(waits);
+      ending = List.copyOf(waits.values());
       waits.clear();
     }
     ending.forEach(Runnable::run);
@@ -48,8 +50,18 @@ public final class CallGroup {
     resultBytes += bytes;
   }
 
-  synchronized boolean admitsResult(boolean isSlow) {
-    return resultBytes < RequestLimits.CONTENTS_BYTES_MAX
+  /**
+   * Lets an entry wait beyond its request. It then fails instead of building a result, so that
+   * nothing counts as delivered. Returns false unless the entry is waiting.
+   */
+  public synchronized boolean detach(Call entry) {
+    return waits.remove(entry) != null && detached.add(entry);
+  }
+
+  synchronized boolean admitsResult(Call entry, boolean isSlow) {
+    waits.remove(entry);
+    return !detached.contains(entry)
+        && resultBytes < RequestLimits.CONTENTS_BYTES_MAX
         && (!isSlow || ++slowResults <= SLOW_RESULTS_MAX);
   }
 
@@ -58,10 +70,10 @@ public final class CallGroup {
     return countedNamespaces.add(namespace);
   }
 
-  void whenWaitsEnd(Runnable callback) {
+  void whenWaitsEnd(Call member, Runnable callback) {
     synchronized (this) {
       if (!hasEnded) {
-        waits.add(callback);
+        waits.put(member, callback);
         return;
       }
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 
 /**
  * A loopback proxy that counts requests and the bytes of their bodies and responses.
@@ -32,6 +33,9 @@ final class CountingProxy implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpServer server;
   private volatile Period period = new Period();
+
+  /** Sees each request and its body before they are forwarded. */
+  volatile BiConsumer<HttpExchange, byte[]> observer = (request, body) -> {};
 
   record Traffic(int requests, long bytes) {}
 
@@ -58,6 +62,7 @@ final class CountingProxy implements AutoCloseable {
   private void forward(URI target, HttpExchange http) throws IOException {
     var exchange = new Exchange(http.getRequestMethod() + " " + http.getRequestURI(), http);
     byte[] body = http.getRequestBody().readAllBytes();
+    observer.accept(http, body);
     period.requests.add(exchange.request);
     period.bytes.merge(exchange, (long) body.length, Long::sum);
     var request =
@@ -65,7 +70,8 @@ final class CountingProxy implements AutoCloseable {
             .method(http.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
     http.getRequestHeaders().keySet().stream()
         .filter(name -> !NOT_FORWARDED.contains(name))
-        .forEach(name -> request.header(name, http.getRequestHeaders().getFirst(name)));
+        .forEach(
+            name -> request.header(name, String.join(", ", http.getRequestHeaders().get(name))));
     var response =
         client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream()).join();
     response.headers().map().forEach(http.getResponseHeaders()::put);

@@ -49,6 +49,8 @@ final class Workload {
       PUT /v1/catalog/register application/json \
       {"Node":"n#","Address":"10.0.0.7","Service":{"ID":"d#","Service":"s#","Port":8444}}
       GET /v1/health/service/s#?passing
+      GET ~/effective/shop?resolve=false
+      POST /api/v1/poll application/json {"watches":[{"path":"namespaces/default/effective/shop"}]}
       GET /spring/shop/default
       GET /eureka/apps/S#
       GET /nacos/v1/ns/instance/list?serviceName=s#
@@ -95,6 +97,9 @@ final class Workload {
         (HttpURLConnection) server.resolve(parts.get(1)).toURL().openConnection(Proxy.NO_PROXY);
     connection.setRequestMethod(parts.get(0));
     connection.setRequestProperty("Accept", "*/*");
+    connection.setRequestProperty("Accept-Encoding", "gzip");
+    connection.setRequestProperty("Muster-Client", "training");
+    connection.setRequestProperty("Prefer", "wait=1, return=minimal");
     connection.setReadTimeout(TIMEOUT_MILLIS);
     if (parts.size() > 2) {
       connection.setRequestProperty("Content-Type", parts.get(2));

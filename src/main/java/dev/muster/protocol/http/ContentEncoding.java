@@ -2,18 +2,13 @@ package dev.muster.protocol.http;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.http.HttpServerRequest;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Negotiates and applies response compression (RFC 9110, 8.4 and 12.5.3). */
-final class ContentEncoding {
+/** Negotiates response compression (RFC 9110, 8.4 and 12.5.3). */
+public final class ContentEncoding {
   static final String GZIP = "gzip";
 
   /** Smaller bodies gain nothing: they fit in the same packet as the headers. */
@@ -47,7 +42,7 @@ final class ContentEncoding {
   }
 
   /** Returns whether the client accepts gzip and does not prefer uncompressed responses. */
-  static boolean acceptsGzip(HttpServerRequest request) {
+  public static boolean acceptsGzip(HttpServerRequest request) {
     List<String> headers = request.headers().getAll(HttpHeaderNames.ACCEPT_ENCODING);
     return !headers.isEmpty() && acceptsGzip(String.join(",", headers));
   }
@@ -82,23 +77,5 @@ final class ContentEncoding {
       }
     }
     return 1;
-  }
-
-  static byte[] gzip(byte[] plain) {
-    ByteArrayOutputStream compressed = new ByteArrayOutputStream(plain.length / 4 + 64);
-    try (GZIPOutputStream out = new FastGzipStream(compressed)) {
-      out.write(plain);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return compressed.toByteArray();
-  }
-
-  /** Compresses twice as fast as the default level, for a few per cent more bytes. */
-  private static final class FastGzipStream extends GZIPOutputStream {
-    FastGzipStream(ByteArrayOutputStream out) throws IOException {
-      super(out, 8 << 10);
-      def.setLevel(Deflater.BEST_SPEED + 2);
-    }
   }
 }

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Caches gzip output by the identity of its input, so a popular item is compressed once. */
 final class GzipCache {
-  private static final AsyncCache<byte[], byte[]> COMPRESSED =
+  static final GzipCache BODIES = new GzipCache();
+  static final GzipCache PARTS = new GzipCache();
+
+  private final AsyncCache<byte[], byte[]> compressed =
       Caffeine.newBuilder()
           .executor(Runnable::run)
           .weakKeys()
@@ -22,15 +25,14 @@ final class GzipCache {
   private GzipCache() {}
 
   /** Returns the compressed form, which may still be in progress, or null. */
-  static @Nullable CompletableFuture<byte[]> find(byte[] plain) {
-    return COMPRESSED.getIfPresent(plain);
+  @Nullable CompletableFuture<byte[]> find(byte[] plain) {
+    return compressed.getIfPresent(plain);
   }
 
   /** Starts the compression on the executor, unless another request already has. */
-  static CompletableFuture<byte[]> compress(
-      byte[] plain, Supplier<byte[]> gzip, Executor executor) {
+  CompletableFuture<byte[]> compress(byte[] plain, Supplier<byte[]> gzip, Executor executor) {
     var started = new CompletableFuture<byte[]>();
-    var running = COMPRESSED.asMap().putIfAbsent(plain, started);
+    var running = compressed.asMap().putIfAbsent(plain, started);
     return running != null ? running : started.completeAsync(gzip, executor);
   }
 }

@@ -79,6 +79,12 @@ public final class Headers {
     return (int) seconds;
   }
 
+  /** Returns whether the request has {@code Prefer: return=minimal}. */
+  public static boolean prefersMinimal(RoutingContext context) {
+    return String.join(",", context.request().headers().getAll("Prefer"))
+        .contains("return=minimal");
+  }
+
   private static long requestedSeconds(RoutingContext context) {
     String prefer = context.request().headers().get("Prefer");
     if (prefer == null) {

@@ -244,7 +244,8 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     Buffer body = result.body();
     if (body == null) {
       response.end();
-    } else if (ContentEncoding.isCompressible(result.contentType(), body.length())) {
+    } else if (ContentEncoding.isCompressible(result.contentType(), body.length())
+        && !response.headers().contains(HttpHeaderNames.CONTENT_ENCODING)) {
       response.putHeader(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT_ENCODING);
       if (ContentEncoding.acceptsGzip(request)) {
         compress(context, result, body);
@@ -272,7 +273,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   /** Sends the body compressed, from the cache if possible. A worker compresses a large one. */
   private static void compress(RoutingContext context, HttpResult result, Buffer body) {
     byte[] shared = result.shared() == null ? null : result.shared().array();
-    CompletableFuture<byte[]> compressed = shared == null ? null : GzipCache.find(shared);
+    CompletableFuture<byte[]> compressed = shared == null ? null : GzipCache.BODIES.find(shared);
     if (compressed == null) {
       if (context.request().method() == HttpMethod.HEAD) {
         // HEAD may omit Content-Length, so skip the compression.
@@ -280,7 +281,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
         context.response().end();
         return;
       }
-      Supplier<byte[]> gzip = () -> ContentEncoding.gzip(body.getBytes());
+      Supplier<byte[]> gzip = () -> Gzip.of(body.getBytes());
       Executor executor =
           body.length() <= Workers.INLINE_BYTES_MAX
               ? Runnable::run
@@ -288,7 +289,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
       compressed =
           shared == null
               ? CompletableFuture.supplyAsync(gzip, executor)
-              : GzipCache.compress(shared, gzip, executor);
+              : GzipCache.BODIES.compress(shared, gzip, executor);
     }
     Future.fromCompletionStage(compressed, context.vertx().getOrCreateContext())
         .onComplete(
@@ -332,10 +333,8 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     if (call != null && !call.waited().isZero()) {
       response.putHeader(PREFERENCE_APPLIED, "wait=" + call.waited().toSeconds());
     }
-    long pauseMillis =
-        call != null && call.protocol().equals(Protocols.REST) ? call.pauseMillis() : 0;
-    if (pauseMillis > 0) {
-      response.putHeader("Muster-Pause-Millis", Long.toString(pauseMillis));
+    if (call != null && call.reportDelayMillis() > 0 && call.protocol().equals(Protocols.REST)) {
+      response.putHeader("Muster-Report-Delay-Millis", Long.toString(call.reportDelayMillis()));
     }
     if (result.revision() >= 0) {
       response.putHeader(REVISION_NAME, Long.toString(result.revision()));

@@ -1,6 +1,5 @@
 package dev.muster.service.watch;
 
-import dev.muster.service.Backpressure;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
 import dev.muster.store.core.State;
@@ -37,9 +36,6 @@ public abstract class Wait<T> {
   private @Nullable Future<?> timer;
   private long sessionTimer = -1;
   private boolean ended;
-
-  /** When the change that is being handled arrived, if a crowd was waiting at that time. */
-  private @Nullable Long wokenWithCrowdNanos;
 
   protected Wait(BlockingQueries queries, Call call) {
     this.queries = queries;
@@ -84,11 +80,7 @@ public abstract class Wait<T> {
               WaitingCalls.Ticket registration = reserve();
               call.markWaited(timeout);
               result = emitter;
-              if (Vertx.currentContext() == loop) {
-                runUnlessEnded(() -> park(registration, timeout));
-              } else {
-                onLoop(() -> park(registration, timeout));
-              }
+              nowOrOnLoop(() -> park(registration, timeout));
             })
         .onCancellation()
         .invoke(() -> onLoop(this::end));
@@ -97,7 +89,8 @@ public abstract class Wait<T> {
   private void park(WaitingCalls.Ticket registration, Duration timeout) {
     await();
     Runnable timeOut = () -> onLoop(this::timeOut);
-    call.whenGroupWaitsEnd(timeOut);
+    // A wait with watches first handles the changes that are already queued for it.
+    call.whenGroupWaitsEnd(watches.isEmpty() ? () -> nowOrOnLoop(this::expire) : timeOut);
     if (call.isEntry()) {
       return; // It ends with the wait of its request.
     }
@@ -120,24 +113,19 @@ public abstract class Wait<T> {
     CompletableFuture<Changes> watch =
         queries.store().changes(point.scope(), point.path(), afterRevision);
     watches.add(watch);
-    wokenWithCrowdNanos = null;
     // Unlike whenComplete, handle creates no exception for a cancelled watch.
     var unused =
         watch.handle(
             (changes, error) -> {
               if (!watch.isCancelled()) {
-                Long nanos =
-                    queries.waiting().count() < Backpressure.CROWD_MIN ? null : System.nanoTime();
-                onLoop(() -> fired(point, watch, nanos));
+                onLoop(() -> fired(point, watch));
               }
               return changes;
             });
   }
 
-  private void fired(
-      WatchPoint point, CompletableFuture<Changes> watch, @Nullable Long crowdNanos) {
+  private void fired(WatchPoint point, CompletableFuture<Changes> watch) {
     if (watches.removeIf(each -> each == watch)) {
-      wokenWithCrowdNanos = crowdNanos;
       changed(point, watch.join());
     }
   }
@@ -179,9 +167,8 @@ public abstract class Wait<T> {
   private void complete(Consumer<UniEmitter<? super T>> deliver) {
     if (!ended) {
       end();
-      if (wokenWithCrowdNanos != null) {
-        call.markWokenWithCrowd(wokenWithCrowdNanos);
-      }
+      call.delayReports(
+          WaitingCalls.reportDelayMillis(queries.waiting().count(), ThreadLocalRandom.current()));
       UniEmitter<? super T> emitter = Objects.requireNonNull(result);
       try {
         call.reauthorize();
@@ -199,6 +186,14 @@ public abstract class Wait<T> {
   /** Ends the wait at its timeout or at a shutdown. */
   protected void expire() {
     finish(timedOut());
+  }
+
+  private void nowOrOnLoop(Runnable step) {
+    if (Vertx.currentContext() == loop) {
+      runUnlessEnded(step);
+    } else {
+      onLoop(step);
+    }
   }
 
   private void onLoop(Runnable step) {

@@ -12,6 +12,7 @@ import jakarta.inject.Singleton;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,9 @@ public class WaitingCalls {
 
   /** The memory of each unit of weight after the first, which covers four more watches. */
   private static final long WEIGHT_BYTES = 2 << 10;
+
+  private static final int CROWD_MIN = 500;
+  private static final int REPORT_DELAY_MILLIS_MAX = 5_000;
 
   private final AtomicInteger total = new AtomicInteger();
   private final Set<Ticket> tickets = ConcurrentHashMap.newKeySet();
@@ -179,6 +183,12 @@ public class WaitingCalls {
 
   public int count() {
     return total.get();
+  }
+
+  /** Spreads out the reports of a crowd, which would otherwise compete with its deliveries. */
+  static long reportDelayMillis(int waitingCalls, RandomGenerator random) {
+    long maxMillis = Math.min(waitingCalls / 2, REPORT_DELAY_MILLIS_MAX);
+    return waitingCalls < CROWD_MIN ? 0 : random.nextLong(maxMillis / 2, maxMillis + 1);
   }
 
   private MusterException outOfMemory() {

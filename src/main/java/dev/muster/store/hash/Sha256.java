@@ -6,6 +6,10 @@ import java.util.HexFormat;
 
 /** SHA-256 without the checked exception: every Java platform supports it. */
 public final class Sha256 {
+  /** Every request hashes its token, and looking up the algorithm costs more than that. */
+  private static final ThreadLocal<MessageDigest> DIGEST =
+      ThreadLocal.withInitial(Sha256::newDigest);
+
   private Sha256() {}
 
   public static MessageDigest newDigest() {
@@ -17,7 +21,7 @@ public final class Sha256 {
   }
 
   public static byte[] of(byte[] bytes) {
-    return newDigest().digest(bytes);
+    return DIGEST.get().digest(bytes);
   }
 
   public static String hex(byte[] bytes) {

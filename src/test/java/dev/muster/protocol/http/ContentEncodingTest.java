@@ -63,7 +63,7 @@ class ContentEncodingTest {
   @Test
   void gzipRoundTrips() throws IOException {
     byte[] plain = "some text, ".repeat(1_000).getBytes(StandardCharsets.UTF_8);
-    byte[] compressed = ContentEncoding.gzip(plain);
+    byte[] compressed = Gzip.of(plain);
     assertArrayEquals(
         plain, new GZIPInputStream(new ByteArrayInputStream(compressed)).readAllBytes());
   }
@@ -73,12 +73,12 @@ class ContentEncodingTest {
     byte[] plain = {1};
     byte[] compressed = {2};
     List<Runnable> worker = new ArrayList<>();
-    assertNull(GzipCache.find(plain));
-    var first = GzipCache.compress(plain, () -> compressed, worker::add);
-    assertSame(first, GzipCache.compress(plain, () -> new byte[1], worker::add));
+    assertNull(GzipCache.BODIES.find(plain));
+    var first = GzipCache.BODIES.compress(plain, () -> compressed, worker::add);
+    assertSame(first, GzipCache.BODIES.compress(plain, () -> new byte[1], worker::add));
     assertEquals(1, worker.size());
     worker.get(0).run();
-    assertSame(compressed, GzipCache.find(plain).getNow(null));
-    assertNull(GzipCache.find(plain.clone()));
+    assertSame(compressed, GzipCache.BODIES.find(plain).getNow(null));
+    assertNull(GzipCache.BODIES.find(plain.clone()));
   }
 }

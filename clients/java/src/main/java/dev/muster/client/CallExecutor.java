@@ -75,7 +75,7 @@ final class CallExecutor {
     return turns;
   }
 
-  /** Returns what is left of the pause that a server has asked for while it notifies a fleet. */
+  /** Returns how much longer reports of success wait, because a server is notifying a fleet. */
   long pauseLeftMillis() {
     return Math.max(0, pausedUntilMillis - timer.nowMillis());
   }
@@ -259,8 +259,9 @@ final class CallExecutor {
     private void accept(ApiResponse response) {
       servers.markResponsive(response.server());
       cluster.observe(response.cluster(), response.revision());
-      if (response.pauseMillis() > 0) {
-        pausedUntilMillis = timer.nowMillis() + response.pauseMillis();
+      // Frequent changes must not postpone a report again and again.
+      if (response.reportDelayMillis() > 0 && pauseLeftMillis() == 0) {
+        pausedUntilMillis = timer.nowMillis() + response.reportDelayMillis();
       }
       complete(response);
     }

@@ -67,7 +67,9 @@ final class CombinedPoll {
       }
     }
     String body = "{\"content\":true,\"items\":[" + items + "],\"watches\":[" + watches + "]}";
-    return Call.batchPoll(Texts.utf8(body), parts.get(0).call.waitSeconds()).inCluster(cluster);
+    return Call.batchPoll(Texts.utf8(body), parts.get(0).call.waitSeconds())
+        .inCluster(cluster)
+        .minimal();
   }
 
   /** Divides a response among the parts. After an error, each part must find its own. */
@@ -98,6 +100,13 @@ final class CombinedPoll {
                 response.isCutOff() || body.flag("more") || part.items.includesAny(changed)));
       } else {
         ApiResponse own = results.hasNext() ? toResponse(response, results.next()) : null;
+        if (own != null && own.status() == 304 && own.revision() < 0) {
+          // The server has not read this watch again, so the part just stays in the poll.
+          if (own.isCutOff()) {
+            shares.add(new Share(part, null, true));
+          }
+          continue;
+        }
         shares.add(
             new Share(
                 part,

@@ -112,7 +112,7 @@ final class EffectivePoll {
                 .waiting(context.pollWaitSeconds())
                 .inCluster(version.raw().cluster());
     long startMillis = context.timer().nowMillis();
-    CompletableFuture<ApiResponse> response = context.polls().send(call);
+    CompletableFuture<ApiResponse> response = context.polls().send(call.minimal());
     pending = () -> response.cancel(true);
     var unused =
         response

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link Muster} client. The defaults are in {@link Limits}. Not thread-safe. */
 public final class MusterBuilder {
+  private static final long ONLY_TLS_SERVER_MILLIS = 5_000;
+
   /** The default namespace. */
   public static final String NAMESPACE_DEFAULT = "default";
 
@@ -47,7 +49,7 @@ public final class MusterBuilder {
   private final SortedMap<String, String> labels = new TreeMap<>();
   private @Nullable Supplier<String> token;
   private TlsFiles tls = new TlsFiles(null, null, null);
-  private long connectTimeoutMillis = Limits.CONNECT_TIMEOUT_MILLIS_DEFAULT;
+  private @Nullable Long connectTimeoutMillis;
   private long requestTimeoutMillis = Limits.REQUEST_TIMEOUT_MILLIS_DEFAULT;
   private long operationTimeoutMillis = Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT;
   private long closeTimeoutMillis = Limits.CLOSE_TIMEOUT_MILLIS_DEFAULT;
@@ -199,7 +201,22 @@ public final class MusterBuilder {
     return this;
   }
 
-  /** Sets the timeout for connecting to one server. */
+  /**
+   * Returns the timeout, which includes the TLS handshake. Giving up early only helps if there is
+   * another server; otherwise the repeated handshakes keep a busy server from catching up.
+   */
+  long connectTimeoutMillis() {
+    if (connectTimeoutMillis != null) {
+      return connectTimeoutMillis;
+    }
+    return servers.size() == 1 && servers.iterator().next().getScheme().equalsIgnoreCase("https")
+        ? ONLY_TLS_SERVER_MILLIS
+        : Limits.CONNECT_TIMEOUT_MILLIS_DEFAULT;
+  }
+
+  /**
+   * Sets the timeout for connecting to one server: by default 1 s, or 5 s for a single HTTPS URL.
+   */
   public MusterBuilder connectTimeout(Duration timeout) {
     connectTimeoutMillis = millis("connectTimeout", timeout);
     return this;
@@ -293,7 +310,7 @@ public final class MusterBuilder {
     Executor io = Threads.pool("muster-client-io", Limits.IO_THREADS);
     String usedName = clientName == null ? ClientName.unique() : clientName;
     HttpTransport http =
-        new HttpTransport(io, usedTimer, connectTimeoutMillis, usedName, labels(), token, tls);
+        new HttpTransport(io, usedTimer, connectTimeoutMillis(), usedName, labels(), token, tls);
     CallExecutor calls =
         new CallExecutor(
             http,

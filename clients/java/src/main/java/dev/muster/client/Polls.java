@@ -24,7 +24,7 @@ final class Polls {
 
   Polls(CallExecutor calls, Timer timer) {
     this.calls = calls;
-    this.longPoll = new SharedLongPoll(timer, calls::pauseLeftMillis, this::exchange);
+    this.longPoll = new SharedLongPoll(timer, this::exchange);
   }
 
   /** Sends a GET like {@link CallExecutor#tryEachServer}. Cancelling the future withdraws it. */

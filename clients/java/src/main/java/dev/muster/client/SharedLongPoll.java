@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +22,10 @@ final class SharedLongPoll {
    */
   static final long GATHER_MILLIS = 200;
 
-  /** Spaces out large polls, which the server must set up anew after each change. */
+  /** Spaces out large polls, which name all watches again after each change. */
   private static final int PARTS_PER_MILLISECOND = 5;
 
   private final Timer timer;
-  private final LongSupplier pauseLeftMillis;
   private final Function<List<Part>, CompletableFuture<List<Share>>> exchange;
   private final Set<Part> parts = new LinkedHashSet<>();
 
@@ -40,12 +38,9 @@ final class SharedLongPoll {
   private Timer.@Nullable Task next;
   private long nextMillis;
 
-  SharedLongPoll(
-      Timer timer,
-      LongSupplier pauseLeftMillis,
-      Function<List<Part>, CompletableFuture<List<Share>>> exchange) {
+  SharedLongPoll(Timer timer, Function<List<Part>, CompletableFuture<List<Share>>> exchange) {
+
     this.timer = timer;
-    this.pauseLeftMillis = pauseLeftMillis;
     this.exchange = exchange;
   }
 
@@ -70,10 +65,7 @@ final class SharedLongPoll {
   private void schedule() {
     synchronized (this) {
       boolean gathers = open != null || expected > 0;
-      long delayMillis =
-          Math.max(
-              pauseLeftMillis.getAsLong(),
-              gathers ? GATHER_MILLIS : parts.size() / PARTS_PER_MILLISECOND);
+      long delayMillis = gathers ? GATHER_MILLIS : parts.size() / PARTS_PER_MILLISECOND;
       if (delayMillis > 0 && !parts.isEmpty()) {
         long dueMillis = timer.nowMillis() + delayMillis;
         if (next == null || dueMillis - nextMillis < 0) {

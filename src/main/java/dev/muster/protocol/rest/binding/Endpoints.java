@@ -52,10 +52,10 @@ public class Endpoints {
   }
 
   /** Returns a resource's endpoint for an HTTP method. The resource must have exactly one. */
-  public Endpoint of(Class<?> resource, String httpMethod) {
+  public Endpoint of(Object resource, String methodName) {
     return all().stream()
-        .filter(endpoint -> endpoint.method().getDeclaringClass() == resource)
-        .filter(endpoint -> endpoint.httpMethod().equals(httpMethod))
+        .filter(endpoint -> endpoint.method().getDeclaringClass().isInstance(resource))
+        .filter(endpoint -> endpoint.method().getName().equals(methodName))
         .findAny()
         .orElseThrow();
   }

@@ -3,14 +3,12 @@ package dev.muster.protocol.rest.config;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.BodyBudget;
 import dev.muster.protocol.http.CachingRenderer;
+import dev.muster.protocol.http.ContentEncoding;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.ProblemDetails;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
@@ -19,8 +17,6 @@ import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.WatchableEndpoints;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.CallGroup;
-import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
@@ -29,25 +25,22 @@ import dev.muster.service.config.BatchPollService.Batch;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.ReleasingFlatten;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.stream.Stream;
+import java.util.function.BiFunction;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jspecify.annotations.Nullable;
 
 /** Long-polls many items and other resources, across namespaces, in one request. */
 @Path("/api/v1/poll")
@@ -121,39 +114,21 @@ public class PollResource {
             options,
             CachingRenderer.json(cache));
     if (watches.isEmpty()) {
-      return items.map(batch -> PollResponse.of(batch, List.of()));
+      return items.map(batch -> new PollResponse(batch, List.of()).plain());
     }
-    // The other waits are ended instead of cancelled, because each has a result to give: a newer
-    // ETag, or content that already counts as delivered.
-    CallGroup group = new CallGroup(call);
-    List<Call> entries = Stream.generate(group::newEntry).limit(watches.size()).toList();
-    List<Uni<HttpResult>> results = new ArrayList<>();
-    for (PollBody.Watch watch : watches) {
-      Call entry = entries.get(results.size());
-      ReadOptions own = options.waitingFor(watch.etags(), options.timeout());
-      results.add(
-          watchable
-              .get(context, entry, watch.path(), own)
-              .onItemOrFailure()
-              .transform((result, failure) -> onEnd(group, result, failure)));
-    }
-    return Uni.combine()
-        .all()
-        .unis(items.invoke(group::endWaits), Uni.join().all(results).andFailFast())
-        .with(PollResponse::of)
-        .invoke(() -> entries.forEach(call::include));
-  }
-
-  /** Turns a failure into the watch's result, unless the client should try another node. */
-  private static HttpResult onEnd(CallGroup group, HttpResult result, @Nullable Throwable failure) {
-    MusterException error = failure == null ? null : Errors.of(failure);
-    if (error != null && error.code() == ErrorCode.TOO_MANY_WATCHERS) {
-      throw error;
-    }
-    group.endWaits();
-    HttpResult own = error == null ? result : ProblemDetails.result(error);
-    Buffer body = own.body();
-    group.addResult(body == null ? 0 : body.length());
-    return own;
+    boolean isMinimal = Headers.prefersMinimal(context);
+    boolean waitsLocally = !options.timeout().isZero() && !options.linearizable();
+    boolean keepsWaits = isMinimal && waitsLocally && call.caller().clientId() != null;
+    BiFunction<Call, PollBody.Watch, Uni<HttpResult>> endpoints =
+        (entry, watch) ->
+            watchable.get(
+                context, entry, watch.path(), options.waitingFor(watch.etags(), options.timeout()));
+    Uni<PollResponse> response =
+        Uni.createFrom()
+            .emitter(
+                out -> new PolledWatches(call, endpoints, out).start(items, watches, keepsWaits));
+    return isMinimal && ContentEncoding.acceptsGzip(context.request())
+        ? response.flatMap(PollResponse::compressed)
+        : response.map(PollResponse::plain);
   }
 }

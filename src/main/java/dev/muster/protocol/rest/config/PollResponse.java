@@ -1,13 +1,16 @@
 package dev.muster.protocol.rest.config;
 
+import dev.muster.protocol.http.Gzip;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.BatchPollService;
 import dev.muster.service.config.BatchPollService.Batch;
 import dev.muster.store.core.Bytes;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,18 +33,12 @@ final class PollResponse {
 
   private final List<byte[]> parts = new ArrayList<>();
   private final StringBuilder text = new StringBuilder();
+  private final HttpResult head;
 
-  private PollResponse() {}
-
-  static HttpResult of(Versioned<Batch<byte[]>> items, List<HttpResult> watches) {
-    return HttpResult.from(
-        items,
-        (head, batch) ->
-            head.withJsonParts(new PollResponse().write(head.revision(), batch, watches)));
-  }
-
-  private List<byte[]> write(long revision, Batch<byte[]> batch, List<HttpResult> watches) {
-    text.append("{\"revision\":").append(revision).append(",\"changed\":[");
+  PollResponse(Versioned<Batch<byte[]>> items, Collection<HttpResult> watches) {
+    head = HttpResult.of(200).withRevision(items.revision());
+    Batch<byte[]> batch = items.get();
+    text.append("{\"revision\":").append(items.revision()).append(",\"changed\":[");
     String separator = "";
     for (byte[] item : batch.changed()) {
       text.append(separator);
@@ -57,7 +54,14 @@ final class PollResponse {
     }
     text.append(watches.isEmpty() ? "}\n" : "]}\n");
     flushText();
-    return parts;
+  }
+
+  HttpResult plain() {
+    return head.withJsonParts(parts);
+  }
+
+  Uni<HttpResult> compressed() {
+    return Gzip.ofParts(parts).map(head.withHeader("Content-Encoding", "gzip")::withJsonParts);
   }
 
   private void write(HttpResult watch) {

@@ -96,6 +96,27 @@ public record Configuration(
     }
   }
 
+  /** The fields that an application needs. */
+  public record Minimal(
+      List<EffectiveLayer> layers,
+      List<Layers.Ignored> ignored,
+      List<MinimalProperty> properties) {}
+
+  public record MinimalProperty(String key, String value, String item) {}
+
+  public static Minimal minimal(EffectiveConfig effective) {
+    Layers layers = effective.layers();
+    return new Minimal(
+        layers.layers().stream().map(layer -> EffectiveLayer.of(layer, Long.MAX_VALUE)).toList(),
+        layers.ignored(),
+        effective.properties().values().stream()
+            .map(
+                at ->
+                    new MinimalProperty(
+                        at.property().key(), at.property().value(), at.layer().item()))
+            .toList());
+  }
+
   public static Configuration of(ClientSpec client, EffectiveConfig effective) {
     return of(client, effective, Long.MAX_VALUE, null, null);
   }

@@ -1,6 +1,9 @@
 package dev.muster.service.config.effective;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.permission.Verb;
+import dev.muster.config.NodeCache;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.layer.EffectiveException;
 import dev.muster.config.effective.layer.Layer;
@@ -9,8 +12,10 @@ import dev.muster.config.effective.layer.Viewer;
 import dev.muster.config.effective.merge.EffectiveConfig;
 import dev.muster.config.effective.search.Footprint;
 import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.rollout.Withdrawals;
 import dev.muster.config.secret.SecretException;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
@@ -29,15 +34,18 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Event;
+import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.watch.Changes;
 import dev.muster.subscription.Subscription;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +57,20 @@ import org.jspecify.annotations.Nullable;
  * or on a worker.
  */
 final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
+  /** The searches in each version of a namespace's items. None has met a secret. */
+  private static final NodeCache<Cache<List<?>, Search>> SEARCHES =
+      new NodeCache<>(
+          64,
+          items ->
+              Caffeine.newBuilder()
+                  .executor(Runnable::run)
+                  .softValues()
+                  .maximumSize(4_096)
+                  .build());
+
+  /** The result of a layer search, and the items that a caller must be allowed to read for it. */
+  private record Search(Layers layers, Set<String> items, Footprint footprint, String inputs) {}
+
   private final EffectiveConfigs configs;
   private final DeliveryTracker tracker;
   private final Call call;
@@ -65,6 +87,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   /** The names that the running evaluation has looked for. */
   private Set<String> stems = new HashSet<>();
+
+  private Set<String> items = new LinkedHashSet<>();
 
   /** What the latest evaluation depends on; null if any write may affect it. */
   private @Nullable Footprint footprint;
@@ -101,8 +125,13 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   @Override
   public void checkRead(String item) {
-    call.require(Verb.READ, Addresses.item(namespace, item));
     stems.add(item);
+    items.add(item);
+    use(item);
+  }
+
+  private void use(String item) {
+    call.require(Verb.READ, Addresses.item(namespace, item));
     Rollout rollout = acceptsCanaries ? Rollouts.find(evaluated, namespace, item) : null;
     if (rollout != null && receives(rollout)) {
       canaries.put(item, rollout);
@@ -146,8 +175,19 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   public @Nullable Observation<Resolved<R>> observeInline(State state) {
     begin(state);
     try {
-      Layers layers = configs.tryLayersInline(state, query.client(), this);
-      return layers == null || !layers.withheld().isEmpty() ? null : observation(state, layers);
+      var searches = SEARCHES.get(root(state));
+      List<?> key = searchKey(state);
+      Search search = searches.getIfPresent(key);
+      if (search == null) {
+        Layers layers = configs.tryLayersInline(state, query.client(), this);
+        if (layers == null || !layers.withheld().isEmpty()) {
+          return null;
+        }
+        search = endSearch(layers);
+        searches.put(key, search);
+      }
+      search.items.forEach(this::use);
+      return observation(state, search);
     } catch (MusterException e) {
       return null; // Retries on a worker, which checks whether a canary is the cause.
     }
@@ -161,7 +201,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
       if (!layers.withheld().isEmpty()) {
         reportFailingCanaries(state, ErrorCode.NOT_ALLOWED, layers.withheld());
       }
-      return observation(state, layers);
+      return observation(state, endSearch(layers));
     } catch (SecretException keyFailure) {
       throw keyFailure;
     } catch (MusterException e) {
@@ -173,27 +213,48 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     NamespaceChecks.requireExists(state, namespace);
     evaluated = state;
     canaries.clear();
+    items.clear();
   }
 
-  private Observation<Resolved<R>> observation(State state, Layers found) {
-    footprint = canaries.isEmpty() ? Footprint.ofSearch(stems) : null;
+  private Node root(State state) {
+    return Objects.requireNonNull(state.tree().find(NamespaceNodes.configs(namespace)));
+  }
+
+  /** Returns what a search depends on besides the items, including the caller's canaries. */
+  private List<?> searchKey(State state) {
+    Node settings = Objects.requireNonNull(NamespaceNodes.find(state, namespace));
+    return Arrays.asList(
+        query.client(),
+        settings.stat().modifiedRevision(),
+        Rollouts.lastChanged(state, namespace),
+        ChangeRollout.list(state, namespace).stream().map(each -> receives(each.first())).toList(),
+        Withdrawals.items(state, namespace).isEmpty() ? null : client());
+  }
+
+  private Search endSearch(Layers layers) {
+    Search search = new Search(layers, items, Footprint.ofSearch(stems), layers.fingerprint());
     stems = new HashSet<>(0); // A waiting poll keeps only the footprint.
+    items = new LinkedHashSet<>(0);
+    return search;
+  }
+
+  private Observation<Resolved<R>> observation(State state, Search found) {
+    footprint = canaries.isEmpty() ? found.footprint : null;
     // The version must also change when a canary is withdrawn, which changes no item.
     Layers layers =
         found
+            .layers
             .filterIgnored(item -> call.isAllowed(Verb.READ, Addresses.item(namespace, item)))
             .dependingOn(acceptsCanaries ? Rollouts.lastChanged(state, namespace) : 0);
     if (tracked && knownRevisions.contains(layers.revision())) {
       subscribe(layers);
     }
-    String inputs = layers.fingerprint();
-    CacheKey key =
-        new CacheKey(
-            query.cacheKey() + '\n' + layers.revision() + inputs,
-            Objects.requireNonNull(state.tree().find(NamespaceNodes.configs(namespace))));
+    String inputs = found.layers.ignored().isEmpty() ? found.inputs : layers.fingerprint();
+    String request = query.cacheKey();
+    CacheKey key = new CacheKey(request + '\n' + layers.revision() + inputs, root(state));
     return Observation.of(layers.revision(), () -> deliver(state, layers, key))
         .slowIf((layers.size().isLarge() || !canaries.isEmpty()) && !renderer.isCached(key))
-        .cachedAs(hasSecret(layers) ? null : query.cacheKey())
+        .cachedAs(hasSecret(layers) ? null : request)
         .withFingerprint(() -> inputs.getBytes(StandardCharsets.UTF_8));
   }
 

@@ -7,10 +7,12 @@ import dev.muster.error.MusterException;
 import dev.muster.format.edit.PropertyForm;
 import dev.muster.format.json.Json;
 import dev.muster.protocol.http.CachingRenderer;
+import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.CurrentRequest;
 import dev.muster.protocol.rest.binding.MaxBytes;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
@@ -123,15 +125,17 @@ public class EffectiveResource {
     AppQuery query = params.isSpring() ? params.springQuery(spring) : params.query();
     String format = params.as();
     String prefix = params.variablePrefix();
+    boolean isMinimal = Headers.prefersMinimal(CurrentRequest.context());
+    Function<EffectiveConfig, Record> json =
+        isMinimal ? Configuration::minimal : merged -> Configuration.of(query.client(), merged);
     var renderer =
         new CachingRenderer<EffectiveConfig>(
             cache,
-            prefix + format,
+            prefix + format + isMinimal,
             merged ->
                 params.isSpring()
                     ? Json.encode(SpringConfiguration.of(merged.layers(), spring.overrides()))
-                    : encode(
-                        format, prefix, merged, () -> Configuration.of(query.client(), merged)));
+                    : encode(format, prefix, merged, () -> json.apply(merged)));
     Call call = call();
     if (call.isEntry()
         && PropertyForm.named(format)
@@ -202,7 +206,7 @@ public class EffectiveResource {
   }
 
   private static byte[] encode(
-      String format, String prefix, EffectiveConfig merged, Supplier<Configuration> details) {
+      String format, String prefix, EffectiveConfig merged, Supplier<Record> details) {
     return PropertyForm.named(format)
         .map(form -> form.write(merged.values(), prefix))
         .orElseGet(() -> Json.encode(details.get()));

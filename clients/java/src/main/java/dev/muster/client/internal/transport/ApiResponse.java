@@ -42,7 +42,7 @@ public record ApiResponse(
   }
 
   static long parseEtag(String text) {
-    String tag = text;
+    String tag = text.replace("-gzip", "");
     if (tag.startsWith("W/")) {
       tag = tag.substring(2); // Compressing proxies make ETags weak.
     }
@@ -57,9 +57,15 @@ public record ApiResponse(
     return seconds <= 0 ? 0 : Math.min(seconds * 1_000, Backoff.RETRY_AFTER_MILLIS_MAX);
   }
 
-  /** Returns how long a busy server asks the client to delay its next poll and reports, or 0. */
-  public long pauseMillis() {
-    long millis = parseNumber(headers.firstValue("Muster-Pause-Millis").orElse(""));
+  /** Returns how long a busy server asks the client to delay its reports of success, or 0. */
+  public long reportDelayMillis() {
+    // Version 0.4.0 sends the second header.
+    long millis =
+        parseNumber(
+            headers
+                .firstValue("Muster-Report-Delay-Millis")
+                .or(() -> headers.firstValue("Muster-Pause-Millis"))
+                .orElse(""));
     return Math.max(0, Math.min(millis, Backoff.RETRY_AFTER_MILLIS_MAX));
   }
 

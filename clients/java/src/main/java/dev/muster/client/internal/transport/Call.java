@@ -125,6 +125,15 @@ public record Call(
     return withHeader(CLUSTER, cluster);
   }
 
+  /** Returns a copy that asks for a compressed response with only what this client uses. */
+  public Call minimal() {
+    return withHeader("Accept-Encoding", "gzip");
+  }
+
+  boolean isMinimal() {
+    return headers.containsKey("Accept-Encoding");
+  }
+
   /** Returns the cluster that the call is bound to, or null if any cluster may execute it. */
   public @Nullable String cluster() {
     return headers.get(CLUSTER);

@@ -95,6 +95,9 @@ public final class HttpTransport {
                 request.setHeader(name, value);
               }
             });
+    if (call.isMinimal()) {
+      request.header("Prefer", "return=minimal");
+    }
     if (token != null) {
       request.setHeader("Authorization", "Bearer " + token.get());
     }

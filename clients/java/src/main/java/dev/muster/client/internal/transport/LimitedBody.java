@@ -1,5 +1,6 @@
 package dev.muster.client.internal.transport;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodyHandler;
@@ -9,21 +10,25 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a response body, and fails if it exceeds a size limit. */
+/** Collects and decompresses a response body, and fails if it exceeds a size limit. */
 final class LimitedBody implements BodySubscriber<byte[]> {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final CompletableFuture<byte[]> body = new CompletableFuture<>();
   private final int bytesMax;
+  private final boolean isGzip;
   private Flow.@Nullable Subscription subscription;
 
-  private LimitedBody(int bytesMax) {
+  private LimitedBody(int bytesMax, boolean isGzip) {
+    this.isGzip = isGzip;
     this.bytesMax = bytesMax;
   }
 
   static BodyHandler<byte[]> handler(int bytesMax) {
-    return head -> new LimitedBody(bytesMax);
+    return head ->
+        new LimitedBody(bytesMax, head.headers().allValues("Content-Encoding").contains("gzip"));
   }
 
   @Override
@@ -47,7 +52,7 @@ final class LimitedBody implements BodySubscriber<byte[]> {
         if (subscription != null) {
           subscription.cancel();
         }
-        body.completeExceptionally(new IOException("the response exceeds " + bytesMax + " bytes"));
+        body.completeExceptionally(tooLarge());
         return;
       }
       byte[] chunk = new byte[buffer.remaining()];
@@ -63,6 +68,24 @@ final class LimitedBody implements BodySubscriber<byte[]> {
 
   @Override
   public void onComplete() {
-    body.complete(bytes.toByteArray());
+    try {
+      body.complete(isGzip && bytes.size() > 0 ? decompress() : bytes.toByteArray());
+    } catch (IOException e) {
+      body.completeExceptionally(e);
+    }
+  }
+
+  private byte[] decompress() throws IOException {
+    try (var gzip = new GZIPInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+      byte[] plain = gzip.readNBytes(bytesMax);
+      if (gzip.read() >= 0) {
+        throw tooLarge();
+      }
+      return plain;
+    }
+  }
+
+  private IOException tooLarge() {
+    return new IOException("the response exceeds " + bytesMax + " bytes");
   }
 }

@@ -1,0 +1,142 @@
+package dev.muster.bench;
+
+import dev.muster.cluster.Await;
+import io.netty.channel.EventLoop;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Simulated processes on one event loop. Other threads use {@link #read} and {@link #await}. */
+final class Fleet implements AutoCloseable {
+  static final int APPLICATIONS = 100;
+
+  /** The fleet starts like a rolling deployment, with this many processes at a time. */
+  private static final int STARTING_MAX = 100;
+
+  final EventLoop loop = new NioEventLoopGroup(1).next();
+  final InetSocketAddress server;
+  final @Nullable SslContext tls;
+  final List<SimulatedProcess> processes = new ArrayList<>();
+
+  /** Counts of new connections and failed requests. */
+  final Map<String, Long> events = new TreeMap<>();
+
+  /** The bytes of all responses but those to heartbeats. */
+  long receivedBytes;
+
+  long longestGapMillis;
+  int lostLeases;
+
+  /**
+   * Failed requests wait for this, so that their retries take no CPU time from a starting server.
+   */
+  volatile CompletableFuture<?> serverUp = CompletableFuture.completedFuture(null);
+
+  volatile @Nullable Throwable failure;
+  private final Map<Integer, CountDownLatch> deliveries = new ConcurrentHashMap<>();
+
+  /** Creates an empty fleet. It skips the check of the certificate, which costs only the client. */
+  Fleet(URI uri) throws IOException {
+    server = new InetSocketAddress(InetAddress.getLoopbackAddress(), uri.getPort());
+    tls =
+        uri.getScheme().equals("https")
+            ? SslContextBuilder.forClient()
+                .sslProvider(SslProvider.OPENSSL_REFCNT)
+                .protocols("TLSv1.3")
+                .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .build()
+            : null;
+  }
+
+  Future<?> after(long millis, Runnable task) {
+    return loop.schedule(task, millis, TimeUnit.MILLISECONDS);
+  }
+
+  void count(String event) {
+    events.merge(event, 1L, Long::sum);
+  }
+
+  /** Returns the latch that each process counts down when it gets a version of the shared file. */
+  CountDownLatch delivery(int version) {
+    return deliveries.computeIfAbsent(version, first -> new CountDownLatch(processes.size()));
+  }
+
+  <T> T read(Callable<T> reader) {
+    return loop.submit(reader).syncUninterruptibly().getNow();
+  }
+
+  /** Registers all processes, and then lets them read and watch. */
+  void start() {
+    roll(SimulatedProcess::register);
+    await("all are registered", process -> process.renewedMillis != 0);
+    roll(SimulatedProcess::load);
+    await("all watch", SimulatedProcess::isSettled);
+  }
+
+  private void roll(BiConsumer<SimulatedProcess, Runnable> step) {
+    Iterator<SimulatedProcess> pending = processes.iterator();
+    Runnable next =
+        new Runnable() {
+          @Override
+          public void run() {
+            if (pending.hasNext()) {
+              step.accept(pending.next(), this);
+            }
+          }
+        };
+    for (int i = 0; i < STARTING_MAX; i++) {
+      loop.execute(next);
+    }
+  }
+
+  /** Waits until each process has met the condition once. */
+  void await(String description, Predicate<SimulatedProcess> condition) {
+    List<SimulatedProcess> pending = new ArrayList<>(processes);
+    AtomicInteger polls = new AtomicInteger();
+    Await.that(description)
+        .atMost(Duration.ofSeconds(Long.getLong("bench.seconds", 180)))
+        .pollInterval(Duration.ofMillis(100))
+        .until(
+            () ->
+                read(
+                    () -> {
+                      pending.removeIf(condition);
+                      if (polls.incrementAndGet() % 50 == 0) {
+                        System.err.printf(
+                            "  %d left until %s: %s%n", pending.size(), description, events);
+                      }
+                      return pending.isEmpty() || failure != null;
+                    }));
+    if (failure != null) {
+      throw new AssertionError("A process has failed", failure);
+    }
+  }
+
+  @Override
+  public void close() {
+    serverUp = new CompletableFuture<>();
+    loop.parent().shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();
+  }
+}

@@ -1,0 +1,202 @@
+package dev.muster.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cluster.Await;
+import dev.muster.cluster.MusterClient;
+import dev.muster.cluster.MusterProcess;
+import dev.muster.cluster.Ports;
+import dev.muster.format.json.Json;
+import dev.muster.store.raft.tls.MemberTlsFiles;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * One durable server of Muster or Consul, with TLS, and with a file and a token per application.
+ */
+final class FleetServer implements AutoCloseable {
+  static final String NAMESPACE = "/api/v1/namespaces/default";
+  static final String FILE = "application.properties";
+  private static final String ADMIN = "muster_admin_" + "0".repeat(40);
+
+  private static final String CONSUL_SETTINGS =
+      """
+      disable_update_check = true
+      limits { http_max_conns_per_client = 20000, https_handshake_timeout = "10s" }
+      performance { raft_multiplier = 1 }
+      ports { http = -1, https = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1 }
+      cert_file = "%s"
+      key_file = "%s"
+      primary_datacenter = "dc1"
+      acl { enabled = true, default_policy = "deny", tokens { master = "%6$s", agent = "%6$s" } }
+      """;
+
+  private static final String CONSUL_RULES =
+      """
+      key_prefix "" { policy = "read" }
+      service_prefix "" { policy = "read" }
+      service "APP" { policy = "write" }
+      node_prefix "" { policy = "write" }
+      session_prefix "" { policy = "write" }
+      """;
+
+  enum Subject {
+    CONSUL("Consul"),
+    CONSUL_API("Muster, Consul's API"),
+    JAVA_CLIENT("Muster, Java client");
+
+    final String title;
+
+    Subject(String title) {
+      this.title = title;
+    }
+  }
+
+  final URI uri = URI.create("https://localhost:" + Ports.free());
+  final MusterProcess node;
+  final List<String> tokens = new ArrayList<>();
+  private final MusterClient admin = new MusterClient(Duration.ofSeconds(60));
+  private final Subject subject;
+
+  FleetServer(Subject subject, Path directory, MemberTlsFiles tls) {
+    this.subject = subject;
+    node = new MusterProcess("node", directory.resolve("data"), directory.resolve("logs"));
+    if (subject == Subject.CONSUL) {
+      String settings =
+          CONSUL_SETTINGS.formatted(
+              uri.getPort(), Ports.free(), Ports.free(), tls.certificate(), tls.key(), ADMIN);
+      node.command(
+          List.of(
+              "consul",
+              "agent",
+              "-server",
+              "-bootstrap",
+              "-bind=127.0.0.1",
+              "-node=server",
+              "-data-dir=.",
+              "-hcl=" + settings));
+    } else {
+      node.jvm(System.getProperty("bench.jvm", "-Xmx3g").split(" +"))
+          .set("quarkus.http.ssl-port", Integer.toString(uri.getPort()))
+          .set("quarkus.tls.key-store.pem.muster.cert", tls.certificate().toString())
+          .set("quarkus.tls.key-store.pem.muster.key", tls.key().toString())
+          .set("muster.access.tokens-on-loopback", "true")
+          .set("muster.access.first-token", ADMIN);
+    }
+  }
+
+  /** Starts the server, and waits until it accepts a write. */
+  void start() {
+    node.start();
+    Await.that("the server accepts a write")
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofMillis(100))
+        .ignoreExceptions()
+        .until(() -> send("PUT", "/v1/kv/ready", "").status() == 200 && acceptsTokens());
+  }
+
+  /** Consul starts in a legacy mode, in which it knows neither policies nor their tokens. */
+  private boolean acceptsTokens() throws IOException {
+    String policy = "{\"Name\":\"ready-" + System.nanoTime() + "\"}";
+    return subject != Subject.CONSUL || send("PUT", "/v1/acl/policy", policy).status() == 200;
+  }
+
+  void addApplications(int count) throws IOException {
+    publish(1);
+    for (int i = 0; i < count; i++) {
+      String app = "app-" + i;
+      write(app + "/" + FILE, properties(app, 10));
+      tokens.add(subject == Subject.CONSUL ? consulToken(app) : musterToken(app));
+    }
+  }
+
+  private String consulToken(String app) throws IOException {
+    sendJson(
+        "PUT", "/v1/acl/policy", Map.of("Name", app, "Rules", CONSUL_RULES.replace("APP", app)));
+    return sendJson("PUT", "/v1/acl/token", Map.of("Policies", List.of(Map.of("Name", app))))
+        .path("SecretID")
+        .asText();
+  }
+
+  private String musterToken(String app) throws IOException {
+    List<Map<String, ?>> grants =
+        new ArrayList<>(List.of(grant("read", ""), grant("register", "/services/" + app)));
+    if (subject == Subject.CONSUL_API) {
+      grants.add(grant("register", ""));
+      grants.add(grant("lock", ""));
+    }
+    sendJson("PUT", "/api/v1/access/roles/" + app, Map.of("grants", grants));
+    return sendJson("POST", "/api/v1/access/tokens", Map.of("name", app, "roles", List.of(app)))
+        .path("token")
+        .asText();
+  }
+
+  private static Map<String, ?> grant(String verb, String path) {
+    return Map.of("verbs", List.of(verb), "on", "/namespaces/default" + path);
+  }
+
+  SimulatedProcess newProcess(Fleet fleet, int number) {
+    String token = tokens.get(number % tokens.size());
+    return subject == Subject.JAVA_CLIENT
+        ? new JavaClientProcess(fleet, number, token)
+        : new ConsulProcess(fleet, number, token);
+  }
+
+  /** Writes the shared file, whose versions 1 to 9 differ in the first of 200 lines. */
+  void publish(int version) throws IOException {
+    write(
+        FILE,
+        "build=" + SimulatedProcess.VERSION_PREFIX + version + "\n" + properties("shared", 199));
+  }
+
+  private static String properties(String prefix, int count) {
+    Random random = new Random(1);
+    return IntStream.range(0, count)
+        .mapToObj(
+            i ->
+                prefix
+                    + ".module-"
+                    + i / 10
+                    + ".setting-"
+                    + i
+                    + "="
+                    + Long.toHexString(random.nextLong() >>> 16)
+                    + "\n")
+        .collect(Collectors.joining());
+  }
+
+  private void write(String item, String content) throws IOException {
+    send(
+            "PUT",
+            (subject == Subject.JAVA_CLIENT ? NAMESPACE + "/configs/" : "/v1/kv/") + item,
+            content)
+        .expect(200, 201);
+  }
+
+  private JsonNode sendJson(String method, String path, Map<String, ?> body) throws IOException {
+    return send(method, path, new String(Json.encode(body), StandardCharsets.UTF_8))
+        .expect(200, 201)
+        .json();
+  }
+
+  private MusterClient.Response send(String method, String path, String body) throws IOException {
+    return admin.send(uri, method, path, body, "Authorization", "Bearer " + ADMIN);
+  }
+
+  double cpuMillis() {
+    return Jvm.cpuNanos(List.of(ProcessHandle.of(node.pid()).orElseThrow())) / 1e6;
+  }
+
+  @Override
+  public void close() {
+    node.close();
+  }
+}
