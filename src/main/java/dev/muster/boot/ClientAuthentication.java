@@ -1,9 +1,7 @@
 package dev.muster.boot;
 
 import io.quarkus.tls.runtime.TrustAllOptions;
-import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.ClientAuth;
-import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.TrustOptions;
 import jakarta.inject.Inject;
@@ -15,7 +13,7 @@ import java.util.Locale;
  * build time.
  */
 @Singleton
-public class ClientAuthentication implements HttpServerOptionsCustomizer {
+public class ClientAuthentication {
   private final ClientAuth clientAuth;
 
   @Inject
@@ -25,11 +23,6 @@ public class ClientAuthentication implements HttpServerOptionsCustomizer {
 
   ClientAuthentication(ClientAuth clientAuth) {
     this.clientAuth = clientAuth;
-  }
-
-  @Override
-  public void customizeHttpsServer(HttpServerOptions options) {
-    customize(options);
   }
 
   /** Applies the setting to any TLS server. Fails the startup if a certificate or CA is missing. */

@@ -4,7 +4,12 @@ import io.quarkus.tls.CertificateUpdatedEvent;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.quarkus.tls.runtime.config.TlsConfigUtils;
+import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
+import io.vertx.core.http.ClientAuth;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.OpenSSLEngineOptions;
+import io.vertx.core.net.PemKeyCertOptions;
 import jakarta.inject.Singleton;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
@@ -17,7 +22,20 @@ import org.eclipse.microprofile.config.Config;
 
 /** The TLS settings of the HTTPS API, which the ZooKeeper and Nacos ports share. */
 @Singleton
-record HttpsTls(Config config, TlsConfigurationRegistry registry, ClientAuthentication clients) {
+record HttpsTls(Config config, TlsConfigurationRegistry registry, ClientAuthentication clients)
+    implements HttpServerOptionsCustomizer {
+  /** Prefers BoringSSL, unless the setup may need a key type or cipher that only the JDK has. */
+  @Override
+  public void customizeHttpsServer(HttpServerOptions options) {
+    clients.customize(options);
+    if (options.getClientAuth() == ClientAuth.NONE
+        && options.getEnabledCipherSuites().isEmpty()
+        && options.getKeyCertOptions() instanceof PemKeyCertOptions // Always RSA or EC.
+        && OpenSSLEngineOptions.isAvailable()) {
+      options.setSslEngineOptions(new OpenSSLEngineOptions());
+    }
+  }
+
   boolean hasCertificate() {
     return configuration().isPresent();
   }

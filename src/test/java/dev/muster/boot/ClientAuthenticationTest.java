@@ -15,7 +15,7 @@ class ClientAuthenticationTest {
       new HttpServerOptions().setKeyCertOptions(new PemKeyCertOptions());
 
   private void customize(ClientAuth clientAuth) {
-    new ClientAuthentication(clientAuth).customizeHttpsServer(server);
+    new ClientAuthentication(clientAuth).customize(server);
   }
 
   @Test

@@ -247,16 +247,10 @@ public final class DeliveryRecorder implements AutoCloseable {
   }
 
   /**
-   * Records a client's report that a revision is valid, but takes effect at its next restart.
-   * Completes like {@link #recordReport}, and also with a rejection until all members can read that
-   * result.
+   * Records a client's report that a revision is valid, with the keys that it does not use.
+   * Completes like {@link #recordReport}, and rejects a needed restart until all members can read
+   * that result.
    */
-  public CompletableFuture<WriteResult> recordNeedsRestart(
-      String namespace, String item, String client, long revision) {
-    return recordValid(namespace, item, client, revision, true, UnusedKeys.NONE);
-  }
-
-  /** Records either result of a valid revision, with the keys that the client does not use. */
   public CompletableFuture<WriteResult> recordValid(
       String namespace,
       String item,

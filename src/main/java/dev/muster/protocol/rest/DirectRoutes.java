@@ -55,7 +55,7 @@ class DirectRoutes {
   private static final String REPORT = NAMESPACE + "/reports/([^%?;]+)\\?revision=([1-9]\\d{0,17})";
 
   /** The pattern's first group is the namespace. {@link RequestGate} has validated the path. */
-  private record Route(Endpoint endpoint, Pattern uri, Function<Matcher, Uni<HttpResult>> method) {}
+  private record Route(Endpoint endpoint, Pattern uri, Function<Matcher, Uni<HttpResult>> call) {}
 
   private final List<Route> routes = new ArrayList<>();
   private final RestProtocol protocol;
@@ -76,13 +76,7 @@ class DirectRoutes {
     add(items, "get", READ, uri -> items.get(item(uri), null, null, null, poll(uri), noStream));
     add(items, "put", ITEM, uri -> json(items.put(item(uri), metadata, publication)));
     add(polls, "poll", "/api/v1/()poll", uri -> polls.poll(new ReadParams(null)));
-    add(
-        instances,
-        "renew",
-        LEASE,
-        uri ->
-            resumeOnEventLoop(
-                instances.renew(new InstancePath(uri.group(1), uri.group(2), uri.group(3)), null)));
+    add(instances, "renew", LEASE, uri -> resumeOnEventLoop(instances.renew(instance(uri), null)));
     add(
         reports,
         "put",
@@ -90,13 +84,16 @@ class DirectRoutes {
         uri -> json(reports.put(item(uri), Long.valueOf(uri.group(3)), null, false)));
   }
 
-  private void add(
-      Object resource, String name, String uri, Function<Matcher, Uni<HttpResult>> method) {
-    routes.add(new Route(endpoints.of(resource, name), Pattern.compile(uri), method));
+  private void add(Object bean, String name, String uri, Function<Matcher, Uni<HttpResult>> call) {
+    routes.add(new Route(endpoints.of(bean, name), Pattern.compile(uri), call));
   }
 
   private static ItemPath item(Matcher uri) {
     return new ItemPath(uri.group(1), uri.group(2));
+  }
+
+  private static InstancePath instance(Matcher uri) {
+    return new InstancePath(uri.group(1), uri.group(2), uri.group(3));
   }
 
   private static PollParams poll(Matcher uri) {
@@ -131,10 +128,10 @@ class DirectRoutes {
     RequestGate.tagMetrics(route.endpoint.template());
     // Only Quarkus' authorization filter reads it, and a long poll would retain it.
     context.remove(QuarkusHttpUser.DEFERRED_IDENTITY_KEY);
-    Supplier<Uni<HttpResult>> method = () -> route.method.apply(uri);
-    Uni<HttpResult> result =
-        Uni.createFrom()
-            .deferred(() -> RequestBinder.invoke(route.endpoint, context, uri.group(1), method));
-    HttpResultWriter.write(context, protocol, result);
+    Supplier<Uni<? extends HttpResult>> result =
+        () ->
+            RequestBinder.invoke(
+                route.endpoint, context, uri.group(1), () -> route.call.apply(uri));
+    HttpResultWriter.write(context, protocol, Uni.createFrom().deferred(result));
   }
 }

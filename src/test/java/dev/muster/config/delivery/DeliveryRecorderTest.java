@@ -42,10 +42,11 @@ class DeliveryRecorderTest extends DeliveryFixture {
   @Test
   void storesANeededRestartOnlyOnceAllMembersCanReadIt() {
     assertInstanceOf(
-        WriteResult.Rejected.class, one.recordNeedsRestart("n", "a/x", "cart", 7).join());
+        WriteResult.Rejected.class,
+        one.recordValid("n", "a/x", "cart", 7, true, UnusedKeys.NONE).join());
 
     store.submit(new Command.EnableFeature(Feature.WHOLE_CHANGES)).join();
-    one.recordNeedsRestart("n", "a/x", "cart", 7);
+    one.recordValid("n", "a/x", "cart", 7, true, UnusedKeys.NONE);
     runScheduled();
     assertEquals(List.of("cart: 7 needs-restart"), statusLines());
     assertEquals(List.of(), Deliveries.failures(store.local(), "n", "a/x", 7));

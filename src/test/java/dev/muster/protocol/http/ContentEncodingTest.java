@@ -9,7 +9,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +68,31 @@ class ContentEncodingTest {
     byte[] compressed = Gzip.of(plain);
     assertArrayEquals(
         plain, new GZIPInputStream(new ByteArrayInputStream(compressed)).readAllBytes());
+  }
+
+  @Test
+  void streamsShareTheirCompressedParts() throws IOException {
+    byte[] text = "some text, ".repeat(1_000).getBytes(StandardCharsets.UTF_8);
+    byte[] noise = new byte[300_000];
+    new Random(1).nextBytes(noise);
+    List<byte[]> parts =
+        List.of(
+            text,
+            new byte[0],
+            Arrays.copyOf(noise, 1_023),
+            Arrays.copyOf(noise, 1_024),
+            noise,
+            text);
+
+    List<byte[]> pieces = Gzip.ofParts(parts).await().indefinitely();
+
+    assertArrayEquals(
+        join(parts), new GZIPInputStream(new ByteArrayInputStream(join(pieces))).readAllBytes());
+    assertSame(pieces.get(1), Gzip.ofParts(List.of(text)).await().indefinitely().get(1));
+  }
+
+  private static byte[] join(List<byte[]> parts) {
+    return HttpResult.wrap(parts.toArray(byte[][]::new)).getBytes();
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.client.FakeServer.Request;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -73,9 +72,7 @@ class ConfigReportsTest {
           Request::isBatch, busy(FakeServer.batch(7, FakeServer.changed("a", 7, "x"))));
       server.respondTo(
           Request::isBatch, busy(FakeServer.batch(7, FakeServer.changed("b", 7, "x"))));
-      Await.until(
-          "the success and the poll wait",
-          () -> Collections.frequency(timer.delays(), 3_000L) >= 2);
+      Await.until("the success waits", () -> timer.delays().contains(3_000L));
       assertTrue(server.requests().stream().allMatch(Request::isBatch));
 
       isPaused.countDown();
@@ -97,9 +94,7 @@ class ConfigReportsTest {
           Muster.builder().with(timer, new FixedRandom(0)).server(server.uri()).build()) {
         client.listen("a", config -> {});
         server.respondTo(Request::isBatch, busy(changed(7, "x")));
-        Await.until(
-            "the report and the poll wait",
-            () -> Collections.frequency(timer.delays(), 3_000L) >= 2);
+        Await.until("the report waits", () -> timer.delays().contains(3_000L));
         server.always(ACKNOWLEDGED);
       }
       Await.until("the report has arrived", () -> reports(server).equals(List.of("a?revision=7")));
@@ -107,7 +102,9 @@ class ConfigReportsTest {
   }
 
   private static FakeServer.Response busy(FakeServer.Response response) {
-    return response.with("Muster-Cluster", "0123456789abcdef").with("Muster-Pause-Millis", "3000");
+    return response
+        .with("Muster-Cluster", "0123456789abcdef")
+        .with("Muster-Report-Delay-Millis", "3000");
   }
 
   @Test

@@ -53,21 +53,27 @@ class SharedPollTest extends ClientFixture {
     assertEquals("9", last().header("Muster-Min-Revision"));
   }
 
-  @Test
-  void pausesTheNextPollForABusyServer() throws InterruptedException {
+  @ParameterizedTest
+  @ValueSource(strings = {"Muster-Report-Delay-Millis", "Muster-Pause-Millis"})
+  void aBusyServerDoesNotDelayTheNextPoll(String header) throws InterruptedException {
     String changed = "{\"status\":200,\"revision\":9,\"etag\":8,\"body\":" + list(8) + "}";
-    int requests = server.requests().size();
-    respond(Request::isBatch, results(UNCHANGED, changed).with("Muster-Pause-Millis", "3000"));
-    Await.until("the change is delivered at once", () -> seen.equals(List.of("pay@8")));
-    assertTrue(timer.delays().contains(3_000L), timer.delays()::toString);
-    assertEquals(requests, server.requests().size());
 
-    Await.until(
-        "the next poll",
-        () -> {
-          timer.advance(SharedLongPoll.GATHER_MILLIS);
-          return last().body().contains("\"etag\":8");
-        });
+    respond(Request::isBatch, results(UNCHANGED, changed).with(header, "3000"));
+
+    Await.until("the next poll", () -> last().body().contains("\"etag\":8"));
+    assertEquals(List.of("pay@8"), seen);
+  }
+
+  @Test
+  void watchesThatTheServerHasNotReadAgainStayInThePoll() throws InterruptedException {
+    String kept = "{\"status\":304,\"etag\":5}";
+    String body = last().body();
+    int before = server.requests().size();
+
+    respond(Request::isBatch, results(kept, kept));
+
+    assertEquals(body, server.awaitRequest(before).body());
+    assertEquals(Optional.empty(), cart.failure());
   }
 
   @Test

@@ -79,21 +79,4 @@ public record CheckSettings(
         initial,
         secondOpinion);
   }
-
-  public CheckSettings withTiming(long newIntervalMillis, long newTimeoutMillis) {
-    return new CheckSettings(
-        id,
-        port,
-        newIntervalMillis,
-        newTimeoutMillis,
-        healthyThreshold,
-        unhealthyThreshold,
-        initial,
-        secondOpinion);
-  }
-
-  public CheckSettings withThresholds(int healthy, int unhealthy) {
-    return new CheckSettings(
-        id, port, intervalMillis, timeoutMillis, healthy, unhealthy, initial, secondOpinion);
-  }
 }

@@ -51,7 +51,7 @@ public class Endpoints {
     return Collections.unmodifiableCollection(byMethod.values());
   }
 
-  /** Returns a resource's endpoint for an HTTP method. The resource must have exactly one. */
+  /** Returns the endpoint of a resource's Java method, whose name must be unique. */
   public Endpoint of(Object resource, String methodName) {
     return all().stream()
         .filter(endpoint -> endpoint.method().getDeclaringClass().isInstance(resource))

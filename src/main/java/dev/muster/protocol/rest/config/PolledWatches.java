@@ -49,11 +49,11 @@ final class PolledWatches {
   private final BiFunction<Call, Watch, Uni<HttpResult>> endpoints;
   private final UniEmitter<? super PollResponse> response;
 
-  /** The watches without a result, and the results of the others, by position in the request. */
-  private final Map<Integer, Read> open = new HashMap<>();
-
-  private final Map<Integer, HttpResult> results = new TreeMap<>();
+  // Both maps have the position of a watch in the request as their key.
+private final Map<Integer, Read> open = new HashMap<>();
+private final Map<Integer, HttpResult> results = new TreeMap<>();
   private @Nullable Versioned<Batch<byte[]>> items;
+  private Cancellable itemWait = () -> {};
   private boolean keepsWaits;
   private boolean isStarted;
   private boolean isEnding;
@@ -96,11 +96,10 @@ final class PolledWatches {
     this.response = response;
   }
 
-  void start(Uni<Versioned<Batch<byte[]>>> polledItems, List<Watch> watches, boolean keeps) {
+  void start(Uni<Versioned<Batch<byte[]>>> polled, List<Watch> watches, boolean keeps) {
     keepsWaits = keeps;
-    Cancellable running =
-        polledItems.subscribe().with(found -> loop.emit(found, this::onItems), response::fail);
-    response.onTermination(() -> loop.emit(running, this::close));
+    response.onTermination(() -> loop.emit(ignored -> close()));
+    itemWait = polled.subscribe().with(found -> loop.emit(found, this::onItems), response::fail);
     Map<Watch, Read> kept = keeps ? KEPT.remove(call.caller()) : null;
     for (int i = 0; i < watches.size() && !isDone; i++) {
       Read old = kept == null ? null : kept.remove(watches.get(i));
@@ -181,9 +180,9 @@ final class PolledWatches {
     var unused = loop.nettyEventLoop().schedule(expire, UNCLAIMED_MILLIS_MAX, MILLISECONDS);
   }
 
-  private void close(Cancellable polledItems) {
+  private void close() {
     isDone = true;
-    polledItems.cancel();
+    itemWait.cancel();
     cancel(open);
   }
 

@@ -98,11 +98,9 @@ public record Configuration(
 
   /** The fields that an application needs. */
   public record Minimal(
-      List<EffectiveLayer> layers,
-      List<Layers.Ignored> ignored,
-      List<MinimalProperty> properties) {}
+      List<EffectiveLayer> layers, List<Layers.Ignored> ignored, List<Value> properties) {}
 
-  public record MinimalProperty(String key, String value, String item) {}
+  public record Value(String key, String value, String item) {}
 
   public static Minimal minimal(EffectiveConfig effective) {
     Layers layers = effective.layers();
@@ -110,10 +108,7 @@ public record Configuration(
         layers.layers().stream().map(layer -> EffectiveLayer.of(layer, Long.MAX_VALUE)).toList(),
         layers.ignored(),
         effective.properties().values().stream()
-            .map(
-                at ->
-                    new MinimalProperty(
-                        at.property().key(), at.property().value(), at.layer().item()))
+            .map(at -> new Value(at.property().key(), at.property().value(), at.layer().item()))
             .toList());
   }
 

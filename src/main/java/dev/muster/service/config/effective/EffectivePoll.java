@@ -57,16 +57,12 @@ import org.jspecify.annotations.Nullable;
  * or on a worker.
  */
 final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
+  private static final Caffeine<Object, Object> SEARCH_CACHES =
+      Caffeine.newBuilder().executor(Runnable::run).softValues().maximumSize(4_096);
+
   /** The searches in each version of a namespace's items. None has met a secret. */
   private static final NodeCache<Cache<List<?>, Search>> SEARCHES =
-      new NodeCache<>(
-          64,
-          items ->
-              Caffeine.newBuilder()
-                  .executor(Runnable::run)
-                  .softValues()
-                  .maximumSize(4_096)
-                  .build());
+      new NodeCache<>(64, items -> SEARCH_CACHES.build());
 
   /** The result of a layer search, and the items that a caller must be allowed to read for it. */
   private record Search(Layers layers, Set<String> items, Footprint footprint, String inputs) {}

@@ -7,6 +7,7 @@ import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.CheckTlsSettings;
+import dev.muster.discovery.health.check.TestChecks;
 import dev.muster.discovery.health.probe.Prober.Target;
 import dev.muster.discovery.instance.Health;
 import io.grpc.BindableService;
@@ -46,7 +47,7 @@ class GrpcProbeTest {
 
   private static ProbeResult.Completed probe(int port, String service, CheckTlsSettings tls)
       throws Exception {
-    CheckSettings settings = CheckSettings.of("rpc").withTiming(60_000, 20_000);
+    CheckSettings settings = TestChecks.withTiming(CheckSettings.of("rpc"), 60_000, 20_000);
     return (ProbeResult.Completed)
         PROBER
             .probe(new Target("127.0.0.1", port), new CheckSpec.Grpc(settings, service, tls))

@@ -26,7 +26,8 @@ class HugeResponsesTest {
   private static final VertxProber PROBER =
       new VertxProber(AddressPolicy.of(List.of("127.0.0.0/8")));
   private static final Vertx VERTX = Vertx.vertx();
-  private static final CheckSettings SETTINGS = CheckSettings.of("huge").withTiming(60_000, 30_000);
+  private static final CheckSettings SETTINGS =
+      TestChecks.withTiming(CheckSettings.of("huge"), 60_000, 30_000);
   private static final int CHUNKS_MAX = 4_096;
 
   @AfterAll

@@ -25,7 +25,7 @@ class ProbeLookupTest {
   private static final int SHORT_MILLIS = 300;
 
   private static CheckSettings settings(long timeoutMillis) {
-    return CheckSettings.of("check").withTiming(60_000, timeoutMillis);
+    return TestChecks.withTiming(CheckSettings.of("check"), 60_000, timeoutMillis);
   }
 
   @Test

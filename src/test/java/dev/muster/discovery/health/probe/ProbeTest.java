@@ -51,7 +51,7 @@ class ProbeTest {
   }
 
   private static CheckSettings settings(long timeoutMillis) {
-    return CheckSettings.of("check").withTiming(60_000, timeoutMillis);
+    return TestChecks.withTiming(CheckSettings.of("check"), 60_000, timeoutMillis);
   }
 
   private static CheckSpec.Http get() {

@@ -3,6 +3,7 @@ package dev.muster.discovery.health.runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.discovery.health.check.CheckSettings;
+import dev.muster.discovery.health.check.TestChecks;
 import dev.muster.discovery.instance.Health;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,8 @@ class HealthThresholdsTest {
       int healthy, int unhealthy, char initial, String results, String expected) {
     HealthThresholds thresholds =
         new HealthThresholds(
-            CheckSettings.of("a").withThresholds(healthy, unhealthy), LETTERS.get(initial));
+            TestChecks.withThresholds(CheckSettings.of("a"), healthy, unhealthy),
+            LETTERS.get(initial));
     StringBuilder actual = new StringBuilder();
     for (int i = 0; i < results.length(); i++) {
       actual.append(thresholds.observe(LETTERS.get(results.charAt(i))).text().charAt(0));

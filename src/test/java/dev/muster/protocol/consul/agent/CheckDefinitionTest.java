@@ -9,6 +9,7 @@ import dev.muster.discovery.health.check.CheckSettings;
 import dev.muster.discovery.health.check.CheckSpec;
 import dev.muster.discovery.health.check.CheckTlsSettings;
 import dev.muster.discovery.health.check.TargetPort;
+import dev.muster.discovery.health.check.TestChecks;
 import dev.muster.discovery.instance.InstanceStatus;
 import dev.muster.discovery.registration.Presence;
 import dev.muster.discovery.registration.Registration;
@@ -54,10 +55,8 @@ class CheckDefinitionTest {
   @Test
   void convertsGrpcChecks() {
     CheckSettings settings =
-        CheckSettings.of("c")
-            .withPort(new TargetPort.Numbered(90))
-            .withTiming(2_000, 10_000)
-            .withThresholds(1, 4);
+        TestChecks.withThresholds(TestChecks.withTiming(CheckSettings.of("c"), 2_000, 10_000), 1, 4)
+            .withPort(new TargetPort.Numbered(90));
     assertEquals(
         new CheckSpec.Grpc(settings, "shop.Cart", new CheckTlsSettings(false, null, null)),
         spec(

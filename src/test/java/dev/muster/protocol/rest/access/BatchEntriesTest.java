@@ -73,6 +73,30 @@ class BatchEntriesTest extends AccessFixture {
   }
 
   @Test
+  void aRefusedPollStartsNoWatch() {
+    String service = namespace + "/services/pay";
+    String body =
+        "{\"items\":[{\"namespace\":\"other\",\"name\":\"a\"}],\"watches\":[{\"path\":\""
+            + service
+            + "/instances\",\"etag\":0}]}";
+
+    post(tokenWithGrant("read", "/" + service), "poll", body).statusCode(403);
+
+    as(admin).get(API + service + "/subscribers").then().body("total", equalTo(0));
+  }
+
+  @Test
+  void aSharedSearchStillChecksEachCallersPermissions() {
+    publish("application.yaml");
+    publish("cart/application.yaml");
+    String body = "{\"watches\":[{\"path\":\"" + namespace + "/effective/cart\"}]}";
+    post(admin, "poll", body).body("watches[0].status", equalTo(200));
+
+    post(tokenWithGrant("read", "/" + namespace + "/configs/cart"), "poll", body)
+        .body("watches[0].status", equalTo(403));
+  }
+
+  @Test
   void aRejectedReportDoesNotAffectTheOthers() {
     long own = publish("cart/a.yaml");
     long other = publish("cart/b.yaml");

@@ -23,6 +23,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -155,6 +156,57 @@ class PollWatchesTest extends LongPollTestBase {
   }
 
   @Test
+  void aMinimalPollIsCompressedAndHasOnlyWhatAnApplicationNeeds() {
+    given()
+        .header("Prefer", "return=minimal")
+        .contentType("application/json")
+        .body(watches(watch(EFFECTIVE, null)))
+        .post(POLL)
+        .then()
+        .header("Content-Encoding", "gzip")
+        .body(
+            "watches[0].body.properties",
+            equalTo(List.of(Map.of("key", "lanes", "value", "1", "item", "till.yaml"))));
+
+    poll(watches(watch(EFFECTIVE, null))).body("watches[0].body.properties[0].line", equalTo(1));
+  }
+
+  @Test
+  void anUnchangedWatchOutlivesAMinimalPollAndWakesTheNext() throws Exception {
+    long known = etag(INSTANCES);
+    JsonPath first = awaitResponse(pollMinimal(watch(INSTANCES, known), watch(EFFECTIVE, null)));
+    assertEquals(Map.of("status", 304, "etag", (int) known), first.getMap("watches[0]"));
+
+    var next = pollMinimal(watch(INSTANCES, known), watch(EFFECTIVE, etag(EFFECTIVE)));
+    awaitWaitingCalls(3);
+    register("cart", "b", "1");
+
+    JsonPath second = awaitResponse(next);
+    assertEquals(List.of(200, 304), second.getList("watches.status"));
+    assertEquals(List.of("a", "b"), second.getList("watches[0].body.instances.id"));
+    Await.that("the unclaimed wait ends")
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> watchers.count() == 0);
+  }
+
+  @Test
+  void aChangeBetweenTwoMinimalPollsIsDeliveredOnlyByTheSecond() throws Exception {
+    long known = etag(EFFECTIVE);
+    awaitResponse(pollMinimal(watch(INSTANCES, null), watch(EFFECTIVE, known)));
+    long revision = Http.put(namespace, "till.yaml", "lanes: 2");
+    awaitWaitingCalls(0);
+
+    // Storing a report also stores all earlier delivery records of the item.
+    String reports = Http.API + "/" + target("reports/till.yaml?revision=" + revision);
+    given().header("Muster-Client", "other").put(reports).then().statusCode(200);
+    given().get(reports).then().body("reports.client", equalTo(List.of("other")));
+    assertEquals(
+        "2",
+        awaitResponse(pollMinimal(watch(EFFECTIVE, known)))
+            .getString("watches[0].body.properties[0].value"));
+  }
+
+  @Test
   void aCanaryReachesOnlyItsClient() {
     given()
         .body("lanes: 9")
@@ -267,6 +319,11 @@ class PollWatchesTest extends LongPollTestBase {
         .body(body)
         .post(POLL)
         .then();
+  }
+
+  private static CompletableFuture<HttpResponse<String>> pollMinimal(String... watches) {
+    return Http.postAsync(
+        POLL, watches(watches), "Prefer", "wait=30, return=minimal", "Muster-Client", CLIENT);
   }
 
   private static CompletableFuture<HttpResponse<String>> pollAs(String body) {

@@ -41,6 +41,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -163,7 +164,9 @@ public class EffectiveResource {
                     result,
                     (head, value) ->
                         ConfigHttp.markCanary(
-                            withBody(head, format, value.configuration()), value.canary())));
+                                withBody(head, format, value.configuration()), value.canary())
+                            .withHeaders(
+                                isMinimal ? Map.of("Cache-Control", "no-store") : Map.of())));
   }
 
   @POST

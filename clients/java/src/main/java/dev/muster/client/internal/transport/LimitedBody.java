@@ -21,7 +21,7 @@ final class LimitedBody implements BodySubscriber<byte[]> {
   private final boolean isGzip;
   private Flow.@Nullable Subscription subscription;
 
-  private LimitedBody(int bytesMax, boolean isGzip) {
+  LimitedBody(int bytesMax, boolean isGzip) {
     this.isGzip = isGzip;
     this.bytesMax = bytesMax;
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the direct route with JAX-RS, which serves a path that has an encoded character. */
 @QuarkusTest
-class DirectItemRouteTest {
+class DirectRoutesTest {
   @Inject MeterRegistry registry;
 
   @ParameterizedTest
@@ -57,9 +57,25 @@ class DirectItemRouteTest {
             .toList());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "services/a/instances/x/lease, 404",
+    "reports/a/x?revision=1, 404",
+    "reports/a/x?revision=0, 400"
+  })
+  void heartbeatsAndReportsFailLikeJaxRs(String path, int status) throws IOException {
+    String namespace = Http.API + "/namespaces/" + Http.createNamespace() + "/";
+
+    String direct = send("PUT", namespace + path, "Muster-Client: cart");
+
+    assertTrue(direct.startsWith("HTTP/1.1 " + status), direct);
+    assertEquals(
+        send("PUT", namespace + path.replace("/a/", "/%61/"), "Muster-Client: cart"), direct);
+  }
+
   /** Returns the response without the store's revision, which background tasks can advance. */
   private static String send(String method, String path, String header) throws IOException {
-    String body = method.equals("PUT") ? "text" : "";
+    String body = method.equals("PUT") && path.contains("/configs/") ? "text" : "";
     return Http.sendRaw(
             "%s %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n".formatted(method, path)
                 + "%s\r\nContent-Length: %d\r\n\r\n%s".formatted(header, body.length(), body))

@@ -1,0 +1,69 @@
+package dev.muster.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.store.raft.tls.TestAuthority;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks that both TLS engines serve HTTPS and load a renewed certificate. */
+@Tag("extended")
+class TlsEngineIT {
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void servesARenewedCertificate(boolean hasBoringSsl) throws Exception {
+    var first = new TestAuthority("first");
+    var files = first.issue(directory, spec("EC"));
+    int port = Ports.free();
+    try (var node = new MusterProcess("n1", directory.resolve("data"), directory.resolve("logs"))) {
+      node.set("quarkus.http.ssl-port", Integer.toString(port))
+          .set("quarkus.tls.key-store.pem.muster.cert", files.certificate().toString())
+          .set("quarkus.tls.key-store.pem.muster.key", files.key().toString())
+          .set("quarkus.tls.reload-period", "1s")
+          .set("io.netty.handler.ssl.noOpenSsl", Boolean.toString(!hasBoringSsl))
+          .start()
+          .awaitReady();
+      assertEquals(200, status(client(first), port));
+      Path libraries = Path.of("/proc/" + node.pid() + "/maps");
+      if (Files.exists(libraries)) {
+        assertEquals(hasBoringSsl, Files.readString(libraries).contains("libnetty_tcnative"));
+      }
+
+      var second = new TestAuthority("second");
+      node.pause(); // Replaces both files at once, as a volume of Kubernetes does.
+      second.issue(directory, spec("RSA"));
+      node.resume();
+
+      HttpClient client = client(second);
+      Await.that("the new certificate is served")
+          .atMost(Duration.ofMinutes(1))
+          .ignoreExceptions()
+          .until(() -> status(client, port) == 200);
+    }
+  }
+
+  private static TestAuthority.CertificateSpec spec(String algorithm) {
+    return new TestAuthority.CertificateSpec("localhost", Duration.ofDays(1), algorithm, List.of());
+  }
+
+  private static HttpClient client(TestAuthority trusted) throws Exception {
+    return HttpClient.newBuilder().sslContext(trusted.trusted()).build();
+  }
+
+  private static int status(HttpClient client, int port) throws Exception {
+    URI uri = URI.create("https://localhost:" + port + "/api/v1/namespaces");
+    return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding()).statusCode();
+  }
+}
