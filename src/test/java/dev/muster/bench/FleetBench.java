@@ -60,6 +60,7 @@ public final class FleetBench {
     Results results = new Results(subjects.get(0).title);
     int lostLeases = 0;
     for (int round = 0; round < Integer.getInteger("bench.rounds", 3); round++) {
+      Collections.rotate(subjects, 1);
       for (Subject subject : subjects) {
         try (var server = new FleetServer(subject, directory.resolve(subject.name() + round), tls);
             var fleet = new Fleet(server.uri)) {
@@ -67,7 +68,6 @@ public final class FleetBench {
           lostLeases += subject == Subject.CONSUL ? 0 : fleet.read(() -> fleet.lostLeases);
         }
       }
-      Collections.rotate(subjects, 1);
     }
     results.print();
     if (lostLeases > 0) {

@@ -50,8 +50,8 @@ final class PolledWatches {
   private final UniEmitter<? super PollResponse> response;
 
   // Both maps have the position of a watch in the request as their key.
-private final Map<Integer, Read> open = new HashMap<>();
-private final Map<Integer, HttpResult> results = new TreeMap<>();
+  private final Map<Integer, Read> open = new HashMap<>();
+  private final Map<Integer, HttpResult> results = new TreeMap<>();
   private @Nullable Versioned<Batch<byte[]>> items;
   private Cancellable itemWait = () -> {};
   private boolean keepsWaits;
