@@ -49,9 +49,7 @@ final class Fleet implements AutoCloseable {
   long longestGapMillis;
   int lostLeases;
 
-  /**
-   * Failed requests wait for this, so that their retries take no CPU time from a starting server.
-   */
+  /** Retries and heartbeats wait for this, so that they take no CPU time from a starting server. */
   volatile CompletableFuture<?> serverUp = CompletableFuture.completedFuture(null);
 
   volatile @Nullable Throwable failure;

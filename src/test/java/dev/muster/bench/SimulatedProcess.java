@@ -57,16 +57,16 @@ abstract class SimulatedProcess {
     renewedMillis = nowMillis();
     fleet.after(
         RENEWAL_MILLIS - random.nextLong(RENEWAL_MILLIS / 10),
-        () ->
-            renew(
-                response -> {
-                  if (response.status() == 404) {
-                    fleet.lostLeases++;
-                    register(() -> {});
-                  } else {
-                    onRenewed();
-                  }
-                }));
+        () -> fleet.serverUp.thenRunAsync(() -> renew(this::onRenewal), fleet.loop));
+  }
+
+  private void onRenewal(Response response) {
+    if (response.status() == 404) {
+      fleet.lostLeases++;
+      register(() -> {});
+    } else {
+      onRenewed();
+    }
   }
 
   /** Notes which version of the shared file a text contains. */

@@ -55,9 +55,9 @@ public final class Gzip {
     return block.putShort((short) part.length).putShort((short) ~part.length).put(part).array();
   }
 
-  /** Compresses twice as fast as the default level, for a few per cent more bytes. */
+  /** Compresses faster than the default level, for slightly more bytes. */
   private static byte[] deflated(byte[] part) {
-    Deflater deflater = new Deflater(Deflater.BEST_SPEED + 2, true);
+    Deflater deflater = new Deflater(Deflater.BEST_SPEED + 3, true);
     deflater.setInput(part);
     byte[] blocks = new byte[part.length + part.length / 4]; // More than deflate's worst case.
     int length = deflater.deflate(blocks, 0, blocks.length, Deflater.SYNC_FLUSH);
