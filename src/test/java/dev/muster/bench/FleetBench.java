@@ -1,5 +1,6 @@
 package dev.muster.bench;
 
+import org.awaitility.core.ConditionTimeoutException;
 import dev.muster.bench.FleetServer.Subject;
 import dev.muster.store.raft.tls.TestAuthority;
 import io.netty.util.ResourceLeakDetector;
@@ -16,7 +17,7 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Compares Muster with Consul under a fleet that uses TLS and tokens, without a warm-up. Takes the
- * number of processes. Fails if Muster loses a lease. See {@code docs/reference/performance.md}.
+ * number of processes. Fails if Muster loses a lease or does not recover. See {@code docs/reference/performance.md}.
  */
 public final class FleetBench {
   /** One renewal of every lease. */
@@ -29,7 +30,7 @@ public final class FleetBench {
   private final FleetServer server;
   private final Fleet fleet;
   private final Results results;
-  private int version = 1;
+  private int version = 1; private boolean isRecovered = true;
 
   private FleetBench(Subject subject, FleetServer server, Fleet fleet, Results results) {
     this.subject = subject;
@@ -58,21 +59,20 @@ public final class FleetBench {
       subjects.retainAll(Stream.of(selected.split(",")).map(Subject::valueOf).toList());
     }
     Results results = new Results(subjects.get(0).title);
-    int lostLeases = 0;
+    List<String> failures = new ArrayList<>();
     for (int round = 0; round < Integer.getInteger("bench.rounds", 3); round++) {
       Collections.rotate(subjects, 1);
       for (Subject subject : subjects) {
         try (var server = new FleetServer(subject, directory.resolve(subject.name() + round), tls);
             var fleet = new Fleet(server.uri)) {
-          new FleetBench(subject, server, fleet, results).run(size);
-          lostLeases += subject == Subject.CONSUL ? 0 : fleet.read(() -> fleet.lostLeases);
+          var bench = new FleetBench(subject, server, fleet, results); bench.run(size);
+int lost = fleet.read(() -> fleet.lostLeases);
+if (subject != Subject.CONSUL && (lost > 0 || !bench.isRecovered)) { failures.add(subject.title + ": " + lost + " lost leases, recovered: " + bench.isRecovered); }
         }
       }
     }
     results.print();
-    if (lostLeases > 0) {
-      throw new AssertionError("Muster lost " + lostLeases + " leases");
-    }
+    if (!failures.isEmpty()) { throw new AssertionError(String.join("\n", failures)); }
     LoadBench.delete(directory); // A failed run keeps the logs.
   }
 
@@ -131,7 +131,7 @@ public final class FleetBench {
     server.start();
     long upMillis = SimulatedProcess.nowMillis();
     add("Restart of the server, ms", (double) (upMillis - downMillis));
-    measure(
+    try { measure(
         "Reconnect",
         () -> {
           fleet.serverUp.complete(null);
@@ -139,6 +139,8 @@ public final class FleetBench {
               "all are back", process -> process.isSettled() && process.renewedMillis >= upMillis);
         });
     publish(); // Shows that the watches work.
+} catch (ConditionTimeoutException overloaded) {
+add("Reconnect, ms", Double.POSITIVE_INFINITY); add("Reconnect, CPU ms", Double.POSITIVE_INFINITY); isRecovered = false; }
   }
 
   private void measure(String phase, Runnable work) throws InterruptedException {
