@@ -1,6 +1,5 @@
 package dev.muster.bench;
 
-import org.awaitility.core.ConditionTimeoutException;
 import dev.muster.bench.FleetServer.Subject;
 import dev.muster.store.raft.tls.TestAuthority;
 import io.netty.util.ResourceLeakDetector;
@@ -14,10 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Compares Muster with Consul under a fleet that uses TLS and tokens, without a warm-up. Takes the
- * number of processes. Fails if Muster loses a lease or does not recover. See {@code docs/reference/performance.md}.
+ * number of processes. Fails if Muster loses a lease or does not recover. See {@code
+ * docs/reference/performance.md}.
  */
 public final class FleetBench {
   /** One renewal of every lease. */
@@ -30,7 +31,8 @@ public final class FleetBench {
   private final FleetServer server;
   private final Fleet fleet;
   private final Results results;
-  private int version = 1; private boolean isRecovered = true;
+  private int version = 1;
+  private boolean isRecovered = true;
 
   private FleetBench(Subject subject, FleetServer server, Fleet fleet, Results results) {
     this.subject = subject;
@@ -65,14 +67,20 @@ public final class FleetBench {
       for (Subject subject : subjects) {
         try (var server = new FleetServer(subject, directory.resolve(subject.name() + round), tls);
             var fleet = new Fleet(server.uri)) {
-          var bench = new FleetBench(subject, server, fleet, results); bench.run(size);
-int lost = fleet.read(() -> fleet.lostLeases);
-if (subject != Subject.CONSUL && (lost > 0 || !bench.isRecovered)) { failures.add(subject.title + ": " + lost + " lost leases, recovered: " + bench.isRecovered); }
+          var bench = new FleetBench(subject, server, fleet, results);
+          bench.run(size);
+          int lost = fleet.read(() -> fleet.lostLeases);
+          if (subject != Subject.CONSUL && (lost > 0 || !bench.isRecovered)) {
+            failures.add(
+                subject.title + ": " + lost + " lost leases, recovered: " + bench.isRecovered);
+          }
         }
       }
     }
     results.print();
-    if (!failures.isEmpty()) { throw new AssertionError(String.join("\n", failures)); }
+    if (!failures.isEmpty()) {
+      throw new AssertionError(String.join("\n", failures));
+    }
     LoadBench.delete(directory); // A failed run keeps the logs.
   }
 
@@ -131,16 +139,21 @@ if (subject != Subject.CONSUL && (lost > 0 || !bench.isRecovered)) { failures.ad
     server.start();
     long upMillis = SimulatedProcess.nowMillis();
     add("Restart of the server, ms", (double) (upMillis - downMillis));
-    try { measure(
-        "Reconnect",
-        () -> {
-          fleet.serverUp.complete(null);
-          fleet.await(
-              "all are back", process -> process.isSettled() && process.renewedMillis >= upMillis);
-        });
-    publish(); // Shows that the watches work.
-} catch (ConditionTimeoutException overloaded) {
-add("Reconnect, ms", Double.POSITIVE_INFINITY); add("Reconnect, CPU ms", Double.POSITIVE_INFINITY); isRecovered = false; }
+    try {
+      measure(
+          "Reconnect",
+          () -> {
+            fleet.serverUp.complete(null);
+            fleet.await(
+                "all are back",
+                process -> process.isSettled() && process.renewedMillis >= upMillis);
+          });
+      publish(); // Shows that the watches work.
+    } catch (ConditionTimeoutException overloaded) {
+      add("Reconnect, ms", Double.POSITIVE_INFINITY);
+      add("Reconnect, CPU ms", Double.POSITIVE_INFINITY);
+      isRecovered = false;
+    }
   }
 
   private void measure(String phase, Runnable work) throws InterruptedException {
