@@ -9,7 +9,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,9 +65,34 @@ class ContentEncodingTest {
   @Test
   void gzipRoundTrips() throws IOException {
     byte[] plain = "some text, ".repeat(1_000).getBytes(StandardCharsets.UTF_8);
-    byte[] compressed = ContentEncoding.gzip(plain);
+    byte[] compressed = Gzip.of(plain);
     assertArrayEquals(
         plain, new GZIPInputStream(new ByteArrayInputStream(compressed)).readAllBytes());
+  }
+
+  @Test
+  void streamsShareTheirCompressedParts() throws IOException {
+    byte[] text = "some text, ".repeat(1_000).getBytes(StandardCharsets.UTF_8);
+    byte[] noise = new byte[300_000];
+    new Random(1).nextBytes(noise);
+    List<byte[]> parts =
+        List.of(
+            text,
+            new byte[0],
+            Arrays.copyOf(noise, 1_023),
+            Arrays.copyOf(noise, 1_024),
+            noise,
+            text);
+
+    List<byte[]> pieces = Gzip.ofParts(parts).await().indefinitely();
+
+    assertArrayEquals(
+        join(parts), new GZIPInputStream(new ByteArrayInputStream(join(pieces))).readAllBytes());
+    assertSame(pieces.get(1), Gzip.ofParts(List.of(text)).await().indefinitely().get(1));
+  }
+
+  private static byte[] join(List<byte[]> parts) {
+    return HttpResult.wrap(parts.toArray(byte[][]::new)).getBytes();
   }
 
   @Test
@@ -73,12 +100,12 @@ class ContentEncodingTest {
     byte[] plain = {1};
     byte[] compressed = {2};
     List<Runnable> worker = new ArrayList<>();
-    assertNull(GzipCache.find(plain));
-    var first = GzipCache.compress(plain, () -> compressed, worker::add);
-    assertSame(first, GzipCache.compress(plain, () -> new byte[1], worker::add));
+    assertNull(GzipCache.BODIES.find(plain));
+    var first = GzipCache.BODIES.compress(plain, () -> compressed, worker::add);
+    assertSame(first, GzipCache.BODIES.compress(plain, () -> new byte[1], worker::add));
     assertEquals(1, worker.size());
     worker.get(0).run();
-    assertSame(compressed, GzipCache.find(plain).getNow(null));
-    assertNull(GzipCache.find(plain.clone()));
+    assertSame(compressed, GzipCache.BODIES.find(plain).getNow(null));
+    assertNull(GzipCache.BODIES.find(plain.clone()));
   }
 }

@@ -51,11 +51,11 @@ public class Endpoints {
     return Collections.unmodifiableCollection(byMethod.values());
   }
 
-  /** Returns a resource's endpoint for an HTTP method. The resource must have exactly one. */
-  public Endpoint of(Class<?> resource, String httpMethod) {
+  /** Returns the endpoint of a resource's Java method, whose name must be unique. */
+  public Endpoint of(Object resource, String methodName) {
     return all().stream()
-        .filter(endpoint -> endpoint.method().getDeclaringClass() == resource)
-        .filter(endpoint -> endpoint.httpMethod().equals(httpMethod))
+        .filter(endpoint -> endpoint.method().getDeclaringClass().isInstance(resource))
+        .filter(endpoint -> endpoint.method().getName().equals(methodName))
         .findAny()
         .orElseThrow();
   }
