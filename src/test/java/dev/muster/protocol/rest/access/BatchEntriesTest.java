@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.muster.cluster.Await;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
+import dev.muster.service.watch.WaitingCalls;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
+import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +26,8 @@ class BatchEntriesTest extends AccessFixture {
   private static final String API = "/api/v1/";
 
   private final String namespace = "namespaces/" + uniqueName("batch");
+
+  @Inject WaitingCalls watchers;
 
   @BeforeEach
   void createNamespace() {
@@ -73,16 +78,27 @@ class BatchEntriesTest extends AccessFixture {
   }
 
   @Test
-  void aRefusedPollStartsNoWatch() {
+  void aRefusedPollLeavesNoWatchOpen() {
     String service = namespace + "/services/pay";
     String body =
         "{\"items\":[{\"namespace\":\"other\",\"name\":\"a\"}],\"watches\":[{\"path\":\""
             + service
             + "/instances\",\"etag\":0}]}";
 
-    post(tokenWithGrant("read", "/" + service), "poll", body).statusCode(403);
+    long before = watchers.count();
 
-    as(admin).get(API + service + "/subscribers").then().body("total", equalTo(0));
+    // The permitted watch may start while the refusal is being written to the audit log.
+    as(tokenWithGrant("read", "/" + service))
+        .header("Prefer", "wait=60")
+        .contentType("application/json")
+        .body(body)
+        .post(API + "poll")
+        .then()
+        .statusCode(403);
+
+    Await.that("the watch ends before its timeout")
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> watchers.count() <= before);
   }
 
   @Test
