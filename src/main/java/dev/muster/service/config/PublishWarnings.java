@@ -33,6 +33,7 @@ import dev.muster.store.namespace.StandbyNodes;
 import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,12 @@ import org.jspecify.annotations.Nullable;
 /** Warns a publisher about suspicious content, and about configurations that its write breaks. */
 @Singleton
 public class PublishWarnings {
+  /** The write has been applied, so its caller must get the response before it gives up. */
+  private static final Duration CHECK_WAIT_MAX = Duration.ofSeconds(10);
+
+  private static final String UNCHECKED =
+      "The write was applied, but this node is too busy to check its effect on applications.";
+
   private final EffectiveConfigs configs;
   private final ReplicatedStore store;
   private final TextCipher cipher;
@@ -182,11 +189,13 @@ public class PublishWarnings {
   /** Returns what written items, or their canaries, do to applications. Call it on a worker. */
   public List<String> ofWritten(Call call, State state, String namespace, Set<String> items) {
     List<Preview.Edit> written = items.stream().map(item -> new Preview.Edit(item, null)).toList();
-    return AnalysisPermits.run(
-        () -> {
-          var analysis = ChangeAnalysis.ofWritten(state, namespace, items);
-          return describe(call, analysis, state, namespace, written);
-        });
+    return AnalysisPermits.tryRun(
+            CHECK_WAIT_MAX,
+            () -> {
+              var analysis = ChangeAnalysis.ofWritten(state, namespace, items);
+              return describe(call, analysis, state, namespace, written);
+            })
+        .orElse(List.of(UNCHECKED));
   }
 
   /** Parses contents, keyed by item name, and returns the warnings that each causes alone. */
