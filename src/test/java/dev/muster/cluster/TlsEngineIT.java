@@ -35,6 +35,7 @@ class TlsEngineIT {
           .set("io.netty.handler.ssl.noOpenSsl", Boolean.toString(!hasBoringSsl))
           .start()
           .awaitReady();
+      Await.until("the HTTPS port is bound too", () -> node.output().contains("Listening on"));
       assertEquals(200, status(client(first), port));
       Path libraries = Path.of("/proc/" + node.pid() + "/maps");
       if (Files.exists(libraries)) {

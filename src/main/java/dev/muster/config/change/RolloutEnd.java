@@ -1,5 +1,6 @@
 package dev.muster.config.change;
 
+import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.history.ChangeRecord;
 import dev.muster.config.history.ChangeRecord.End;
 import dev.muster.config.history.Origin;
@@ -14,6 +15,7 @@ import dev.muster.config.rollout.ChangeRollout;
 import dev.muster.config.rollout.Cohort;
 import dev.muster.config.rollout.Retest;
 import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Roster;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
@@ -25,8 +27,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The changes that store how a rollout has ended, in its change request and in the timeline. */
@@ -105,28 +108,46 @@ public final class RolloutEnd {
             first.revision(),
             reason.isEmpty() ? cause : reason,
             List.copyOf(rollout.suspects()),
-            failed(first));
+            failed(state, rollout));
     return new ChangeRecord(
         origin(state, rollout), first.publication(), first.request(), rollout.itemNames(), canary);
   }
 
-  /** Before a halt, only a failed start is suspicious enough to be held against a later version. */
-  private static List<String> failed(Rollout rollout) {
-    List<String> retested =
-        rollout.roster().retests().entrySet().stream()
-            .filter(each -> each.getValue().awaitsResult())
-            .filter(
-                each -> rollout.isHalted() || each.getValue().cause() == Retest.Cause.NOT_STARTED)
-            .map(each -> each.getKey().application())
-            .toList();
-    // After a halt at the first failure, suspect those that had to start to try the change.
-    return !retested.isEmpty() || !rollout.isHalted()
-        ? retested
-        : rollout.roster().canaries().values().stream()
-            .flatMap(each -> Stream.ofNullable(each.startedIn()))
-            .map(Cohort::application)
-            .distinct()
-            .toList();
+  /** Returns the applications whose failure is held against later versions of the change. */
+  private static List<String> failed(State state, ChangeRollout rollout) {
+    Roster roster = rollout.first().roster();
+    boolean isHalted = rollout.first().isHalted();
+    Set<String> applications = new TreeSet<>();
+    // Before a halt, only a failed start is suspicious enough.
+    roster
+        .retests()
+        .forEach(
+            (cohort, retest) -> {
+              if (retest.awaitsResult()
+                  && (isHalted || retest.cause() == Retest.Cause.NOT_STARTED)) {
+                applications.add(cohort.application());
+              }
+            });
+    // A halt at the first failure leaves no retest, so look at the canaries that had to start.
+    Set<String> rejecting =
+        rollout.items().stream()
+            .flatMap(
+                part ->
+                    Deliveries.failures(state, rollout.namespace(), part.item(), part.revision())
+                        .stream())
+            .map(Deliveries.DeliveryRecord::client)
+            .collect(Collectors.toSet());
+    boolean suspectsAll = isHalted && rollout.plan().checks().skipsRetest();
+    roster
+        .canaries()
+        .forEach(
+            (client, entry) -> {
+              Cohort cohort = entry.startedIn();
+              if (cohort != null && (suspectsAll || rejecting.contains(client))) {
+                applications.add(cohort.application());
+              }
+            });
+    return List.copyOf(applications);
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.RolloutChecks;
 import dev.muster.config.rollout.RolloutNotes;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutPlan.RolloutStatus;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Command;
@@ -216,6 +217,17 @@ class CanaryRetestTest {
     commit(PLAN, Effect.CRASH_AT_START);
     fleet.run(10 * MINUTE);
     assertOutcome("running: Restart one instance of cart, where an earlier version");
+  }
+
+  @Test
+  void aHaltIsNotHeldAgainstAnApplicationThatHasNotFailed() {
+    Pod pod = fleet.deploy("cart", Style.READS_ONCE, 3).get(0);
+    commit(PLAN, Effect.GOOD);
+    assertTrue(fleet.redeploy(pod).hasCanary);
+    fleet.update(plan -> plan.withStatus(RolloutStatus.HALTED, ""));
+    fleet.abort();
+    commit(PLAN, Effect.GOOD);
+    assertPublished("cart");
   }
 
   @Test
