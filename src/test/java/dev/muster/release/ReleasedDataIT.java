@@ -30,6 +30,9 @@ class ReleasedDataIT {
    */
   private static final String RETAINED_COPY = "/namespaces/bridged/services/old/instances ";
 
+  /** Only the snapshot stores this delivery. In the log, the test's own read soon adds it. */
+  private static final String OWN_DELIVERY = "/namespaces/shop/rollouts/canary.yaml /received";
+
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
   @ParameterizedTest
@@ -68,6 +71,7 @@ class ReleasedDataIT {
               // The upgrade enables further features.
               .filter(value -> !value.getKey().equals("/cluster/settings /features length"))
               .filter(value -> replaysWholeLog || !value.getKey().startsWith(RETAINED_COPY))
+              .filter(value -> !replaysWholeLog || !value.getKey().equals(OWN_DELIVERY))
               .map(
                   value ->
                       () ->
